@@ -27,17 +27,34 @@ signatures:
     program: common
     texts:
       - "%s: version `GLIBC%s' not found" # glibc; also GLIBCXX
-      - 'Error relocating %s: symbol not found' # musl
-      - 'symbol lookup error: %s: undefined symbol' # glibc
     capture:
       needed: {field: msg, regex: 'version `(GLIBC[\w.]+)'' not found'}
     meaning: >-
-      The program was built against {needed|a library version or symbol}, which the system or container image does not
+      The program was built against {needed|a library version}, which the system or container image does not
       have.
     steps:
       - do: >-
           In a container, use a different image tag. On a host, install the package for this distribution, or move to a
           newer system.
+
+  - id: shared-library-symbol-missing
+    title: 'Process cannot run: a shared library is missing a symbol'
+    category: process
+    severity: critical
+    program: common
+    texts:
+      - 'Error relocating %s: symbol not found' # musl
+      - 'symbol lookup error: %s: undefined symbol' # glibc
+    meaning: The program was built against a different version of a shared library, or against a different C library.
+    causes:
+      - cause: A build for glibc is running on a musl system, such as Alpine.
+        if: {text: [Error relocating]}
+      - cause: The installed library is older than the one that the program was built against.
+    steps:
+      - do: Install the build for this distribution and release. In a container, use a matching base image.
+    samples:
+      match:
+        - '{"level":"error","msg":"Error relocating /usr/local/lib/libziti.so: __strftime_chk: symbol not found","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: helm-failed
     title: Helm could not install or upgrade the release

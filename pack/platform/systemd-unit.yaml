@@ -155,9 +155,9 @@ signatures:
       - do: Start the service. For a router, replace `controller` with `router`.
         command: '@start ziti-controller'
         run-on: the host
-        warning: >-
-          an older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In that
-          case, reinstall the 2.x package.
+    see-also: >-
+      An older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In that
+      case, reinstall the 2.x package.
 
   - id: service-settings-file-missing
     title: Service's environment file is missing

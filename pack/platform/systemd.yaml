@@ -142,13 +142,13 @@ signatures:
     meaning: The process was terminated externally, most often by the OOM killer, with no chance to shut down cleanly.
     causes:
       - cause: The host ran out of memory.
-        check: run `sudo journalctl -k | grep -i 'out of memory'`.
+        check: run `sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'`.
       - cause: The process exceeded its stop timeout during a service stop or host shutdown.
         check: '`timed out. Killing.` comes just before.'
       - cause: An operator ran `kill -9`.
     steps:
       - do: Check the kernel log for an OOM kill.
-        command: sudo journalctl -k --since '1 day ago' | grep -iE 'out of memory|oom-kill'
+        command: sudo journalctl _TRANSPORT=kernel --since '1 day ago' | grep -iE 'out of memory|oom-kill'
         run-on: the host
       - do: Check whether the service has restarted.
         command: '@status {.unit|the name of its systemd unit}'
@@ -196,7 +196,7 @@ signatures:
         check: track its memory use over several days.
     steps:
       - do: Find out whether the host ran out of memory, or the process reached its own limit (`Memory cgroup`).
-        command: sudo journalctl -k | grep -i 'out of memory'
+        command: sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'
         if: {not-text: [Killed process]}
       - do: Raise the service's `MemoryMax` or the container's memory limit.
         if: {text: [Memory cgroup out of memory]}

@@ -73,7 +73,6 @@ signatures:
       - error sending fault report # router/forwarder/faulter.go
       - control channel not available # router/handler_xgress/close.go
       - error sending fault # router/handler_xgress/close.go
-      - error sending link fault # router/handler_ctrl/dial.go, until 1.8.0-pre5
     capture: [ctrlId, circuitId, error]
     harmless-note: This is expected while a controller restarts.
     harmless:
@@ -134,7 +133,7 @@ signatures:
     meaning: The router will clean up the closed circuit automatically within a minute or two.
 
   - id: answer-to-client-not-sent
-    title: Router could not send a connection state message to a client
+    title: Router could not send a control message to a client
     category: circuits
     severity: info
     program: router
@@ -146,13 +145,12 @@ signatures:
       - unable to send close msg to edge client # router/xgress_edge/fabric.go
       - unable to send FIN to edge client on fabric-to-xgress close # router/xgress_edge/fabric.go, from 2.1.0-pre1
       - failed to send hop response # router/xgress_edge/listener.go
-      - 'failed to dispatch to fabric: (%s)' # router/xgress_edge/fabric.go
     capture: [connId, circuitId, error]
     harmless-note: This is expected when a client disconnects.
-    meaning: The client had disconnected or was reading too slowly to learn that a connection opened or closed.
+    meaning: The client had disconnected or was reading too slowly to receive a state change or traceroute response.
 
   - id: client-protocol-trouble
-    title: Router received a client message with an invalid connection ID
+    title: Router received a client message with an invalid type or connection ID
     category: circuits
     severity: info
     program: router
@@ -164,14 +162,30 @@ signatures:
       - connId not set. unable to process bind message # router/xgress_edge/listener.go
       - unexpected message type, closing connection # router/xgress_edge/fabric.go
       - received edge data message for unknown conn id, data may be from a non-xgress client on an xgress circuit # router/xgress_edge/listener.go, from 2.0.0-pre10
-      - tried to iterate msg mux sink, but it wasn't edgeXgressConn, instead was %s # router/xgress_edge/listener.go, from 2.0.0-pre1
     capture: [connId, identityId, channel, error]
     harmless-note: Isolated messages are expected as connections close.
-    meaning: The ID was missing, already in use or belonged to a closed connection.
+    meaning: The message had an unexpected type, or its connection ID was missing, already in use or unknown.
     causes:
       - cause: Data was in flight when the connection closed.
       - cause: The client application has a bug.
         check: the same identity appears repeatedly.
+
+  - id: router-skipped-client-connection
+    title: Router skipped a connection while iterating over a client's circuits
+    category: circuits
+    severity: info
+    program: router
+    operation: run a router
+    texts:
+      - tried to iterate msg mux sink, but it wasn't edgeXgressConn, instead was %s # router/xgress_edge/listener.go, from 2.0.0-pre1
+    meaning: >-
+      The connection had an unexpected internal type, which indicates a router bug. The router skipped it, for example
+      when it rechecked the client's access.
+    steps:
+      - do: If this recurs on the latest version, report it with the type in the message.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/v2/router/xgress_edge/listener.go:564","level":"error","msg":"tried to iterate msg mux sink, but it wasn''t edgeXgressConn, instead was *xgress_edge.edgeTerminator","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-listener-client-trouble
     title: Client connection failed on a router's service listener
@@ -184,15 +198,31 @@ signatures:
       - error sending response (%s) # router/xgress_transport/listener.go
       - error closing transport connection (%s) # router/xgress_transport/listener.go
       - failure sending response (%s) # router/xgress_transport_udp/listener.go
+    harmless-note: This is expected from port scans and health checks.
+    meaning: The client disconnected or sent an invalid request.
+
+  - id: router-udp-listener-socket-error
+    title: Router's UDP listener could not read or close its socket
+    category: circuits
+    severity: info
+    program: router
+    operation: listen on a port
+    texts:
       - failure closing packet conn. (%s) # router/xgress_transport_udp/listener.go
       - error closing packet connection (%s) # router/xgress_proxy_udp/listener.go
       - error reading packet (%s) # router/xgress_proxy_udp/listener.go
-      - {text: dropping, file: router/xgress_proxy_udp/listener.go}
-    harmless-note: This is expected from port scans and health checks.
-    meaning: The client disconnected, sent invalid data, or sent UDP packets before the service was dialed.
+    harmless-note: This is expected while the router stops.
+    meaning: A socket operation failed on a `proxy_udp` or `transport_udp` listener, for the reason in parentheses.
+    steps:
+      - do: If the errors continue while the router is running, check that the listener's port is still open.
+        command: sudo ss -lunp
+        run-on: the router's host
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/v2/router/xgress_proxy_udp/listener.go:90","level":"error","msg":"error reading packet (read udp 0.0.0.0:5353: use of closed network connection)","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: host-bookkeeping
-    title: Hosting application disconnected during a terminator operation
+    title: Terminator operation was interrupted
     category: circuits
     severity: info
     program: router
@@ -211,7 +241,9 @@ signatures:
       - error, cancelling processing # router/xgress_edge/listener.go, from 0.33.0
     capture: [terminatorId, connId, routerId, error]
     harmless-note: This is expected as hosting applications connect and disconnect.
-    meaning: The terminator was being created, checked or removed. The router cleans it up automatically.
+    meaning: >-
+      The hosting application disconnected or did not respond properly, the terminator had already been removed or
+      replaced, or the router was stopping.
 
   - id: terminator-checks-hampered
     title: Terminator validation did not complete
@@ -223,11 +255,30 @@ signatures:
       - failed to get terminators for router # controller/network/network.go
       - failed to send validate terminators request to router # controller/network/router_messaging.go, from 0.33.0
       - unable to queue terminator deletes # controller/network/router_messaging.go, from 1.2.1
-      - unable to queue inspect # router/handler_ctrl/validate_terminators_v2.go, from 0.33.0
-      - failed to send validate terminators v2 response # router/handler_ctrl/validate_terminators_v2.go, from 0.31.1
     capture: [routerId, terminatorId, error]
     harmless-note: This is expected when a router disconnects.
-    meaning: One step of reconciling terminators between the controller and a router failed and will be retried.
+    meaning: >-
+      The controller could not list, check or delete a router's terminators. Stale ones can remain until the next
+      validation.
+
+  - id: router-terminator-validation-incomplete
+    title: Router could not complete a terminator validation request
+    category: circuits
+    severity: info
+    program: router
+    operation: host a service
+    texts:
+      - unable to queue inspect # router/handler_ctrl/validate_terminators_v2.go, from 0.33.0
+      - failed to send validate terminators v2 response # router/handler_ctrl/validate_terminators_v2.go, from 0.31.1
+    capture: [terminatorId, error]
+    harmless-note: This is expected when the router is busy or its control channel drops.
+    meaning: The router could not queue a check or send the results, so the controller may keep stale terminators.
+    steps:
+      - do: If dials fail, list the service's invalid terminators.
+        command: ziti fabric validate terminators --filter 'service.name="{.service}"'
+    samples:
+      match:
+        - '{"error":"timed out","terminatorId":"4mWc7Rt","file":"github.com/openziti/ziti/v2/router/handler_ctrl/validate_terminators_v2.go:109","level":"error","msg":"unable to queue inspect","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: circuit-moved-to-another-path
     title: Controller is rerouting a circuit
@@ -239,7 +290,7 @@ signatures:
       - rerouting circuit # controller/network/network.go
     capture: [circuitId]
     harmless-note: This is harmless if `rerouted circuit` follows; users notice at most a brief pause.
-    meaning: A link on the circuit's path failed, so the circuit is moving to an alternate path.
+    meaning: A link failed or a router reported a forwarding fault, so the controller is recomputing the path.
     causes:
       - cause: A link or router on the path went down.
         check: '`link fault` or `circuit uses link` comes just before, with the `linkId`.'
@@ -249,7 +300,7 @@ signatures:
     see-also: The routers log `link closed`.
 
   - id: circuit-removal-trouble
-    title: Controller could not remove a circuit that no longer exists
+    title: Controller logged an error while removing a circuit
     category: circuits
     severity: info
     program: controller
@@ -268,7 +319,7 @@ signatures:
       - error removing idle circuit which has exceeded max idle time # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
     capture: [circuitId, routerId, error]
     harmless-note: This is almost always harmless, because both ends often close at the same time.
-    meaning: The circuit had already been removed, or its service was deleted.
+    meaning: The circuit had already been removed, or its service or terminator strategy could not be found.
 
   - id: circuit-closed-for-idleness
     title: Controller removed an idle circuit
@@ -300,15 +351,16 @@ signatures:
     program: router
     operation: forward data
     texts:
-      - reported forwarding faults # router/forwarder/faulter.go, from 2.0.0
-      - unable to forward payload # router/handler_xgress/data_plane.go, from 1.7.0
-      - unable to forward control # router/handler_xgress/data_plane.go, from 1.7.0
-      - failed to forward payload # router/xgress_edge/listener.go, from 2.0.0
-      - no xgress edge forwarder for circuit # router/xgress_edge/listener.go, from 2.0.0
+      - reported forwarding faults # router/forwarder/faulter.go
+      - unable to forward payload # router/handler_xgress/data_plane.go
+      - unable to forward control # router/handler_xgress/data_plane.go
+      - failed to forward payload # router/xgress_edge/listener.go
+      - no xgress edge forwarder for circuit # router/xgress_edge/listener.go
       - no edge forwarder found for edge circuit # router/xgress_edge/listener.go, from 1.6.0
       - failed to forward acknowledgement # router/xgress_edge/listener.go, from 1.6.0
       - no edge forwarder found for xgress control # router/xgress_edge/listener.go, from 2.1.0-pre1
       - failed to forward xgress control # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - 'failed to dispatch to fabric: (%s)' # router/xgress_edge/fabric.go
     capture: [circuitId, seq, origin, ctrlId, circuitCount, error]
     harmless-note: This is expected as connections close.
     meaning: >-
@@ -320,5 +372,5 @@ signatures:
         check: a burst of these messages follows the router's startup.
     steps:
       - do: If many appear together, check for a recent router restart.
-    see-also: These messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
+    see-also: Several of these messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
     references: ["https://github.com/openziti/ziti/issues/3337"]

@@ -187,7 +187,7 @@ signatures:
     meaning: >-
       The router falls back to the endpoints in its configuration when it cannot read this file, normally
       `endpoints.yml` (`endpoints` before 1.5) in the same directory. It exits if the directory cannot be created
-      (`failed to initialize`) or, in 1.3 and earlier, if the file is empty.
+      (`failed to initialize`) or, in 1.3.1 and earlier, if the file is empty.
     causes:
       - cause: The file is empty or truncated, for example because the disk filled up.
         check: inspect the file named in `loading controller endpoints from`.

@@ -108,7 +108,12 @@ signatures:
       - cause: There is clock skew between the router and the controller.
         check: compare `timedatectl` on both hosts.
         confirmed-by: [used before issued, not valid yet]
+      - cause: The client presented a token that is not an OpenZiti access token.
+        if: {text: [invalid audience, invalid type]}
     steps:
+      - do: Configure the client to send the access token that the controller issued.
+        run-on: the client's host
+        if: {text: [invalid audience, invalid type]}
       - do: Check the clocks for skew.
         command: '@show-clock'
         run-on: the router's host and the controllers' hosts
@@ -147,7 +152,7 @@ signatures:
         confirmed-by: [timeout]
       - cause: The controller and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
-        confirmed-by: [syncStrategy, sync headers]
+        confirmed-by: [syncStrategy, sync headers, legacy sync logic]
     steps:
       - do: Wait for the automatic retry to log `finished synchronizing api sessions`.
         command: "@log ziti-router | grep 'synchronizing api sessions' | tail -3"
@@ -155,6 +160,9 @@ signatures:
       - do: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
         run-on: the controller's host
+      - do: Upgrade the controller or the router, whichever is older.
+        warning: back up the controller's database first. Restarting a router drops all of its connections.
+        if: {text: [syncStrategy, sync headers, legacy sync logic]}
 
   - id: router-crashed-on-message
     title: Router panicked while handling a controller message
@@ -170,13 +178,8 @@ signatures:
       - could not convert message as session removed # router/state/apiSessionRemoved.go
       - could not convert message as network session updated # router/state/apiSessionUpdated.go
       - could not convert message as network session removed # router/state/sessionRemoved.go
-      - could not create heartbeat runner # router/state/manager.go
-      - could not add heartbeat operation to runner # router/state/manager.go
-      - could not start heartbeat runner # router/state/manager.go
     capture: [error, strategy, msgContentType]
-    meaning: >-
-      The router could not parse a message from a controller or could not start an internal component. It exited,
-      dropping all of its connections.
+    meaning: The router could not parse a message from a controller. It exited, dropping all of its connections.
     causes:
       - cause: The controller and router versions are incompatible.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
@@ -190,6 +193,25 @@ signatures:
         warning: back up the controller databases first. Restarting a router drops all of its connections.
       - do: If the panic recurs with matching versions, report it with the panic message.
     see-also: '`starting ziti router` follows once the router has been restarted.'
+
+  - id: router-heartbeat-runner-panic
+    title: Router panicked while starting its API session heartbeats
+    category: routers
+    severity: critical
+    program: router
+    operation: start a router
+    texts:
+      - could not create heartbeat runner # router/state/manager.go
+      - could not add heartbeat operation to runner # router/state/manager.go
+      - could not start heartbeat runner # router/state/manager.go
+    capture: [error]
+    meaning: The router exited at startup. This is a bug, because an invalid interval falls back to the default.
+    steps:
+      - do: Upgrade the router to the latest version.
+      - do: If the panic recurs, report it with `error` and the stack trace.
+    samples:
+      match:
+        - '{"error":"already running","file":"github.com/openziti/ziti/v2/router/state/manager.go:1363","level":"panic","msg":"could not start heartbeat runner","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: client-ca-unreadable-for-router
     title: Router cannot parse a trusted client CA certificate
@@ -400,6 +422,11 @@ signatures:
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
     see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
+    samples:
+      match:
+        - '{"serviceId":"ZUa5ACoOF","file":"github.com/openziti/ziti/v2/common/router_data_model.go:2056","level":"error","msg":"service not found by id","time":"2026-11-22T20:02:53.424Z"}'
+      no-match:
+        - '{"error":"service not found by id","file":"github.com/openziti/ziti/v2/router/xgress_edge/listener.go:904","level":"error","msg":"access denied","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: policy-copy-not-saved
     title: Router cannot save the router data model to disk

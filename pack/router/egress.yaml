@@ -283,7 +283,8 @@ signatures:
     program: router
     operation: dial a service
     texts:
-      - xgress factory [%s] not found # router/env/registry.go
+      - 'error creating route for [c/%s]: xgress factory [%s] not found' # router/handler_ctrl/route.go
+      - {text: 'xgress factory [%s] not found', generic: true} # router/env/registry.go; also for a listener at startup
       - cannot dial on invalid address [%s] # router/xgress_transport/dialer.go
       - unable to create dialer for [c/%s] # router/handler_ctrl/route.go
     capture: [circuitId, binding, destination, serviceId, error]
@@ -313,6 +314,11 @@ signatures:
           deletion is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications and routers
           manage.
     see-also: The controller logs `unhandled error code`, followed by the reason.
+    samples:
+      match:
+        - '{"error":"error creating route for [c/Qx3k]: xgress factory [tunel] not found","file":"github.com/openziti/ziti/v2/router/handler_ctrl/route.go:130","level":"error","msg":"failure while handling route update","time":"2026-11-22T20:02:53.424Z"}'
+      no-match:
+        - '{"file":"github.com/openziti/ziti/v2/router/router.go:845","level":"fatal","msg":"error getting xgress factory [egde] (xgress factory [egde] not found)","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: route-over-lost-link
     title: Circuit was routed over a link that no longer exists
@@ -322,7 +328,6 @@ signatures:
     operation: dial a service
     texts:
       - invalid link destination %s # router/forwarder/forwarder.go
-      - failed to notify of invalid link # router/forwarder/faulter.go
     capture: [circuitId, ctrlId, linkId, error]
     harmless-note: Isolated occurrences are expected just after a link fails.
     retried: {subject: [linkId]}

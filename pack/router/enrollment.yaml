@@ -154,6 +154,9 @@ signatures:
       - do: Give that user write access to the key's directory, and enroll again with the same token.
         run-on: the router's host
         if: {text: [permission denied]}
+      - do: Correct the `--engine` value, and enroll again with the same token.
+        run-on: the router's host
+        if: {text: [could not parse engine string]}
       - do: Fix the error in the controller's log, and enroll again with the same token.
         if: {text: ['HTTP status [500', 'HTTP status [503']}
       - do: If the token was already used or replaced, issue a new one and enroll with it.

@@ -72,7 +72,7 @@ signatures:
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
-    meaning: The router rejected the dial because it had no usable control channel for the client's API session.
+    meaning: The router rejected the dial because it had no usable control channel.
     causes:
       - cause: >-
           The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
@@ -114,7 +114,7 @@ signatures:
       - 'policy %s [%s] failed due to %s error(s): %s' # router/posture/errors.go, from 0.32.0-alpha-1
       - no access to service, failed %s access check # router/xgress_edge/listener.go, from 1.7.0
       - identity not found by id # common/router_data_model.go
-      - {text: service not found by id, file: common/router_data_model.go} # from 0.32.0-alpha-1
+      - {text: service not found by id, file: router/xgress_edge/listener.go} # from 0.32.0-alpha-1
     capture: [connId, identityId, error]
     harmless-note: This is expected for a few seconds after the identity, service or policy is created.
     retried: {subject: [identityId]}
@@ -179,10 +179,8 @@ signatures:
     steps:
       - do: Restart the client.
         run-on: the client's host
-        warning: restarting drops the client's connections.
       - do: If the error recurs, upgrade the client.
         run-on: the client's host
-        warning: upgrading restarts the client and drops its connections.
       - do: If every client of one router fails, check its data model for stale signing keys.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
@@ -287,7 +285,7 @@ signatures:
       The API session exists, but the router could not verify that the client's certificate belongs to it. The client
       cannot connect.
     causes:
-      - cause: A router older than 2.0.4 does not recognize the signing CA or intermediate that issued the certificate.
+      - cause: The router does not recognize the signing CA or intermediate that issued the certificate.
         check: >-
           only clients that authenticated with one controller fail, or all clients whose CA is not the controllers'
           own.
@@ -298,9 +296,7 @@ signatures:
     steps:
       - do: Restart the client so that it re-authenticates.
         run-on: the client's host
-      - do: >-
-          If the error returns, upgrade the controllers, then the routers one at a time: to 2.0.4 or later, or to the
-          latest 1.x.
+      - do: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
         warning: back up the database first. Upgrading restarts each router and drops its connections.
     see-also: C SDK clients log the same error after `connect rejected:`.
 
@@ -363,19 +359,22 @@ signatures:
       - failure creating circuit # router/xgress_router/request.go
       - failed to send CircuitRequest message (%s) # router/xgress_router/request.go
       - unexpected controller response to circuit request, response content type [%s] # router/xgress_router/request.go
+      - {text: dropping, file: router/xgress_proxy_udp/listener.go}
     retried: {}
     meaning: >-
       A client connected to a `proxy`, `proxy_udp` or `transport` listener, but the router could not create a circuit
       to the configured service.
     causes:
-      - cause: Circuit creation failed for the reason shown in `error creating circuit (…)`.
-      - cause: The router is not connected to a controller.
+      - cause: The reason is shown in `error creating circuit (…)` or `error creating session (…)`.
+      - cause: The router is not connected to a controller, or the controller did not respond.
         check: look for control channel errors in the router's log.
-        if: {text: [ctrl not ready]}
+        if: {text: [ctrl not ready, failed to send CircuitRequest]}
       - cause: The listener is configured with the wrong service name.
         check: review the listener's `service:` option.
     steps:
-      - do: Troubleshoot the reason shown in `error creating circuit (…)`.
+      - do: Restore the router's connection to a controller.
+        if: {text: [ctrl not ready, failed to send CircuitRequest]}
+      - do: Troubleshoot the reason shown in `error creating circuit (…)` or `error creating session (…)`.
       - do: Check that the service in the listener's `service:` option exists.
         command: ziti edge list services 'name="{.service}"'
       - do: If the name is wrong, correct it and restart the router.

@@ -49,6 +49,7 @@ signatures:
     meaning: >-
       The router is stopping cleanly, so any closed-connection errors that follow are harmless. A `signal` of
       `terminated` comes from systemd or `kill`, and `interrupt` from Ctrl-C.
+    see-also: '`router decommissioned` means that the router asked the controller to delete it.'
 
   - id: story-controller-list-changed
     title: Router's controller list or cluster leader changed
@@ -67,5 +68,5 @@ signatures:
     capture: [ctrlId, endpoints, localVersion, remoteVersion, isLeader]
     meaning: >-
       The router received updated controller endpoints or a new leader. `removing old ctrl` means that a controller
-      has left the cluster.
+      has left the cluster or changed its address.
     see-also: If a 1.3.0 or 1.3.1 controller made the router remove every endpoint, see `defect-ziti-2692`.

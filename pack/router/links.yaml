@@ -49,6 +49,8 @@ signatures:
     meaning: Circuits cannot use the link to {target|the peer router} until a dial succeeds.
     resolved-meaning: Circuits could not use the link to {target|the peer router} until a dial succeeded.
     causes:
+      - cause: The peer advertises a malformed link address.
+        if: {text: [error parsing link address]}
       - cause: The peer router is down or restarting.
         check: review the Online column of `ziti fabric list routers`.
         stage: connect
@@ -244,7 +246,6 @@ signatures:
       - error binding link channel # router/xlink_transport/listener.go
       - error accepting incoming Xlink # router/xlink_transport/listener.go
       - error closing partial split link # router/xlink_transport/listener.go, from 0.32.1
-      - error closing link after accept error # router/xlink_transport/dialer.go
     capture: [error, linkId, routerId, routerVersion, connId]
     harmless-note: This is expected for a few seconds while either router or the controller starts.
     retried: {limit: 10m}
@@ -257,7 +258,7 @@ signatures:
         if: {text: [no controller available]}
       - cause: The controller does not recognize the dialing router or its certificate.
         check: the controller logs `router verification failed`.
-        if: {text: [unable to verify link]}
+        if: {text: [unable to verify link], not-text: [no controller available]}
       - cause: The controller did not respond within 10 seconds.
         if: {text: [unable to verify router … for link]}
       - cause: The link listener had just closed, or the peer disconnected.
@@ -341,21 +342,43 @@ signatures:
       - error closing existing link # router/link/link_events.go, from 1.6.7
       - link was re-applied, should not happen, not making any changes # router/link/link_registry.go, from 0.32.1
       - error closing duplicate link # router/link/link_registry.go
+      - error closing xlink listener # router/link/subsystem.go, from 2.1.0-pre2
+      - error closing link after accept error # router/xlink_transport/dialer.go
+    capture: [linkId, linkKey, linkDest, ctrlId, error]
+    meaning: The router hit a minor error while closing or replacing a link or a link listener.
+
+  - id: link-report-not-delivered
+    title: Router could not report a link change to a controller
+    category: routers
+    severity: info
+    program: router
+    operation: establish a link
+    texts:
+      - error sending link fault # router/handler_ctrl/dial.go, until 1.8.0-pre5
+      - failed to notify of invalid link # router/forwarder/faulter.go
       - failed to send router fault when duplicate link detected # router/link/link_registry.go
       - error sending router link message # router/link/link_registry.go
       - error sending router link state message # router/link/link_registry.go, from 1.6.6
       - failed to queue send of router link state message # router/link/link_registry.go, from 1.6.6
       - timeout sending new router links # router/link/link_registry.go, from 0.32.0
       - timeout sending link fault # router/link/link_registry.go, from 0.32.0
-      - error closing xlink listener # router/link/subsystem.go, from 2.1.0-pre2
-    capture: [linkId, linkKey, linkDest, ctrlId, error]
+    capture: [linkId, ctrlId, error]
+    harmless-note: This is expected while a controller restarts.
     meaning: >-
-      The router hit a minor error while closing or replacing a link, or while reporting it to a controller. It
-      retries and recovers automatically.
+      The control channel was down or congested. The controller's link table can be stale until the router retries or
+      reconnects.
+    steps:
+      - do: If this persists, check whether the router is connected to the controller in `ctrlId`.
+        command: ziti fabric inspect connected-routers
+      - do: Once it is connected, validate the router's links against the controller.
+        command: ziti fabric validate router-links 'name="{.router}"'
+    samples:
+      match:
+        - '{"ctrlId":"ctrl1","linkId":"5LXnjQEcgKMM2xT4BFj3pD","file":"github.com/openziti/ziti/v2/router/link/link_registry.go:847","level":"error","msg":"timeout sending link fault","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: link-measurement-and-messages
     aliases: [queue-time-check-skipped]
-    title: Link is congested or delivered a malformed message
+    title: Router could not measure a link's queue time
     category: routers
     severity: info
     program: router
@@ -363,12 +386,27 @@ signatures:
     texts:
       - {text: 'unable to check queue time, too many check already running', file: router/handler_link/bind.go, level: warning}
       - {text: unable to send queue time tracer, file: router/handler_link/bind.go, level: error}
+    capture: [linkId, error]
+    meaning: The router skipped one measurement. Repeated messages for one link indicate congestion.
+
+  - id: link-message-malformed
+    title: Router could not parse a message on a link
+    category: routers
+    severity: info
+    program: router
+    operation: maintain a link
+    texts:
       - error unmarshalling ack # router/handler_link/ack.go
       - {text: error unmarshalling payload, file: router/handler_link/payload.go, level: error}
       - unexpected error marshalling control instance # router/handler_link/control.go
       - no circuit id in payload # router/metrics/peekhandler.go, from 1.1.17
       - Failed to unmarshal payload # router/metrics/peekhandler.go
-    capture: [linkId, error]
-    meaning: >-
-      The router skipped a queue time measurement or dropped a message that it could not parse. Repeated `queue time`
-      messages for one link indicate congestion.
+    capture: [linkId, routerId, error]
+    meaning: A payload, acknowledgment or control message was malformed, so it was dropped or left out of usage metrics.
+    steps:
+      - do: If this recurs, compare the versions of the routers at both ends of the link.
+        command: ziti fabric list routers
+      - do: If the versions match, report the message as a bug.
+    samples:
+      match:
+        - '{"linkId":"5LXnjQEcgKMM2xT4BFj3pD","routerId":"r9Kd","file":"github.com/openziti/ziti/v2/router/handler_link/ack.go:49","level":"error","msg":"error unmarshalling ack","time":"2026-11-22T20:02:53.424Z"}'
