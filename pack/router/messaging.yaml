@@ -27,20 +27,34 @@ signatures:
         command: ziti fabric inspect metrics
 
   - id: router-without-controller-list
-    title: Router could not refresh cluster members or ignored a message
+    title: Router could not request the cluster members from the leader
     category: circuits
     severity: info
     program: router
     operation: update controller endpoints
     texts:
       - error sending request for latest cluster members to leader # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.0-pre1
+    capture: [ctrlId, error]
+    harmless-note: Isolated occurrences are harmless.
+    meaning: The router repeats the request every 30 seconds, and uses the controllers that it knows until then.
+
+  - id: router-ignored-controller-message
+    title: Router ignored a message from a controller
+    category: circuits
+    severity: info
+    program: router
+    operation: synchronize network state
+    texts:
       - got peer state change message for myself, ignoring # router/handler_ctrl/peer_state.go
       - unknown setting type, ignored # router/handler_ctrl/settings.go
-    capture: [ctrlId, routerId, error]
-    harmless-note: Isolated occurrences are harmless.
+      - unhandled fault subject # router/handler_ctrl/fault.go
+      - older syncId [%s], ignoring # router/state/apiSessionAdded.go
+    capture: [routerId, subject]
     meaning: >-
-      A request to the leader for the member list failed and is retried after 30 seconds, or the router received a
-      message that does not apply to it.
+      The message was outdated, described the router itself or had a type that this router version does not handle.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/router/handler_ctrl/settings.go:59","level":"error","msg":"unknown setting type, ignored","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: link-news-not-passed-on
     title: Controller could not forward a link fault to a router
@@ -51,26 +65,58 @@ signatures:
     texts:
       - failed to forward link fault to other router # controller/handler_ctrl/fault.go
       - failed to send link fault to router on link removal # controller/network/network.go
-      - link not for router # controller/network/network.go
-      - unexpected subject (%s) # controller/handler_ctrl/fault.go
     capture: [linkId, routerId, faultDestRouterId, error]
     harmless-note: This is expected when a router disconnects.
     meaning: The router was not notified of the failed link, but detects the failure itself.
 
+  - id: link-latency-from-other-router
+    title: Controller ignored a link latency report
+    category: circuits
+    severity: info
+    program: controller
+    operation: synchronize network state
+    texts:
+      - link not for router # controller/network/network.go
+    meaning: >-
+      A router reported latency for a link between two other routers, so the controller left the link's cost
+      unchanged.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/network/network.go:1215","level":"warning","msg":"link not for router","time":"2026-11-22T20:02:53.424Z"}'
+
   - id: link-fault-trouble-at-router
-    title: Router could not act on a link fault or dial request
+    title: Router could not close a faulted link
     category: circuits
     severity: info
     program: router
     operation: synchronize network state
     texts:
       - failure closing link # router/handler_ctrl/fault.go
-      - unhandled fault subject # router/handler_ctrl/fault.go
-      - invalid Xlink dialers configuration # router/handler_ctrl/dial.go, until 1.8.0-pre5
-    capture: [linkId, subject, error]
+    capture: [linkId, error]
     harmless-note: This is almost always harmless because the link is already closed.
-    meaning: >-
-      The router failed to close its end of a faulted link or, in 1.x, to dial a link that the controller requested.
+    meaning: The controller reported a link fault, and closing this end of the link returned an error.
+
+  - id: router-has-no-link-dialer
+    title: Router cannot dial a link because it has no link dialer
+    category: circuits
+    severity: info
+    program: router
+    operation: establish a link
+    texts:
+      - invalid Xlink dialers configuration # router/handler_ctrl/dial.go, until 1.8.0-pre5
+    capture: [linkId]
+    harmless-note: This is harmless if the router is meant only to accept links.
+    meaning: A controller asked this 1.x router to dial a link, but its configuration has no `link.dialers` entry.
+    steps:
+      - do: 'If the router should dial links, add a `binding: transport` entry under `link.dialers`.'
+        run-on: the router's host
+      - do: Restart the router to apply the change.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/router/handler_ctrl/dial.go:55","level":"error","msg":"invalid Xlink dialers configuration","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: client-connection-news-not-sent
     title: Router could not send connect events to a controller
@@ -80,11 +126,27 @@ signatures:
     operation: report to a controller
     texts:
       - error sending connect events # router/xgress_edge/connections.go, from 1.2.0
-      - {text: failed to close channel, file: router/xgress_edge/listener.go, level: error} # from 2.0.0-pre1
-      - could not close channel during api session removal # router/xgress_edge/connections.go
     capture: [ctrlId, error]
     harmless-note: This is expected when a controller restarts.
     meaning: "`ziti edge list identities` may show connected clients as offline until the router's next full sync."
+
+  - id: client-channel-not-closed
+    title: Router hit an error while disconnecting a client
+    category: circuits
+    severity: info
+    program: router
+    operation: close a connection
+    texts:
+      - {text: failed to close channel, file: router/xgress_edge/listener.go, level: error} # from 2.0.0-pre1
+      - could not close channel during api session removal # router/xgress_edge/connections.go
+      - failed to close conn # router/state/manager.go, from 1.7.0
+    capture: [connId, error]
+    meaning: >-
+      The client's identity was deleted or disabled, or its session was removed, and closing its connection returned
+      an error.
+    samples:
+      match:
+        - '{"error":"use of closed network connection","file":"github.com/openziti/ziti/router/xgress_edge/connections.go:672","level":"error","msg":"could not close channel during api session removal","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: route-status-contradicts-itself
     title: Controller received an inconsistent route result
@@ -96,8 +158,6 @@ signatures:
       - 'route status success and error code differ. Success: %s ErrorCode: %s' # controller/network/routesender.go
       - error reading attempt number from route result # controller/handler_ctrl/route_result.go
       - missing attempt header in route result # controller/handler_ctrl/route_result.go
-      - error generating create circuit response # controller/handler_edge_ctrl/create_circuit.go, from 0.32.2
-      - error generating create circuit v3 response # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, circuitId, error]
     meaning: A router's response to a route request was incomplete or contradictory.
     causes:
@@ -105,7 +165,7 @@ signatures:
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
 
   - id: controller-cannot-read-message
-    title: Controller could not unmarshal a message
+    title: Controller could not decode a message
     category: circuits
     severity: info
     program: controller
@@ -127,7 +187,6 @@ signatures:
       - failed to unmarshal verify link message # controller/handler_ctrl/verify_router.go
       - unexpected error unmarshalling alert # controller/handler_ctrl/alert.go, from 1.7.0
       - could not convert message to ConnectEvents # controller/handler_edge_ctrl/connect_events.go, from 1.2.0
-      - failed to create connect events pool # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
       - could not unmarshal CreateCircuitRequest # controller/handler_edge_ctrl/create_circuit.go
       - could not decode CreateCircuitRequest # controller/handler_edge_ctrl/create_circuit_v2.go, from 0.32.2
       - could not decode CreateCircuitV3Request # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
@@ -151,8 +210,9 @@ signatures:
       - unable to unmarshall validate terminators v2 response # controller/network/router_messaging.go, from 0.31.1
       - failed to unmarshal request # controller/handler_mgmt/validate_circuits.go, from 1.1.8
       - {text: unexpected error (%s), file: common/pb/ctrl_pb/decoder.go, level: error}
+      - unexpected subject (%s) # controller/handler_ctrl/fault.go
     capture: [routerId, error]
-    meaning: The controller dropped a malformed request from a router, a peer controller or the CLI without responding.
+    meaning: The controller dropped a malformed or unrecognized message from a router, a peer controller or the CLI.
     causes:
       - cause: The sender and controller versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
@@ -176,6 +236,25 @@ signatures:
       match:
         - '{"error":"cannot queue: pool shutdown","file":"github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:80","level":"error","msg":"failed to queue connect events for processing","time":"2026-11-22T20:02:53.424Z"}'
 
+  - id: connect-events-pool-not-created
+    title: Controller could not create a connect events pool and exited
+    category: circuits
+    severity: critical
+    program: controller
+    operation: handle a request
+    texts:
+      - failed to create connect events pool # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
+    capture: [routerId, error]
+    meaning: When a router connected, the controller could not create the worker pool for that router's connect events.
+    steps:
+      - do: Start the controller if systemd has not already restarted it.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+      - do: Report the error as a bug; no setting causes it.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:57","level":"fatal","msg":"failed to create connect events pool","routerId":"Xq3TbW9k","time":"2026-11-22T20:02:53.424Z"}'
+
   - id: router-cannot-read-message
     title: Router could not unmarshal a message
     category: circuits
@@ -195,19 +274,42 @@ signatures:
       - failed to unmarshal SubscribeToServiceUpdates # router/xgress_edge/listener.go, from 2.1.0-pre1
       - failed to unmarshal xgress payload # router/xgress_edge/listener.go, from 1.6.0
       - failed to unmarshal xgress control from sdk # router/xgress_edge/listener.go, from 2.1.0-pre1
-      - failed to unmarshal config data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
-      - failed to unmarshal app data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
       - error unmarshalling create tunnel terminator response # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
-    capture: [connId, configId, identity, error]
-    meaning: >-
-      The router dropped a malformed request from a controller or client. If the message mentions `config data`, the
-      built-in tunneler cannot use one service's config.
+      - could not unmarshal validate data state request # router/state/validate.go, from 1.3.0
+    capture: [connId, error]
+    meaning: The router dropped a malformed message from a controller or client.
     causes:
       - cause: The sender and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
       - do: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers
+
+  - id: router-tunneler-data-unreadable
+    title: Router tunneler could not parse a service config or app data
+    category: circuits
+    severity: info
+    program: router
+    operation: run a router's tunneler
+    texts:
+      - failed to unmarshal config data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
+      - failed to unmarshal app data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
+    capture: [configId, identity, error]
+    meaning: >-
+      The config in `configId`, or the `appData` of the router's identity, is not a JSON object. The built-in tunneler
+      continues without it.
+    steps:
+      - do: Inspect the config's `data`.
+        command: ziti edge list configs 'id="{configId}"' -j
+        if: {text: [config data]}
+      - do: Inspect the `appData` of the router's identity.
+        command: ziti edge list identities 'id="{identity}"' -j
+        if: {text: [app data]}
+      - do: Replace the invalid value with a JSON object.
+        always: true
+    samples:
+      match:
+        - '{"error":"unexpected end of JSON input","file":"github.com/openziti/ziti/router/xgress_edge_tunnel/tunneler.go:201","level":"error","msg":"failed to unmarshal config data","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: controller-answer-not-sent
     title: Controller could not send a response to a router
@@ -232,11 +334,12 @@ signatures:
       - unable to respond to inspect request(%s) # controller/handler_ctrl/inspect.go
       - unexpected error marshalling response (%s) # controller/handler_ctrl/inspect.go
       - error marshalling unroute to router for circuit # controller/handler_ctrl/circuit_confirmation.go
+      - error generating create circuit response # controller/handler_edge_ctrl/create_circuit.go, from 0.32.2
+      - error generating create circuit v3 response # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, terminatorId, token, error]
     harmless-note: This is expected when a router disconnects.
     meaning: >-
-      The controller completed the request, usually a terminator operation, but the response was lost. The router can
-      safely retry.
+      The controller handled the request, usually a terminator operation, but could not encode or send the response.
 
   - id: destination-exists
     title: Circuit destination already exists on the router
@@ -278,12 +381,13 @@ signatures:
       - scanner disabled # router/forwarder/forwarder.go
       - {text: exited, file: router/forwarder/faulter.go, level: error}
       - {text: exited, file: router/forwarder/scanner.go, level: warning}
+      - nil faulter, cannot accept forwarding fault report # router/forwarder/forwarder.go
     harmless-note: This is expected at shutdown, although `exited` is logged as an error.
-    meaning: The background task exited because the router is shutting down or the configuration disables it.
+    meaning: The background task is not running because the router is shutting down or was started without it.
 
   - id: operator-hung-up
     aliases: [router-check-answer-lost]
-    title: CLI disconnected before the response was sent
+    title: Response to an inspect, validate or stream command was not sent
     category: circuits
     severity: info
     program: common
@@ -321,11 +425,12 @@ signatures:
       - unexpected error sending ValidateTerminatorsResponse # controller/handler_mgmt/validate_terminators.go, from 0.31.1
       - unexpected error serializing InspectResponse # controller/handler_peer_ctrl/inspect.go, router/inspect/inspect.go
       - unexpected error sending InspectResponse # same source
-      - could not unmarshal validate data state request # router/state/validate.go, from 1.3.0
       - failed to send validate router data model response # router/state/validate.go, from 1.3.0
     capture: [error]
-    harmless-note: This is always harmless.
-    meaning: A `ziti fabric validate`, `inspect` or `stream` command was interrupted before it finished.
+    harmless-note: Only the output of that command is affected.
+    meaning: >-
+      Usually, a `ziti fabric validate`, `inspect` or `stream` command was interrupted before it finished. With
+      `serializing` or `unmarshalling`, the response could not be encoded instead.
 
   - id: router-news-to-client-not-sent
     title: Router could not send an update to a client
@@ -345,13 +450,27 @@ signatures:
       - failed to send incremental ServiceChangeSet # router/xgress_edge/listener.go, from 2.1.0-pre1
       - 'failed to send error: %s' # router/xgress_edge/listener.go, from 1.8.0-pre4
       - error responding to token update request with success # router/xgress_edge/listener.go, from 1.1.1
+    capture: [connId, error]
+    harmless-note: This is harmless; the client receives the full state when it reconnects.
+    meaning: >-
+      The router could not send a service update, posture state or token refresh response, usually because the client
+      had disconnected.
+
+  - id: router-trace-request-failed
+    title: Router could not complete a trace request
+    category: circuits
+    severity: info
+    program: router
+    operation: inspect the network
+    texts:
       - {text: ctrl error (%s), file: router/handler_ctrl/toggle_pipe_traces.go}
       - failed to send response to toggle pipe traces # router/handler_ctrl/toggle_pipe_traces.go
       - error sending trace error response # router/forwarder/forwarder.go
       - unable to send trace error response as destination for source not found # router/forwarder/forwarder.go
-      - nil faulter, cannot accept forwarding fault report # router/forwarder/forwarder.go
-    capture: [connId, circuitId, error]
-    harmless-note: This is harmless; the client receives the full state when it reconnects.
+    capture: [circuitId, error]
     meaning: >-
-      The client disconnected before the router could send a service update, posture state, or token refresh or trace
-      response.
+      A request to toggle pipe traces was invalid, or the response to it or to a traceroute could not be sent. Only
+      the trace is affected.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/router/handler_ctrl/toggle_pipe_traces.go:100","level":"error","msg":"failed to send response to toggle pipe traces","time":"2026-11-22T20:02:53.424Z"}'

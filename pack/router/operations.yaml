@@ -50,12 +50,12 @@ signatures:
     causes:
       - cause: A `healthChecks` setting is invalid, such as an interval of 0.
         check: run `grep -n -A10 healthChecks CONFIG`.
-        if: {text: [health checker, health checks]}
+        if: {text: [health checker]}
     steps:
       - do: Find the `healthChecks` section, and remove it to use the defaults.
         command: sudo grep -n -A10 healthChecks {.config|the configuration file}
         run-on: the router's host
-        if: {text: [health checker, health checks]}
+        if: {text: [health checker]}
       - do: Start the router if systemd has not already restarted it.
         always: true
         command: '@start ziti-router'
@@ -107,7 +107,7 @@ signatures:
     see-also: If the proxy is required, `unable to connect controller` follows.
 
   - id: controller-could-not-connect-to-router
-    title: Router rejected an inbound control channel
+    title: Router could not set up an inbound control channel
     category: routers
     severity: warning
     program: router
@@ -119,7 +119,8 @@ signatures:
     harmless-note: One occurrence is expected after a dropped connection.
     retried: {limit: 10m}
     meaning: >-
-      A controller dialed this router's `ctrl.listeners` port (2.0 and later), but the connection was not accepted.
+      The router could not accept a controller's connection to its `ctrl.listeners` port (2.0 and later), or could not
+      build the hello message for it.
     causes:
       - cause: The router already has an outbound control channel to that controller.
         if: {text: [already connected on another channel]}
@@ -167,8 +168,7 @@ signatures:
     texts:
       - registry rejected ApplyController # router/state/router_config_subscriber.go, from 2.1.0-pre1
       - registry rejected RemoveController # router/state/router_config_subscriber.go, from 2.1.0-pre1
-      - local config at unsupported version; nothing applied (likely a programming error in the YAML translator) # router/managedconfig/registry.go, from 2.1.0-pre1
-    capture: [configType, baseType, version, supported, error]
+    capture: [configType, error]
     meaning: The router rejected a config sent by the controller and kept its current settings.
     causes:
       - cause: This router version does not support the config type.
@@ -185,6 +185,26 @@ signatures:
         warning: upgrading restarts the router and drops its connections.
     see-also: >-
       Configs that are accepted but fail to apply appear only in the controller's `managed config […]` alert events.
+
+  - id: router-local-config-not-applied
+    title: Router cannot apply a section of its local configuration
+    category: routers
+    severity: warning
+    program: router
+    operation: load the configuration
+    texts:
+      - local config at unsupported version; nothing applied (likely a programming error in the YAML translator) # router/managedconfig/registry.go, from 2.1.0-pre1
+    capture: [baseType, version, supported]
+    meaning: >-
+      The router translated the section for `baseType` to a version that it does not support, which is a bug. It
+      applies neither that section nor a controller-managed config of the same type.
+    steps:
+      - do: Return to the last router version that worked.
+        run-on: the router's host
+      - do: Report the message as a bug, including `baseType`, `version` and `supported`.
+    samples:
+      match:
+        - '{"baseType":"router.link","file":"github.com/openziti/ziti/v2/router/managedconfig/registry.go:542","level":"error","msg":"local config at unsupported version; nothing applied (likely a programming error in the YAML translator)","time":"2026-11-22T20:02:53.424Z","version":2}'
 
   - id: router-settings-ignored
     title: Router ignored an invalid setting
@@ -275,14 +295,27 @@ signatures:
       - error during heartbeat runner # router/state/manager.go
       - failed to marshal validate sessions request # router/state/manager.go
       - {text: failed to send validate sessions request, file: router/state/manager.go, level: error}
-      - failed to close conn # router/state/manager.go, from 1.7.0
+    capture: [error]
+    meaning: >-
+      A routine session heartbeat or validation failed. If heartbeats fail for 30 minutes, clients with legacy API
+      sessions may have to re-authenticate.
+
+  - id: router-token-update-skipped
+    title: Router skipped a connection during a token update
+    category: routers
+    severity: info
+    program: router
+    operation: refresh an API session
+    texts:
       - api session not found in channel user data # router/state/manager.go, from 1.8.0-pre4
       - api session claims not found in channel user data for OIDC api session type # router/state/manager.go, from 1.8.0-pre4
-      - older syncId [%s], ignoring # router/state/apiSessionAdded.go
-    capture: [identityId, connId, error]
+    capture: [identityId, chId]
     meaning: >-
-      A routine session heartbeat, validation or cleanup failed and will be retried. If heartbeats fail for 30
-      minutes, clients with legacy API sessions may have to re-authenticate.
+      One of the identity's connections has no API session data, so the router did not apply the refreshed token to
+      it.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/v2/router/state/manager.go:762","identityId":"Hk2mPq7Ra","level":"error","msg":"api session not found in channel user data","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: alert-not-delivered
     title: Router could not deliver an alert
@@ -305,9 +338,23 @@ signatures:
     texts:
       - unable to marshal Listeners for UpdateLinkListeners # router/router.go, from 2.1.0-pre2
       - failed to send UpdateLinkListeners to controller # router/router.go, from 2.1.0-pre2
-      - unable to request service list update, no controllers connected # router/xgress_edge_tunnel/servicepoll.go, older releases
     capture: [ctrlId, error]
     meaning: The controller will receive the new link addresses when the router next connects.
+
+  - id: old-router-service-poll-skipped
+    title: Router tunneler could not refresh its services without a controller
+    category: routers
+    severity: info
+    program: router
+    operation: refresh the service list
+    texts:
+      - unable to request service list update, no controllers connected # router/xgress_edge_tunnel/servicepoll.go, older releases
+    meaning: >-
+      The router has no control channel, so its 1.x built-in tunneler keeps its current services until a later poll
+      succeeds.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/router/xgress_edge_tunnel/servicepoll.go:130","level":"warning","msg":"unable to request service list update, no controllers connected","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: controller-connection-leftovers
     title: Router hit an error while closing a control channel
@@ -320,11 +367,25 @@ signatures:
       - error closing displaced control channel # router/env/ctrls.go, from 2.1.0-pre2
       - error closing control channel # router/env/ctrls.go, from 2.0.0-pre4, until 2.1.0-pre1
       - error closing channel to controller # router/env/ctrls.go
+    capture: [ctrlId, displacedCh, error]
+    meaning: The router was discarding a failed, replaced or removed control channel, and closing it returned an error.
+
+  - id: router-shutdown-incomplete
+    title: Router did not shut down cleanly
+    category: routers
+    severity: info
+    program: router
+    operation: shut down
+    texts:
       - error encountered during shutdown # router/router.go
       - timed out draining managed-config reconcile pool during close # router/managedconfig/registry.go, from 2.1.0-pre1
       - timed out waiting for managed-config reconcile pool to become idle # router/managedconfig/registry.go, from 2.1.0-pre1
-    capture: [ctrlId, displacedCh, error]
-    meaning: The connection was already closed, or the router shut down without waiting for a pending task.
+    capture: [error]
+    meaning: >-
+      A component returned an error while closing, or the router stopped waiting for a pending managed config change.
+    samples:
+      match:
+        - '{"error":"use of closed network connection","file":"github.com/openziti/ziti/router/router.go:404","level":"error","msg":"error encountered during shutdown","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-default-used
     aliases: [router-side-heartbeat-default, router-side-no-controller-yet]
@@ -338,11 +399,23 @@ signatures:
       - unable to get interface for ctrl listener bind address # router/env/config.go, from 2.0.0-pre4
       - 'the db property was not set, using default for cached data model: %s' # router/env/config_edge.go, from 0.32.0-alpha-1
       - 'Invalid heartbeat interval [%s] (min: %s, max: %s), setting to default [%s]' # router/env/config_edge.go
-      - this router is configured to use different hostnames for different edge listeners. If the controller is v0.26.3 or earlier this is not supported. Advertise %s will be used for all protocols # router/state/hello.go, from 0.32.0
     capture: [addr, error]
     meaning: >-
       These startup messages are expected when an optional setting is omitted or a listener binds 0.0.0.0. `Invalid
       heartbeat interval [0]` means that no interval is set.
+
+  - id: router-edge-hostnames-differ
+    title: Router's edge listeners advertise different hostnames
+    category: routers
+    severity: info
+    program: router
+    operation: load the configuration
+    texts:
+      - this router is configured to use different hostnames for different edge listeners. If the controller is v0.26.3 or earlier this is not supported. Advertise %s will be used for all protocols # router/state/hello.go, from 0.32.0
+    meaning: This matters only with a controller on 0.26.3 or earlier, which uses one hostname for all of the listeners.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/router/state/hello.go:54","level":"warning","msg":"this router is configured to use different hostnames for different edge listeners. If the controller is v0.26.3 or earlier this is not supported. Advertise er1.example.com:3022 will be used for all protocols","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-debug-commands
     title: Router state was changed with `ziti agent router`

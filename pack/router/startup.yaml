@@ -26,7 +26,12 @@ signatures:
         if: {text: [permission denied]}
       - cause: A file is empty or truncated, for example because the disk filled up.
         check: inspect it with `ls -l`.
+      - cause: The `identity` section or its `key` setting is missing.
+        if: {text: [identity section not found, no key specified]}
     steps:
+      - do: Add the `identity` section, with the paths of the router's `cert`, `server_cert`, `key` and `ca` files.
+        run-on: the affected host
+        if: {text: [identity section not found, no key specified]}
       - do: Check that the identity files exist and who owns them.
         command: '@list-data ziti-router'
         run-on: the affected host
@@ -59,6 +64,7 @@ signatures:
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
       - do: Start the router if systemd has not already restarted it.
+        always: true
         command: '@start ziti-router'
         run-on: the affected host
     see-also: >-
@@ -129,9 +135,6 @@ signatures:
       - port number for [listeners[%s].options.advertise] for edge binding could not be parssed # router/env/config_edge.go
       - required value [listeners[%s].options.advertise]for edge binding was not found # router/env/config_edge.go
       - required value [listeners[%s].options] for edge binding not found # router/env/config_edge.go
-      - expected map as edge configuration # router/env/config_edge.go
-      - expected map as transport configuration # router/env/config_edge.go
-      - '[listener] must provide [binding] (%s)' # router/env/config.go
     capture: [error]
     meaning: >-
       An `edge` section requires a valid edge listener, so the router exited. Any index in the message counts
@@ -149,14 +152,41 @@ signatures:
         run-on: the affected host
       - do: >-
           If the router should not serve clients, move `edge.csr` to the top level, and remove `edge` and its listener.
+          Before 1.5.4, the built-in tunneler requires `edge`.
         run-on: the affected host
-        warning: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. An `advertise` value with no port instead causes an
       `index out of range` panic in `parseEdgeListenerOptions`.
+
+  - id: router-config-section-malformed
+    title: Router configuration has a malformed edge, transport or listeners section
+    category: routers
+    severity: critical
+    program: router
+    operation: load the configuration
+    texts:
+      - expected map as edge configuration # router/env/config_edge.go
+      - expected map as transport configuration # router/env/config_edge.go
+      - '[listener] must provide [binding] (%s)' # router/env/config.go
+    capture: [error]
+    meaning: The router exited because `edge` or `transport` is not a map, or a `listeners` entry has no `binding`.
+    steps:
+      - do: 'Rewrite the section named in the message as indented `key: value` lines.'
+        run-on: the affected host
+        if: {text: [expected map]}
+      - do: Add `binding`, such as `edge` or `tunnel`, to the `listeners` entry shown in the message.
+        run-on: the affected host
+        if: {text: [must provide]}
+      - do: Start the router if systemd has not already restarted it.
+        always: true
+        command: '@start ziti-router'
+        run-on: the affected host
+    samples:
+      match:
+        - '{"error":"expected map as transport configuration","file":"github.com/openziti/ziti/ziti/run/run_router.go:72","level":"error","msg":"error loading ziti router config","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-controller-address-invalid
     title: Router configuration has an invalid ctrl endpoint or bind address
@@ -170,6 +200,7 @@ signatures:
       - '[ctrl/endpoints] value at position %s is not a string. value: %s' # router/env/config.go
       - cannot parse [ctrl/endpoints], must be list # router/env/config.go
       - cannot parse [ctrl/bind] (%s) # router/env/config.go
+      - cannot parse [ctrl/bind] (no network interface found for %s) # router/env/config.go
     capture: [error]
     meaning: >-
       The router exited because it could not parse a controller endpoint or find the interface named in `ctrl.bind`.
@@ -260,7 +291,6 @@ signatures:
       - error initializing router plugin at %s # router/router.go
       - error registering edge in framework (%s) # router/router.go, from 1.6.8
       - error registering edge tunnel in framework (%s) # router/router.go, from 1.6.8
-      - 'could not load config: %s' # ziti-router/subcmd/enrollgw.go, older releases
       - error loading configuration # ziti-router/subcmd/run.go, older releases
       - error loading ziti-router config # ziti-router/subcmd/run.go, older releases
       - {text: "startup error", file: ziti/run/run_router.go} # older releases
@@ -273,12 +303,33 @@ signatures:
         if: {text: [plugin]}
       - cause: The `web` section, used for health checks, is invalid.
         confirmed-by: [web, bindPoint]
+      - cause: The configuration file is unreadable or invalid.
+        if: {text: [error loading]}
     steps:
-      - do: Fix the port, plugin or `web` setting named at the end of the message.
+      - do: Fix the file, port, plugin or setting named at the end of the message.
         run-on: the affected host
       - do: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+
+  - id: router-enroll-config-not-loaded
+    title: Router enrollment cannot load the configuration
+    category: routers
+    severity: error
+    program: router
+    operation: enroll a router
+    texts:
+      - 'could not load config: %s' # ziti-router/subcmd/enrollgw.go, older releases
+    meaning: >-
+      `ziti router enroll` exited before contacting the controller, so the enrollment token has not been used.
+    steps:
+      - do: Correct the setting named at the end of the message.
+        run-on: the affected host
+      - do: Run the enrollment again with the same token.
+        run-on: the affected host
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/ziti/router/enrollgw.go:59","level":"panic","msg":"could not load config: error parsing configuration: invalid value","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-link-port-not-opened
     aliases: [router-side-start-failed]
@@ -306,8 +357,12 @@ signatures:
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: [permission denied]}
       - cause: The link configuration itself is invalid.
-        if: {text: [apply local link config], not-text: [listen]}
+        if: {text: [apply local link config], not-text: ['listen: ']}
     steps:
+      - do: Correct the `link` setting named in the message.
+        command: sudo grep -n -A12 '^link' {.config|the configuration file}
+        run-on: the affected host
+        if: {text: [apply local link config], not-text: ['listen: ']}
       - do: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
         run-on: the affected host

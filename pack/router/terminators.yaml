@@ -115,7 +115,7 @@ signatures:
     see-also: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
   - id: terminator-request-for-foreign-one
-    title: Router tried to modify a terminator that it does not own
+    title: Controller rejected a router's change to a terminator
     category: circuits
     severity: warning
     program: controller
@@ -161,14 +161,16 @@ signatures:
       - failed to send RemoveTerminatorsRequest message # router/xgress_router/request.go
       - failed to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
       - no controller available, unable to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
+      - failed to remove terminator after edge session was removed # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
+      - error while removing tunnel terminator # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
     capture: [terminatorId, ctrlId, error]
     harmless-note: This is expected for a few minutes after many hosting applications restart.
     harmless:
       - {stop: 30s}
     retried: {limit: 10m}
     meaning: >-
-      A hosting application disconnected, but the request to delete its terminator failed. Dials can be routed to the
-      dead terminator until a retry succeeds.
+      A service is no longer hosted, but the request to delete its terminator failed. Dials can be routed to the dead
+      terminator until it is deleted.
     causes:
       - cause: The router is not connected to a controller.
         confirmed-by: [no controller available]
@@ -182,8 +184,10 @@ signatures:
       - do: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
         run-on: any controller's host
-      - do: Start the controller or restore quorum; the router retries automatically.
-    see-also: Dials fail with `host for terminator address … not found`.
+      - do: Start the controller or restore quorum.
+    see-also: >-
+      Dials fail with `host for terminator address … not found`. The router retries after `remove terminator failed`
+      or `unable to queue`. Otherwise, delete what remains with `ziti fabric validate terminators --fix-invalid`.
 
   - id: host-silent-after-registration
     title: Router closed a terminator after its post-create inspect timed out
@@ -241,7 +245,7 @@ signatures:
     see-also: The hosting application's listener closes with `bind access lost`.
 
   - id: host-token-refused
-    title: 'Router rejected a bind: invalid service session token'
+    title: 'Router rejected a bind: invalid session'
     category: circuits
     severity: error
     program: router
@@ -267,7 +271,6 @@ signatures:
         warning: restarting drops the application's connections.
       - do: If the error recurs, upgrade the application.
         run-on: the hosting tunneler's host
-        warning: upgrading restarts the application and drops its connections.
     see-also: The hosting application's bind fails with the same error.
 
   - id: old-host-could-not-register
@@ -308,8 +311,6 @@ signatures:
       - stopping attempts to establish terminator, service not hostable # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - timeout waiting for response to create terminator request for terminator %s on service %s # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - {text: failed to authenticate, file: router/xgress_edge_tunnel/fabric.go, level: error} # until 1.8.0-pre5
-      - failed to remove terminator after edge session was removed # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
-      - error while removing tunnel terminator # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - failed to send service list request to controller # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
     capture: [service, routerId, terminatorId, ctrlId, error]
     harmless-note: This is expected while the controller restarts.
@@ -329,7 +330,7 @@ signatures:
         confirmed-by: [timeout waiting for response]
     steps:
       - do: Fix the problem shown in the `error` field; the router retries with backoff.
-      - do: Once the cause is fixed, restart the router. It has stopped retrying, usually after 15 minutes of failures.
+      - do: If the router should still host the service, restart it. It stops retrying after 15 minutes of failures.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.

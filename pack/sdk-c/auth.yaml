@@ -64,7 +64,6 @@ signatures:
       - '%s: no api session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - '%s: no session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - 'OIDC authorization failed: %s' # ziti-sdk-c/library/oidc.c
-      - 'auth provider is not available: %s' # ziti-sdk-c/library/ziti.c
       - 'error refreshing current api session immediately after auth query processing: err[%s]' # ziti-sdk-c/library/ziti.c, older releases
       - failed to get session from ctrl[%s] %s[%s] %s # ziti-sdk-c/library/ziti.c, older releases
       - failed to get api session from ctrl[%s] api_session_state[%s] %s[%s] %s # ziti-sdk-c/library/ziti.c, until 1.0
@@ -179,8 +178,8 @@ signatures:
     harmless-note: A burst is expected about once a night or after sleep.
     retried: {limit: 10m}
     meaning: >-
-      A periodic request for services, edge routers or identity data failed, so the client may be using stale data.
-    resolved-meaning: A periodic request for services, edge routers or identity data failed.
+      A request for services, edge routers, or identity or session data failed, so the client may be using stale data.
+    resolved-meaning: A request for services, edge routers, or identity or session data failed.
     causes:
       - cause: The API session expired while the device was asleep or offline.
       - cause: The controller lost the API session in a restart or restore.
@@ -234,7 +233,7 @@ signatures:
       OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
   - id: client-login-renewal-failed
-    title: Client could not refresh its API session or OIDC token
+    title: Client could not get or refresh its API session or OIDC token
     category: clients
     severity: warning
     program: sdk-c
@@ -267,6 +266,22 @@ signatures:
         versions: '>=1.3'
     see-also: C SDK 1.18.5 fixed stuck OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
+  - id: client-token-has-no-lifetime
+    title: Client received an OIDC token without a lifetime
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: refresh an API session
+    texts:
+      - '`expires_in` is missing from response' # ziti-sdk-c/library/oidc.c, older releases
+    meaning: The token response has no `expires_in`, so the client uses the token but does not schedule its refresh.
+    steps:
+      - do: If the identity loses its services when the token expires, upgrade the client.
+        run-on: the client
+    samples:
+      match:
+        - '(7)[       12.000]   ERROR ziti-sdk:oidc.c:573 oidc_client_set_tokens() oidc[internal] `expires_in` is missing from response'
+
   - id: client-clock-wrong
     title: Clock skew between the client and the controller
     category: clients
@@ -275,13 +290,7 @@ signatures:
     operation: authenticate
     texts:
       - local clock is %s seconds %s UTC (as reported by controller) # ziti-sdk-c/library/legacy_auth.c
-      - session expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
-      - api session is already expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
     capture: [seconds]
-    harmless-note: '`session expired according to local clock` is expected after a long sleep.'
-    harmless:
-      - {when: {msg: session expired according to local clock}}
-      - {when: {msg: api session is already expired according to local clock}}
     meaning: >-
       API sessions may appear to expire early or late, and valid certificates may be treated as expired or not yet
       valid.
@@ -298,6 +307,23 @@ signatures:
         run-on: the host with the wrong clock
         warning: >-
           moving a controller's clock forward can expire API sessions immediately, forcing clients to re-authenticate.
+
+  - id: client-session-expired-locally
+    title: API session has expired according to the client's clock
+    category: clients
+    severity: info
+    program: sdk-c
+    operation: refresh an API session
+    texts:
+      - session expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
+      - api session is already expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
+    harmless-note: This is expected after a long sleep.
+    meaning: >-
+      The client discards the API session and re-authenticates. If this repeats immediately, the client's clock is
+      ahead of the controller's.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:legacy_auth.c:333 legacy_timer_cb() session expired according to local clock'
 
   - id: client-browser-login-needed
     title: Identity requires an external OIDC login
@@ -384,22 +410,18 @@ signatures:
       - OIDC configuration is missing `%s' # ziti-sdk-c/library/oidc.c
       - OIDC provider[%s] configuration is missing auth URL # ziti-sdk-c/library/ziti.c
       - OIDC provider[%s] configuration is missing client ID # ziti-sdk-c/library/ziti.c
-      - '`expires_in` is missing from response' # ziti-sdk-c/library/oidc.c, older releases
-      - 'failed to configure OIDC[%s] client: %s/%s' # ziti-sdk-c/library/ha_auth.c, older releases
       - 'failed to initialize OIDC client: %s' # ziti-sdk-c/library/external_auth.c
       - invalid OIDC config `clientId` is missing # ziti-sdk-c/library/ziti.c, older releases
       - invalid OIDC config `externalAuthUrl` is missing # ziti-sdk-c/library/ziti.c, older releases
-      - invalid provider URL[%s] # ziti-sdk-c/library/oidc.c
       - issuer is not provided!!! # ziti-sdk-c/library/ext_oidc.c
       - ziti_jwt_signer.provider_url is missing # ziti-sdk-c/library/oidc.c
       - ziti_jwt_signer.provider_url[%s] is invalid # ziti-sdk-c/library/oidc.c
       - 'invalid OIDC config `%s` is missing' # ziti-sdk-c/library/external_auth.c
-      - 'failed to configure OIDC[%s] client: %s' # ziti-sdk-c/library/external_auth.c
     capture: [ctx, signer]
     meaning: The client cannot start a login with the identity provider that the controller advertises.
     causes:
       - cause: The OIDC discovery document could not be loaded from the signer's `externalAuthUrl`.
-        confirmed-by: [OIDC provider configuration failed, unexpected response code, invalid provider URL]
+        confirmed-by: [OIDC provider configuration failed, unexpected response code]
       - cause: The signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
         confirmed-by: [missing auth URL, missing client ID, '`clientId` is missing', '`externalAuthUrl` is missing']
@@ -408,6 +430,8 @@ signatures:
         if: {text: [signer with id]}
       - cause: The identity provider did not issue the type of token that the signer's `targetToken` selects.
         if: {text: [was not provided by IdP]}
+      - cause: The discovery document has no `issuer`. The client attempts the login anyway.
+        if: {text: [issuer is not provided]}
     steps:
       - do: Configure the identity provider to issue the token named in the message to this client ID.
         if: {text: [was not provided by IdP]}
@@ -459,6 +483,9 @@ signatures:
       - 'failed to configure OIDC[%s] (no more URLs to try): %s/%s' # ziti-sdk-c/library/oidc.c, from 1.9.14
       - oidc[internal] unexpected response code[%s] body=%s # ziti-sdk-c/library/oidc.c, from 1.9.14
       - 'oidc[internal] invalid OIDC config: %s and %s are required' # ziti-sdk-c/library/oidc.c
+      - 'failed to configure OIDC[%s] client: %s/%s' # ziti-sdk-c/library/ha_auth.c, older releases
+      - 'failed to configure OIDC[%s] client: %s' # ziti-sdk-c/library/oidc_auth.c, until 1.9.13
+      - invalid provider URL[%s] # ziti-sdk-c/library/oidc.c
     capture: [url, code]
     harmless-note: One occurrence is expected while a controller restarts.
     retried: {limit: 10m, once: true}

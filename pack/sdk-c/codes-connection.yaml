@@ -201,6 +201,7 @@ signatures:
     meaning: The edge router or the hosting application rejected the dial (error -24).
     causes:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
+      - cause: The edge router connection dropped during the dial, as shown by a preceding `failed to connect [`.
     steps:
       - do: Troubleshoot the error after `reason=` in the preceding log line.
         command: '@log-last ziti-edge-tunnel 50'

@@ -30,8 +30,7 @@ signatures:
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+    see-also: '`ziti_service_get_config` returns the same code if a service has no config of the requested type.'
 
   - id: sdk-code-jwt-not-found
     title: Enrollment token not found (ZITI_JWT_NOT_FOUND)
@@ -161,8 +160,6 @@ signatures:
       - do: Enroll with the new token.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-enrollment-certificate-required
     title: Enrollment requires a client certificate

@@ -31,6 +31,8 @@ signatures:
       - cause: A proxy, load balancer or antivirus product intercepts TLS or closes the connection.
         check: look at the issuer in the openssl output.
         stage: tls
+      - cause: An established connection failed while the request was in progress.
+        check: no TLS handshake error precedes the message.
     steps:
       - do: Check the issuer and dates of the certificate served at the controller's address.
         command: '@inspect-certificate {.host} {.port}'
@@ -63,8 +65,7 @@ signatures:
       - 'request failed: %s(%s)' # ziti-sdk-c/library/ziti_ctrl.c, from 0.28.10, until 1.9.5
       - 'failed to get controller version: %s/%s' # ziti-sdk-c/library/ziti.c, from 1.1.0
       - failed to get controller version from %s %s(%s) # ziti-sdk-c/library/ziti.c, until 1.0.12
-      - Ziti controller init failed # ziti-sdk-c/library/ziti.c, older releases
-      - empty endpoints map # ziti-sdk-c/library/ziti_ctrl.c
+      - 'auth provider is not available: %s' # ziti-sdk-c/library/ziti.c
     capture: [controller, path]
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
@@ -123,6 +124,20 @@ signatures:
     samples:
       match: ['(77)[      120.250]    WARN ziti-sdk:ziti_ctrl.c:319 internal_ctrl_list_cb() ctrl[https://ctrl1.example:1280] empty new controller list']
 
+  - id: client-no-endpoint-to-switch-to
+    title: Client has no controller endpoint to switch to
+    category: clients
+    severity: info
+    program: sdk-c
+    operation: call the controller's API
+    texts:
+      - empty endpoints map # ziti-sdk-c/library/ziti_ctrl.c
+    capture: [controller]
+    meaning: The client looked for another controller, but its list is empty, so it keeps the current address.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:ziti_ctrl.c:564 ziti_ctrl_next_ep() ctrl[https://ctrl1.example:1280] empty endpoints map'
+
   - id: client-no-controller-online
     title: Client has no controllers online
     category: clients
@@ -173,6 +188,7 @@ signatures:
     texts:
       - no valid controllers found # ziti-sdk-c/library/ziti.c, from 1.1.0
       - no ziti controller endpoints # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
+      - Ziti controller init failed # ziti-sdk-c/library/ziti.c, older releases
     capture: [ctx]
     meaning: The controller URL is missing or malformed, so the identity does not start and the client does not retry.
     steps:
@@ -200,13 +216,10 @@ signatures:
       - TLS(%s) handshake error %s # tlsuv/src/tls_link.c
       - 'certificate verify failed: %s' # tlsuv/src/mbedtls/engine.c
       - 'openssl: handshake was terminated: %s' # tlsuv/src/openssl/engine.c, from 0.23.4
-      - failed to find any of the system CA bundles # tlsuv/src/mbedtls/engine.c
-      - 'failed to load CA from file or memory: %s' # tlsuv/src/mbedtls/engine.c
       - 'failed to start TLS on socket: %s' # tlsuv/src/http.c
       - 'tls connection error: %s' # tlsuv/src/tlsuv.c
       - verify failed for certificate[%s] # tlsuv/src/openssl/engine.c
       - 'TLS handshake error %s' # tlsuv/src/tls_link.c, until 0.9
-      - 'failed to create Trust object: %s' # tlsuv/src/mbedtls/engine.c
     capture: [host]
     retried: {limit: 5m}
     meaning: The client could not establish a TLS connection.
@@ -231,6 +244,34 @@ signatures:
         stage: tls
       - do: Re-enroll a client only if it was offline during a CA rotation.
     see-also: The server logs a matching handshake error at the same time.
+
+  - id: client-ca-not-loaded
+    title: Client could not load its trusted CA certificates
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: open a TLS connection
+    texts:
+      - failed to find any of the system CA bundles # tlsuv/src/mbedtls/engine.c
+      - 'failed to load CA from file or memory: %s' # tlsuv/src/mbedtls/engine.c
+      - 'failed to create Trust object: %s' # tlsuv/src/mbedtls/engine.c
+    retried: {limit: 5m}
+    meaning: >-
+      The TLS library could not load a CA bundle or the system trust store, so it cannot verify servers against it.
+    steps:
+      - do: Restore `id.ca` in the identity file from a backup, or correct the path that it names.
+        run-on: the client
+        if: {text: [failed to load CA]}
+      - do: Install or repair the system's CA certificates, such as the `ca-certificates` package on Linux.
+        run-on: the client
+        if: {not-text: [failed to load CA]}
+      - do: Restart the client to reload the certificates.
+        always: true
+        run-on: the client
+        warning: restarting drops the connections of all of its identities.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN tlsuv:engine.c:304 failed to find any of the system CA bundles'
 
   - id: client-controller-error-answer
     title: Controller rejected a client API request
@@ -315,7 +356,7 @@ signatures:
       - 'parsing error: %s' # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
       - controller did not provide expected(v1) API version path # ziti-sdk-c/library/ziti_ctrl.c, from 0.23.0
       - 'failed to parse controller response for req[%s]' # ziti-sdk-c/library/ziti_ctrl.c, until 1.3
-      - 'unexpected content-type: %s' # ziti-sdk-c/library/ziti_ctrl.c, until 1.3
+      - 'unexpected content-type: %s' # ziti-sdk-c/library/oidc.c, builds before 1.1.0
       - 'failed to parse HTTP response' # tlsuv/src/http.c
       - 'failed to process[%s %s]: %s' # tlsuv/src/http_req.c
       - unexpected JSON token near '%s' # ziti-sdk-c/library/model_support.c, until 0.36
@@ -337,7 +378,6 @@ signatures:
           portal.
       - do: If the controller responds correctly, upgrade the client.
         run-on: the client
-        warning: upgrading restarts the tunneler and drops its connections.
 
   - id: client-controller-address-changed
     title: Client is switching controller endpoints

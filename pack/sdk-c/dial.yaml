@@ -11,7 +11,6 @@ signatures:
     operation: dial a service
     texts:
       - 'ziti dial failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
-      - 'failed to establish ziti connection: %s(%s)' # ziti-sdk-c/library/zitilib.c, older releases
       - ziti_dial failed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [reason]
     harmless-note: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
@@ -51,6 +50,26 @@ signatures:
       - do: Meet the posture check, for example by entering an MFA code or starting the required process.
         if: {text: [failed posture check]}
     see-also: The application sees a refused connection. Successful dials are not logged at INFO level.
+
+  - id: sdk-application-dial-failed
+    title: C SDK application failed to dial a service
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: dial a service
+    texts:
+      - 'failed to establish ziti connection: %s(%s)' # ziti-sdk-c/library/zitilib.c, older releases
+    symptom: true
+    retried: {success: [client-reached-router]}
+    meaning: The application's `Ziti_connect` call failed for the reason in parentheses.
+    steps:
+      - do: Troubleshoot the error in the preceding lines of the application's log, which name the service.
+        run-on: the client
+      - do: Check the identity's permissions and routers for the service.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:zitilib.c:628 on_ziti_connect() failed to establish ziti connection: -24(connection is closed)'
 
   - id: client-dial-no-terminators
     title: 'Dial failed: service has no terminators'
@@ -280,7 +299,6 @@ signatures:
     texts:
       - 'connect timeout: no suitable edge router for service[%s]' # ziti-sdk-c/library/connect.c, from 0.35.3
       - 'connect timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, until 0.35.2
-      - 'bind timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, older releases
       - channel did not connect in time # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service]
     harmless-note: This is expected for a few seconds after startup or sleep.
@@ -311,6 +329,29 @@ signatures:
     see-also: >-
       `ziti dial failed: operation did not complete in time` follows. The routers log nothing because the client never
       reached them.
+
+  - id: client-bind-no-edge-router
+    title: 'Bind timed out: no suitable edge router'
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: host a service
+    texts:
+      - 'bind timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, older releases
+    capture: [ctx, connId]
+    symptom: true
+    harmless:
+      - {start: 1m}
+    retried: {success: [client-reached-router]}
+    meaning: The hosting application was not connected to any edge router that is allowed to carry the service.
+    steps:
+      - do: Check that the hosting identity and the service have an online router in common.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+      - do: If they have none, start an allowed router or allow them an online one.
+      - do: If they have one, make its advertised address reachable from the hosting application.
+    samples:
+      match:
+        - '(7)[       12.000]    WARN ziti-sdk:connect.c:345 connect_timeout() conn[0.1/Binding] bind timeout: no suitable edge router'
 
   - id: client-dial-no-answer
     title: Dial timed out waiting for the service
