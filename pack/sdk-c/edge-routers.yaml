@@ -101,6 +101,9 @@ signatures:
       - write failed [%s/%s] # ziti-sdk-c/library/channel.c
       - {text: 'ztx[%s] router %s disconnected', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - 'failed to parse incoming message: %s' # ziti-sdk-c/library/channel.c
+      - unhandled error on_data [%s/%s] # ziti-sdk-c/library/channel.c
+      - 'unhandled error on_data [%s]' # ziti-sdk-c/library/channel.c
+      - 'failed to update token: -%s[%s]' # ziti-sdk-c/library/channel.c; a connection error, not a rejection
     capture: [router, channel, identity]
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, subject: [channel], once: true}
@@ -113,6 +116,8 @@ signatures:
         check: the client lost all of its routers at once.
       - cause: The router rejected the API session, because it expired or the router's clock is wrong.
         check: the router logs `token is expired` or `no api session found`.
+      - cause: The client closed the connection after it received a malformed message.
+        if: {text: [failed to parse incoming message]}
     steps:
       - do: Find the reason in the router's log.
         command: '@log-recent ziti-router 1h'
@@ -131,6 +136,7 @@ signatures:
     operation: connect to an edge router
     texts:
       - failed to receive Hello response due to %s(%s) # ziti-sdk-c/library/channel.c
+      - unexpected Hello response ct[%s] # ziti-sdk-c/library/channel.c
     capture: [router, channel]
     harmless-note: This is expected after sleep, a network change or a router restart.
     retried: {limit: 10m, once: true}
@@ -164,8 +170,6 @@ signatures:
     causes:
       - cause: The router has not synced the API session because it is lagging or has lost its control channel.
         check: run `ziti edge list edge-routers`.
-      - cause: The connection closed while the client was sending a refreshed token; the router rejected nothing.
-        if: {text: ['failed to update token: -']}
       - cause: The API session has expired.
       - cause: The client's certificate has expired or does not match the API session.
     steps:

@@ -128,6 +128,14 @@ signatures:
       - key is required # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - controller %s does not support enrollToCert/enrollToToken (requires v2.0+) # ziti-sdk-c/library/external_auth.c, from 1.14.2
       - controller %s does not support enrollToCert (requires v2.0+) # ziti-sdk-c/library/external_auth.c, older releases
+      - enrollment JWT or verifiable controller URL is required # ziti-sdk-c/library/ziti_enroll.c
+      - failed to load provided key # ziti-sdk-c/library/ziti_enroll.c
+      - unknown enrollment method # ziti-sdk-c/library/ziti_enroll.c
+      - unsupported signature algo # ziti-sdk-c/library/ziti_enroll.c
+      - unsupported signature algo `%s' # ziti-sdk-c/library/ziti_enroll.c, older releases
+      - 'failed to identity file: %s%s%s.json, The file name is longer than the max allowed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - failed to create file %s%s%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - failed to create file %s/%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: The client cannot enroll with the input that it was given.
     causes:
       - cause: The file is truncated or is not an enrollment JWT.
@@ -136,6 +144,14 @@ signatures:
         if: {text: [key is required]}
       - cause: Creating an identity through an identity provider requires controller 2.0 or later.
         if: {text: [requires v2.0+]}
+      - cause: Neither a token nor a controller URL was given.
+        if: {text: [controller URL is required]}
+      - cause: The private key given for enrollment is missing, unreadable or not a key.
+        if: {text: [provided key]}
+      - cause: The client does not support the token's enrollment method or signature algorithm.
+        if: {text: [unknown enrollment method, signature algo]}
+      - cause: The path of the new identity file is too long.
+        if: {text: [file name is longer]}
     steps:
       - do: Download or copy the enrollment token again, and enroll with that file.
         run-on: the client
@@ -146,6 +162,14 @@ signatures:
       - do: Issue a one-time token and enroll with it instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         if: {text: [requires v2.0+]}
+      - do: Enroll again with `--jwt=FILE` or `--url=URL`.
+        if: {text: [controller URL is required]}
+      - do: Enroll again with `--key` set to a readable private key.
+        if: {text: [provided key]}
+      - do: Enroll with `ziti edge enroll`, which supports more kinds of token.
+        if: {text: [unknown enrollment method, signature algo]}
+      - do: Enroll again with a shorter identity name.
+        if: {text: [file name is longer]}
 
   - id: client-enrolment-trouble
     title: Client could not complete enrollment
@@ -156,38 +180,47 @@ signatures:
     texts:
       - 'enrollToCert failed: %s' # ziti-sdk-c/library/external_auth.c, older releases
       - 'enrollToCert: authentication failed: %s' # ziti-sdk-c/library/zitilib/zitilib.c, older releases
-      - enroll_key_cb failed to provide private key # ziti-sdk-c/library/external_auth.c
-      - enrollment JWT or verifiable controller URL is required # ziti-sdk-c/library/ziti_enroll.c
       - 'enrollment failed: %s' # ziti-sdk-c/library/external_auth.c
       - 'enrollment: authentication failed: %s' # ziti-sdk-c/library/zitilib/zitilib.c
       - 'failed to enroll: %s' # ziti-sdk-c/library/external_auth.c, older releases
-      - failed to generate CSR for enrollToCert # ziti-sdk-c/library/external_auth.c
-      - failed to generate private key for enrollToCert # ziti-sdk-c/library/external_auth.c
-      - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
-      - failed to load private key from enroll_key_cb # ziti-sdk-c/library/external_auth.c
-      - failed to load provided key # ziti-sdk-c/library/ziti_enroll.c
-      - unknown enroll_mode=%s # ziti-sdk-c/library/external_auth.c
-      - unknown enrollment method # ziti-sdk-c/library/ziti_enroll.c
-      - unsupported signature algo # ziti-sdk-c/library/ziti_enroll.c
-      - unsupported signature algo `%s' # ziti-sdk-c/library/ziti_enroll.c, older releases
       - 'cannot start enrollment: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - 'failed to identity file: %s%s%s.json, The file name is longer than the max allowed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - 'removing failed identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - 'failed to bootstrap from %s: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
       - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - 'failed to open identity file %s: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
     meaning: The device did not receive an identity.
     causes:
-      - cause: No token or controller URL was provided, or the token is malformed.
-        check: the token should be one long line containing two dots.
-      - cause: The private key could not be generated or loaded.
-        check: the preceding line names the keychain or file.
-        confirmed-by: [failed to provide private key]
+      - cause: The controller rejected the request or the identity provider's token, or did not respond.
+      - cause: The token, key or URL is invalid.
+        check: read the preceding lines.
     steps:
-      - do: Fix the problem described in the surrounding log lines, then retry.
-      - do: If the controller had already accepted the token, issue a new one, valid for 30 minutes.
+      - do: Fix the error in this message or the preceding lines, then retry.
+      - do: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+
+  - id: client-enrollment-not-saved
+    title: Tunneler could not save a newly enrolled identity
+    category: clients
+    severity: error
+    program: edge-tunnel
+    operation: enroll an identity
+    texts:
+      - failed to write identity config file # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c, from 1.15.2
+      - failed to write config file # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - 'failed to open identity file %s: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+    meaning: Enrollment succeeded, but the identity file could not be written. A one-time token cannot be used again.
+    causes:
+      - cause: The disk is full.
+      - cause: The tunneler's user cannot write to the identity directory.
+    steps:
+      - do: Check the identity directory's permissions and free space.
+        command: sudo ls -ld /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
+        run-on: the client (Linux package)
+      - do: Free disk space, or make the directory writable by the tunneler.
+      - do: Issue a new token, valid for 30 minutes, and enroll with it.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+    samples:
+      match:
+        - '(77)[        1.250]   ERROR ziti-edge-tunnel:process_cmd.c:90 tunnel_enroll_cb() failed to write config file'
 
   - id: client-enrollment-signer-missing
     title: No external JWT signer allows this enrollment mode

@@ -26,8 +26,8 @@ signatures:
     operation: authenticate with an identity provider
     texts:
       - 'external JWT[%s] is expired: skipped' # ziti-sdk-c/library/ziti.c
-    meaning: >-
-      The client authenticated, but no longer sends this token. Requests fail if its auth policy requires the token.
+      - dropping expired token iss[%s] # ziti-sdk-c/library/oidc.c
+    meaning: The client no longer sends this token. Requests fail if its auth policy requires the token.
     steps:
       - do: If the identity has lost its services, log in to the identity provider again.
         run-on: the client
@@ -68,8 +68,7 @@ signatures:
     texts:
       - failed to persist updated ziti config to # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - 'failed to open %s for writing: %s' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
-      - identity configuration is not writable, not subscribing to config events # ziti-sdk-c/programs/ziti-prox-c/proxy.c
-      - failed to parse config file[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - failed to parse config file[%s] # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/config-utils.c
     capture: [error]
     meaning: >-
       A renewed certificate or updated controller list is held only in memory. After a restart, the client reverts to
@@ -95,6 +94,23 @@ signatures:
       - do: Make the file and its directory writable by the client, or free disk space.
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
 
+  - id: client-identity-updates-disabled
+    title: ziti-prox-c will not update its identity file
+    category: clients
+    severity: warning
+    program: sdk-c
+    operation: load an identity
+    texts:
+      - identity configuration is not writable, not subscribing to config events # ziti-sdk-c/programs/ziti-prox-c/proxy.c
+    meaning: The proxy could not access its identity file at startup, so it does not renew or save the identity.
+    steps:
+      - do: Give the proxy the path of an identity file that its user can write.
+      - do: Restart the proxy.
+        warning: restarting drops the proxy's connections.
+    samples:
+      match:
+        - '(77)[        1.250]    WARN ziti-prox-c:proxy.c:955 run_proxy() identity configuration is not writable, not subscribing to config events'
+
   - id: client-key-in-hardware-not-found
     title: Client cannot use its hardware-backed private key
     category: clients
@@ -104,17 +120,31 @@ signatures:
     texts:
       - 'key not found with following attributes: id[%s] label[%s]' # tlsuv/src/p11.c
       - cannot query private without id or label # tlsuv/src/p11.c
-      - did not find suitable key generation mechanism # tlsuv/src/p11.c
-      - 'failed to sign: %s' # tlsuv/src/win32_keychain.c
+      - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s/%s' # tlsuv/src/openssl/keys.c
+      - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s' # tlsuv/src/openssl/keys.c
+      - 'failed to init sign op: %s' # tlsuv/src/p11.c
+      - 'failed to perform sign op: %s' # tlsuv/src/p11.c
+      - 'failed to load EC parameters for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
+      - 'failed to load EC point for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
+      - 'failed to load pkcs#11 key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
+      - 'failed to load pkcs#11 key id[%s] label[%s]: %s' # tlsuv/src/openssl/keys.c
+      - 'failed to set EC parameters for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
+      - 'unsupported pkcs11 key type: %s' # tlsuv/src/openssl/keys.c
+      - invalid pkcs11 key URI, `pkcs11:///C:/...` format expected # ziti-sdk-c/library/utils.c
+      - 'failed to login to pkcs#11 token: %s' # tlsuv/src/p11.c
     capture: [error]
-    meaning: The key is missing from the hardware token, TPM or keychain, or cannot be used for signing.
+    harmless-note: '`key not found` is expected during an enrollment that goes on to generate the key.'
+    meaning: The client cannot open its PKCS#11 token, find the key on it or sign with that key.
     causes:
-      - cause: The hardware token is unplugged, or a different one is inserted.
-      - cause: The key was deleted, or the operating system was reinstalled.
-      - cause: The TPM or hardware token does not support the key type.
+      - cause: The token is unplugged, or a different one is inserted.
+      - cause: The `pkcs11://` key URI has the wrong driver, slot, PIN, ID or label.
+      - cause: The key was deleted, or is neither an RSA nor an EC key.
     steps:
-      - do: Check that the hardware token is connected and contains the key.
+      - do: Check that the token is connected and contains the key.
+        command: pkcs11-tool --module {.driver|the PKCS11 driver library} --list-objects
         run-on: the client
+      - do: Correct the `pkcs11://` URI in the identity file or the `--key` option.
+        warning: repeated attempts with a wrong PIN can lock the token.
       - do: If the key is lost, re-enroll the device with a new enrollment token.
         run-on: the client
 
@@ -226,10 +256,10 @@ signatures:
         if: {text: [process]}
       - cause: The required executable was updated, so its hash or signer no longer matches.
         if: {text: [hash, signer]}
-      - cause: The device's MAC address, domain or operating system is not on the allowed list.
+      - cause: The device's MAC address, operating system or OS version is not on the allowed list.
         if: {text: [none of the given values]}
-      - cause: The operating system version is not allowed.
-        if: {text: [state did not match]}
+      - cause: The device's domain is not on the allowed list.
+        if: {text: [the values were not equal]}
     steps:
       - do: Enter a new MFA code. If there is no prompt, turn the identity off and on.
         run-on: the client
@@ -294,12 +324,15 @@ signatures:
       - 'failed to set context options: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to run context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'authentication failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - 'failed to bootstrap from %s: %s' # ziti-sdk-c/library/zitilib/zitilib.c
+      - 'failed to init identity context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
     meaning: The client was given a URL instead of an enrollment token, and could not obtain an identity from it.
     causes:
       - cause: The URL is unreachable, or the host does not trust its certificate.
         check: run `curl https://HOST:PORT/edge/client/v1/version`.
-        if: {text: [failed to fetch]}
+        if: {text: [failed to fetch, failed to bootstrap]}
       - cause: The browser login was rejected or not completed.
+        if: {text: [authentication failed]}
     steps:
       - do: Check that the host can reach the controller and trusts its certificate.
         command: '@curl https://{.host}:{.port}/edge/client/v1/version'
@@ -345,14 +378,21 @@ signatures:
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: ['no service[']}
       - cause: The identity was never loaded or has been closed.
-        if: {text: ['ziti handle[']}
+        if: {text: ['ziti handle[', init/dial]}
+      - cause: The SDK could not attach the application's local socket to the connection.
+        if: {text: [not connected in time, bridge handle]}
     steps:
       - do: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        if: {text: ['no service[']}
       - do: If it does not, add the identity to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         if: {text: ['no service[']}
+      - do: Make the application load its identity before it connects, and keep that identity open.
+        if: {text: ['ziti handle[', init/dial]}
+      - do: Retry the connection, and report the error to the application's developers if it recurs.
+        if: {text: [not connected in time, bridge handle]}
 
   - id: client-application-hung-up
     title: Local application closed its connection
@@ -363,9 +403,8 @@ signatures:
       - {text: 'write failed: %s(%s)', file: conn_bridge.c} # ziti-sdk-c/library/conn_bridge.c
       - {text: 'shutdown failed: %s/%s', file: conn_bridge.c} # ziti-sdk-c/library/conn_bridge.c
       - 'failed to start reading handle: %s/%s' # ziti-sdk-c/library/conn_bridge.c
-      - 'cannot bridge unconnected socket: %s/%s' # ziti-sdk-c/library/conn_bridge.c
     harmless-note: This is expected when an application, such as a browser, closes a connection mid-transfer.
-    meaning: The application had already disconnected when the SDK tried to deliver data.
+    meaning: The SDK could not use the application's socket, usually because the application had already closed it.
 
   - id: router-without-posture-updates
     title: Edge router does not support posture updates
@@ -386,7 +425,6 @@ signatures:
     texts:
       - 'failed to open pcap interface ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'pcap: pcap_open_live failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
-      - 'pcap: could not read hwaddr for ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
       - l2 tunneling is not supported on this operating system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: The tunneler cannot capture Ethernet frames on the requested interface.
     causes:
@@ -402,6 +440,24 @@ signatures:
         command: ip -br link
         run-on: the client (Linux)
       - do: Correct the interface name, or run the tunneler as root or with CAP_NET_RAW.
+
+  - id: client-layer-two-address-unknown
+    title: Tunneler cannot read the MAC address of its layer 2 interface
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: set up interception
+    texts:
+      - 'pcap: could not read hwaddr for ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
+    meaning: The tunneler opened the interface and continues, but layer 2 tunneling may not work without its address.
+    steps:
+      - do: List the interfaces and their MAC addresses.
+        command: ip -br link
+        run-on: the client (Linux)
+      - do: Set `--pcap-iface` to an Ethernet interface that has a MAC address.
+    samples:
+      match:
+        - '(77)[        1.250]    WARN ziti-edge-tunnel:pcap.c:223 ziti_pcap_open() pcap: could not read hwaddr for ''any'' -- L2 may not work'
 
   - id: crash-on-small-processor
     title: 'Panic on a 32-bit system: unaligned 64-bit atomic operation'

@@ -18,6 +18,7 @@ signatures:
       - identity was in config, but file no longer exists. identifier=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 1.3.2
       - invalid CA bundle reference[] # ziti-sdk-c/library/ziti.c
       - 'failed to create channel TLS context: %s' # ziti-sdk-c/library/ziti.c, from 1.11.4
+      - 'ziti_context_set_options failed: %s' # ziti-tunnel-sdk-c/lib
     capture:
       identity: identity
       ctx: ctx
@@ -95,13 +96,18 @@ signatures:
     harmless-note: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
     retried: {limit: 24h, once: true}
     meaning: >-
-      Renewal starts 30 days before expiry or at the controller's request, and this attempt failed. The identity is
-      locked out if the certificate expires first.
+      The tunneler renews 30 days before expiry or at the controller's request, and this attempt failed. The identity
+      is locked out if the certificate expires first.
     causes:
       - cause: The controller rejected the request or did not respond. The client retries when it next authenticates.
       - cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.
         if: {text: [not handling ZitiConfigEvent]}
+      - cause: The controller has already switched to the new certificate, which the client could not load.
+        if: {text: [did not match key]}
     steps:
+      - do: Issue a new token and enroll under a new file name; the controller no longer accepts the old certificate.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {text: [did not match key]}
       - do: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
         if: {text: [not handling ZitiConfigEvent]}
       - do: Fix the error at the end of the message. The controller logs only unexpected errors, not rejections.
@@ -167,12 +173,9 @@ signatures:
     operation: renew a certificate
     texts:
       - 'failed to update config file[%s]: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/config-utils.c, from 1.3.0
-      - failed to write identity config file # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c, from 1.15.2
-      - failed to write config file # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [identity, file]
     meaning: >-
       If the certificate was just renewed, the only valid copy is in memory, and a restart will lock the identity out.
-      If `failed to write` appears, an enrollment could not be saved and its token is spent.
     causes:
       - cause: The service account lacks write permission on the file or its directory.
         check: run `ls -ld /opt/openziti/etc/identities`.
@@ -199,9 +202,7 @@ signatures:
       - do: Confirm that the log shows `updated config file` before any restart.
         command: "@log ziti-edge-tunnel | @search 'updated config file'"
         run-on: the client (Linux package)
-      - do: >-
-          If a restart has already locked the identity out, or an enrollment was not saved, issue a new token and
-          enroll under a new file name.
+      - do: If a restart has already locked the identity out, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -298,55 +299,66 @@ signatures:
     program: sdk-c
     operation: load an identity
     texts:
-      - 'failed to generate PEM for private key: %s/%s' # tlsuv/src/openssl/keys.c
-      - 'failed to generate key pair mech[%s], keytype[%s], size[%s]: %s/%s' # tlsuv/src/p11.c
-      - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s/%s' # tlsuv/src/openssl/keys.c
-      - 'failed to init sign op: %s' # tlsuv/src/p11.c
-      - 'failed to load EC parameters for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
-      - 'failed to load EC point for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
       - 'failed to load key: %s/%s' # tlsuv/src/openssl/keys.c
-      - 'failed to load pkcs#11 key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
       - failed to load public key from keychain # tlsuv/src/openssl/keys.c
-      - 'failed to open key[%s]: %s' # tlsuv/src/win32/win32_keychain.c
-      - 'failed to perform sign op: %s' # tlsuv/src/p11.c
-      - 'failed to set EC parameters for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
       - 'failed to set EC pubkey for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
       - 'failed to sign data: %s' # tlsuv/src/apple/keychain.c
       - failed to sign digest %s/%s # tlsuv/src/openssl/keys.c
-      - 'failed to store cert to pkcs#11 token: %s/%s' # tlsuv/src/p11.c
-      - 'failed to store pubkey to keychain: %s' # tlsuv/src/apple/keychain.c
-      - key[%s] already exists # tlsuv/src/apple/keychain.c
-      - no leaf cert found # tlsuv/src/openssl/keys.c
-      - no leaf cert found in store # tlsuv/src/openssl/keys.c
-      - 'unsupported pkcs11 key type: %s' # tlsuv/src/openssl/keys.c
       - failed to load private key[%s] # ziti-sdk-c/library/ziti_enroll.c, older releases
-      - invalid pkcs11 key URI, `pkcs11:///C:/...` format expected # ziti-sdk-c/library/utils.c
-      - pkcs11 key generation is not supported by TLS driver[%s] # ziti-sdk-c/library/utils.c
-      - 'failed to generate key[%s]: %s' # tlsuv/src/win32crypto/keys.c
       - 'failed to load key[%s]: %s' # tlsuv/src/apple/keychain.c
       - 'failed to find key[%s] in any provider' # tlsuv/src/win32crypto/keys.c
-      - 'failed to open a supported key storage provider' # tlsuv/src/win32crypto/keys.c
-      - 'failed to open supported provider: %s' # tlsuv/src/win32crypto/keys.c
       - 'failed to initialize Windows keychain: %s' # tlsuv/src/win32/win32_keychain.c
       - 'failed to retrieve public key: %s' # tlsuv/src/apple/keychain.c
-      - 'failed to login to pkcs#11 token: %s' # tlsuv/src/p11.c
-      - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s' # tlsuv/src/openssl/keys.c
-      - 'failed to load pkcs#11 key id[%s] label[%s]: %s' # tlsuv/src/openssl/keys.c
-    meaning: >-
-      The key could not be created or used in its file, keychain or PKCS#11 security module, so the identity cannot
-      enroll or authenticate.
+      - 'failed to sign: %s' # tlsuv/src/win32_keychain.c
+    meaning: The key could not be loaded or used for signing, so the identity cannot enroll or authenticate.
     causes:
       - cause: The client runs as a different user from the one who enrolled it, and cannot access that user's keychain.
         check: compare the service account with the enrolling user.
-      - cause: The security module is locked, missing or in a different slot.
-        check: run `pkcs11-tool --list-slots`.
+      - cause: The key file is missing, unreadable or not a PEM private key.
+        if: {text: ['failed to load key:', failed to load private key]}
       - cause: The key was deleted.
         check: the identity previously worked on this host.
     steps:
       - do: Check that the user running the client can access the key.
         run-on: the client
+      - do: If it cannot, run the client as the user who enrolled it, or grant read access to the key file.
       - do: If the key is lost, re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+
+  - id: client-key-not-created
+    title: Client could not create a private key
+    category: clients
+    severity: error
+    program: sdk-c
+    operation: enroll an identity
+    texts:
+      - 'failed to generate key pair mech[%s], keytype[%s], size[%s]: %s/%s' # tlsuv/src/p11.c
+      - key[%s] already exists # tlsuv/src/apple/keychain.c
+      - pkcs11 key generation is not supported by TLS driver[%s] # ziti-sdk-c/library/utils.c
+      - 'failed to generate key[%s]: %s' # tlsuv/src/win32crypto/keys.c
+      - 'failed to open a supported key storage provider' # tlsuv/src/win32crypto/keys.c
+      - 'failed to open supported provider: %s' # tlsuv/src/win32crypto/keys.c
+      - did not find suitable key generation mechanism # tlsuv/src/p11.c
+      - enroll_key_cb failed to provide private key # ziti-sdk-c/library/external_auth.c
+      - failed to load private key from enroll_key_cb # ziti-sdk-c/library/external_auth.c
+      - failed to generate CSR for enrollToCert # ziti-sdk-c/library/external_auth.c
+      - failed to generate private key for enrollToCert # ziti-sdk-c/library/external_auth.c
+      - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
+    meaning: The client could not generate a key, or a CSR for it, so enrollment stopped.
+    causes:
+      - cause: The keychain, TPM or PKCS#11 token is locked or unavailable, or does not support the key type.
+      - cause: The keychain already holds a key with this name.
+        if: {text: [already exists]}
+    steps:
+      - do: Enroll under a different identity name.
+        if: {text: [already exists]}
+      - do: Unlock the keychain or token for the user that runs the client, and enroll again.
+        run-on: the client
+      - do: If that fails, enroll without the keychain or token.
+        warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
+    samples:
+      match:
+        - '(77)[        1.250]   ERROR tlsuv:keys.c:493 failed to open a supported key storage provider'
 
   - id: client-key-not-removed
     title: Client could not delete a key from the keychain
@@ -356,6 +368,7 @@ signatures:
     texts:
       - 'failed to delete key[%s]: %s' # tlsuv/src/win32/win32_keychain.c
       - failed to remove keychain key for identity %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c
+      - 'failed to open key[%s]: %s' # tlsuv/src/win32/win32_keychain.c
     meaning: The key of a removed identity may remain in the keychain. Other identities are unaffected.
     samples:
       match: ['(77)[      120.250]    WARN ziti-edge-tunnel:instance.c:874 delete_identity_from_instance() failed to remove keychain key for identity /ids/laptop.json']

@@ -12,13 +12,9 @@ signatures:
       - already closing # tlsuv/src/tlsuv.c
       - 'openssl read: unexpected err[%s] code[%s]' # tlsuv/src/openssl/engine.c
       - 'unknown cmd: BIO[%s], cmd[%s], larg[%s]' # tlsuv/src/openssl/engine.c
-      - already loading ztx[%s] # ziti-sdk-c/library/zitilib.c
-      - can not dial in state[%s] # ziti-sdk-c/library/connect.c
       - connect retry in invalid state # ziti-sdk-c/library/connect.c
       - data[%s bytes] received in state[%s] # ziti-sdk-c/library/connect.c
-      - did not consume all parsing int # ziti-sdk-c/library/model_support.c
       - disconnecting from state[%s] # ziti-sdk-c/library/connect.c
-      - dropping expired token iss[%s] # ziti-sdk-c/library/oidc.c
       - 'dropping unexpected extra data after JSON payload: %s' # ziti-sdk-c/library/ziti_ctrl.c
       - expected ContentType[%s] # ziti-sdk-c/library/channel.c
       - in unexpected state[%s] # ziti-sdk-c/library/connect.c
@@ -27,10 +23,7 @@ signatures:
       - invalid state, mismatch req->conn[%s] != ch->conn[%s] # ziti-sdk-c/library/channel.c
       - invalid state, mismatch tls[%s] != ch->connection[%s] # ziti-sdk-c/library/channel.c
       - 'invalid state: refresh timer is %s' # ziti-sdk-c/library/oidc.c
-      - 'json parse error: %s' # ziti-sdk-c/library/model_support.c
       - lost hello reply waiter # ziti-sdk-c/library/channel.c
-      - 'parsing[%s] error: unexpected token starting at `%s''' # ziti-sdk-c/library/model_support.c
-      - 'parsing[map] error: unexpected token starting at `%s''' # ziti-sdk-c/library/model_support.c
       - queue is not empty at shutdown # ziti-sdk-c/library/zitilib/daemon.c
       - received message without conn_id ct[%s] # ziti-sdk-c/library/channel.c
       - received unexpected content_type[%s] # ziti-sdk-c/library/connect.c
@@ -39,7 +32,6 @@ signatures:
       - 'short header metadata: %s' # ziti-sdk-c/library/message.c
       - should not be here -- possible memory leak # ziti-sdk-c/library/posture.c
       - 'should not be here: %s' # ziti-sdk-c/library/channel.c
-      - socket %s already connecting/connected # ziti-sdk-c/library/zitilib.c
       - some handles still active at shutdown # ziti-sdk-c/library/zitilib/daemon.c
       - 'state check: timer is in the past!' # ziti-sdk-c/library/channel.c
       - 'state check: timer is too far into the future!' # ziti-sdk-c/library/channel.c
@@ -47,34 +39,15 @@ signatures:
       - 'state check: unexpected callback(%s)!' # ziti-sdk-c/library/channel.c
       - timeout in unexpected state[%s] # ziti-sdk-c/library/connect.c
       - unexpected ContentType[%s] # ziti-sdk-c/library/channel.c
-      - unexpected Hello response ct[%s] # ziti-sdk-c/library/channel.c
-      - unexpected JSON token near '%s', expecting object # ziti-sdk-c/library/model_support.c
       - unexpected connection on bridge socket # ziti-sdk-c/library/zitilib/zl_connect.c
-      - 'unexpected content-type[%s]: %s' # ziti-sdk-c/library/oidc.c
       - unexpected content_type[%s] # ziti-sdk-c/library/connect.c
       - 'unexpected error: %s' # ziti-sdk-c/library/ziti_src.c
       - 'unexpected msg for in state[%s]: %s' # ziti-sdk-c/library/connect.c
       - unexpected msg[%s] for bound conn[%s] # ziti-sdk-c/library/bind.c
-      - unexpected token, array as expected # ziti-sdk-c/library/model_support.c
-      - 'unexpected token: object as expected, received %s' # ziti-sdk-c/library/model_support.c
-      - unexspected JSON token near '%s', expecting object # ziti-sdk-c/library/model_support.c
-      - unhandled error on_data [%s/%s] # ziti-sdk-c/library/channel.c
-      - unhandled escape seq '\%s' # ziti-sdk-c/library/model_support.c
-      - unknown auth query type[%s] # ziti-sdk-c/library/oidc.c
-      - unknown posture query type for id[%s] # ziti-sdk-c/library/posture.c
-      - 'unknown socket type fd[%s]: %s(%s)' # ziti-sdk-c/library/zitilib.c
-      - 'unsupported address family: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
       - unsupported content type [%s] # ziti-sdk-c/library/channel.c
-      - unsupported fd type # ziti-sdk-c/library/conn_bridge.c
-      - unsupported input fd type # ziti-sdk-c/library/conn_bridge.c
       - unsupported mod[%s] for field[%s] # ziti-sdk-c/library/model_support.c
-      - unsupported output fd type # ziti-sdk-c/library/conn_bridge.c
-      - 'unsupported socket type: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
       - ztx disabled, posture check obsolete id[%s] # ziti-sdk-c/library/posture.c
       - 'WTF: accounting error' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - failed to create file %s%s%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - failed to create file %s/%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - 'failed to parse json command: %s, received[%s]' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to send command response: handle is closing' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ipc_cmd.c
       - no method to initiate tunnel reader, maybe it's ok # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
       - null handle or io_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
@@ -82,10 +55,7 @@ signatures:
       - null service_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - null service_name # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - null tunneler io context # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
-      - 'pcap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/pcap.c
-      - 'pcap: OOM dropping frame of %s bytes on ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/pcap_common.c
       - 'something bad had happened: incorrect context' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - 'tap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
       - 'unexpected API event: new_ctrl_address is missing' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'unexpected config event: config is missing' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - unexpected uv handle type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
@@ -96,8 +66,6 @@ signatures:
       - unknown ziti_address type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - ziti context already loaded for %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'unhandled auth event %s' # ziti-sdk-c/library/ziti.c
-      - 'attempted write after ziti_close_write()' # ziti-sdk-c/library/connect.c
-      - 'unhandled error on_data [%s]' # ziti-sdk-c/library/channel.c
       - 'cannot configure while another request is in progress' # ziti-sdk-c/library/oidc.c
       - 'received unexpected message ct[%s] in %s state' # ziti-sdk-c/library/channel.c
       - 'invalid state, mismatch %s' # ziti-sdk-c/library/channel.c
@@ -105,13 +73,109 @@ signatures:
       - 'received %s bytes without active request' # tlsuv/src/http.c
       - 'src connected for client in state[%s]' # tlsuv/src/http.c
       - 'unexpected handshake status[%s]' # tlsuv/src/http.c
-      - multiple enrollToCert providers available, using '%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
       - token callback is not set # ziti-sdk-c/library/oidc.c
-      - updated config file with new URL # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, older releases
-      - 'ziti dump to file failed. Unable to Read / Write / Create File' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+      - 'failed to store pubkey to keychain: %s' # tlsuv/src/apple/keychain.c
+      - 'failed to store cert to pkcs#11 token: %s/%s' # tlsuv/src/p11.c
+      - 'failed to generate PEM for private key: %s/%s' # tlsuv/src/openssl/keys.c
+      - 'unable to parse ''%s'' as ziti_config' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+      - 'ztx[%s] MFA unknown status : %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: >-
       This is a diagnostic message, often from a connection that closed mid-operation. A failure that affects users is
       normally logged separately.
+
+  - id: client-json-not-parsed
+    title: C SDK could not parse a JSON document
+    category: clients
+    severity: info
+    program: sdk-c
+    texts:
+      - did not consume all parsing int # ziti-sdk-c/library/model_support.c
+      - 'json parse error: %s' # ziti-sdk-c/library/model_support.c
+      - 'parsing[%s] error: unexpected token starting at `%s''' # ziti-sdk-c/library/model_support.c
+      - 'parsing[map] error: unexpected token starting at `%s''' # ziti-sdk-c/library/model_support.c
+      - unexpected JSON token near '%s', expecting object # ziti-sdk-c/library/model_support.c
+      - unexspected JSON token near '%s', expecting object # ziti-sdk-c/library/model_support.c
+      - 'unexpected content-type[%s]: %s' # ziti-sdk-c/library/oidc.c
+      - unexpected token, array as expected # ziti-sdk-c/library/model_support.c
+      - 'unexpected token: object as expected, received %s' # ziti-sdk-c/library/model_support.c
+      - unhandled escape seq '\%s' # ziti-sdk-c/library/model_support.c
+      - 'failed to parse json command: %s, received[%s]' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+    meaning: An identity file, service config, API response or IPC command is not the JSON that the SDK expects.
+    steps:
+      - do: Find the document in the surrounding lines, and correct it at its source.
+    samples:
+      match:
+        - '(77)[        1.250]    WARN ziti-sdk:model_support.c:202 model_parse() json parse error: unexpected character'
+
+  - id: client-sdk-call-invalid
+    title: Application made an invalid C SDK call
+    category: clients
+    severity: info
+    program: sdk-c
+    texts:
+      - already loading ztx[%s] # ziti-sdk-c/library/zitilib.c
+      - can not dial in state[%s] # ziti-sdk-c/library/connect.c
+      - socket %s already connecting/connected # ziti-sdk-c/library/zitilib.c
+      - 'unknown socket type fd[%s]: %s(%s)' # ziti-sdk-c/library/zitilib.c
+      - 'unsupported address family: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
+      - unsupported fd type # ziti-sdk-c/library/conn_bridge.c
+      - unsupported input fd type # ziti-sdk-c/library/conn_bridge.c
+      - unsupported output fd type # ziti-sdk-c/library/conn_bridge.c
+      - 'unsupported socket type: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
+      - 'attempted write after ziti_close_write()' # ziti-sdk-c/library/connect.c
+      - 'cannot bridge unconnected socket: %s/%s' # ziti-sdk-c/library/conn_bridge.c
+      - unknown enroll_mode=%s # ziti-sdk-c/library/external_auth.c
+      - unexpected NULL MFA code # ziti-sdk-c/library/auth_queries.c
+    meaning: The call had an unsupported argument, or the identity or connection was in the wrong state for it.
+    steps:
+      - do: If the application's connections fail, report this message to its developers.
+    samples:
+      match:
+        - '(77)[        1.250]   ERROR ziti-sdk:conn_bridge.c:192 ziti_conn_bridge_fd() unsupported fd type'
+
+  - id: client-requirement-unsupported
+    title: Client does not support a required authentication or posture check
+    category: clients
+    severity: warning
+    program: sdk-c
+    texts:
+      - unknown auth query type[%s] # ziti-sdk-c/library/oidc.c
+      - unknown posture query type for id[%s] # ziti-sdk-c/library/posture.c
+    meaning: The client cannot answer this type of query, so the authentication or posture check cannot succeed.
+    steps:
+      - do: Upgrade the client.
+        run-on: the client
+    samples:
+      match:
+        - '(77)[        1.250]    WARN ziti-sdk:posture.c:299 ziti_send_posture_data() ztx[0] unknown posture query type for id[3kQ9xTb2]'
+
+  - id: tunneler-dump-not-written
+    title: Tunneler could not create a dump file
+    category: clients
+    severity: info
+    program: edge-tunnel
+    texts:
+      - 'ziti dump to file failed. Unable to Read / Write / Create File' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+    meaning: The diagnostic dump was not written. Traffic is unaffected.
+    steps:
+      - do: Repeat the dump with an existing directory that the tunneler's user can write.
+    samples:
+      match:
+        - '(77)[        1.250]   ERROR tunnel-cbs:ziti_tunnel_ctrl.c:190 ziti_dump_to_file() ziti dump to file failed. Unable to Read / Write / Create File'
+
+  - id: client-routine-notice
+    title: Routine C SDK or tunneler notice
+    category: clients
+    severity: info
+    program: sdk-c
+    texts:
+      - multiple enrollToCert providers available, using '%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
+      - updated config file with new URL # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, older releases
+      - 'no mfa status callback provided, mfa was a success, status was: %s' # ziti-sdk-c/library/auth_queries.c, older releases
+    meaning: The message is logged as a warning or an error, but nothing failed.
+    samples:
+      match:
+        - '(77)[        1.250]   ERROR tunnel-cbs:ziti_tunnel_ctrl.c:1100 update_config_done() updated config file with new URL'
 
   - id: client-connection-not-made
     title: Client's connection to the controller failed
@@ -153,9 +217,6 @@ signatures:
     operation: load an identity
     texts:
       - 'ziti_context_init failed: %s' # ziti-tunnel-sdk-c/lib
-      - 'ziti_context_set_options failed: %s' # ziti-tunnel-sdk-c/lib
-      - 'failed to init identity context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
-      - 'unable to parse ''%s'' as ziti_config' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
       - 'invalid CA bundle reference[%s' # ziti-sdk-c/library/ziti.c
       - 'no certificate matching the private key was found' # tlsuv/src/openssl/engine.c
       - 'failed to find leaf certificate matching private key' # tlsuv/src/openssl/engine.c
@@ -165,13 +226,15 @@ signatures:
       - 'failed to parse private key info: %s' # tlsuv/src/win32crypto/keys.c
       - 'controller URL should be provided' # ziti-sdk-c/library/ziti.c
       - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
+      - no leaf cert found # tlsuv/src/openssl/keys.c
+      - no leaf cert found in store # tlsuv/src/openssl/keys.c
     meaning: The identity file, or a certificate or key that it references, is missing, corrupt or mismatched.
     causes:
       - cause: An interrupted enrollment left an empty or partial file.
         check: run `ls -l IDENTITY.json`.
       - cause: The file was moved and still references the old certificate and key paths.
       - cause: The certificate was replaced without its key.
-        confirmed-by: [no certificate matching the private key]
+        confirmed-by: [no certificate matching the private key, leaf certificate matching, cert/key mismatch]
       - cause: The file has no controller URL in `ztAPI`.
         if: {text: [controller URL should be provided, controller/tls has to be set]}
     steps:
@@ -218,6 +281,9 @@ signatures:
     texts:
       - 'failed to allocate %s bytes. Prepare for crash' # ziti-sdk-c/library/utils.c
       - 'OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver
+      - 'pcap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/pcap.c
+      - 'pcap: OOM dropping frame of %s bytes on ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/pcap_common.c
+      - 'tap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
     meaning: A memory allocation failed, so the client will drop packets or crash.
     steps:
       - do: List the processes that use the most memory.

@@ -14,27 +14,38 @@ signatures:
       - 'TOTP enroll request failed: %s' # ziti-sdk-c/library/oidc.c, from 2.0
       - 'error during create MFA call: %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during enroll MFA call: %s' # ziti-sdk-c/library/auth_queries.c
-      - 'error during remove MFA call: %s' # ziti-sdk-c/library/auth_queries.c
-      - 'error during get recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
-      - 'error during create recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
+      - 'error during enroll MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
+      - 'error during create MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c
+      - error initiating MFA enroll # ziti-sdk-c/library/auth_queries.c
+      - 'failed to parse TOTP enroll response: %s' # ziti-sdk-c/library/oidc.c
     capture: [ctx]
-    meaning: The client could not change the MFA settings of the identity.
+    meaning: The client could not enroll the identity in MFA.
     causes:
       - cause: The client is too old to enroll in MFA during authentication, and its auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
-        confirmed-by: [UNAUTHORIZED, without an authentication method]
-      - cause: The API session had just ended for another reason.
+        if: {text: [UNAUTHORIZED]}
+      - cause: The client had no API session, or the controller rejected the request or did not respond.
         check: read the client's other messages at that time.
     steps:
       - do: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
+        if: {text: [UNAUTHORIZED]}
       - do: If it does, upgrade the client; newer versions enroll in MFA during authentication.
         run-on: the client
+        if: {text: [UNAUTHORIZED]}
       - do: If you cannot upgrade, note the current policy, assign one without MFA and have the user enroll in MFA.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
+        if: {text: [UNAUTHORIZED]}
       - do: After the user has enrolled, restore the original policy.
         command: ziti edge update identity {.identity} --auth-policy {.original|the original auth policy}
+        if: {text: [UNAUTHORIZED]}
+      - do: Check that the identity is connected to the controller.
+        command: '@tunneler tunnel_status'
+        run-on: the client (with sudo on Linux)
+        if: {not-text: [UNAUTHORIZED]}
+      - do: Once it is connected, retry the MFA enrollment.
+        if: {not-text: [UNAUTHORIZED]}
     see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed
@@ -83,7 +94,7 @@ signatures:
         - '(77)[        1.250]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:727 on_event() ztx[/ids/laptop.json] enrollment requested for an identity already enrolled in MFA; requesting a code instead'
 
   - id: client-mfa-code-refused
-    title: MFA code verification or enrollment failed
+    title: MFA code verification failed
     category: clients
     severity: warning
     program: sdk-c
@@ -91,7 +102,6 @@ signatures:
     texts:
       - 'failed to submit MFA code: %s/%s' # ziti-sdk-c/library/auth_queries.c, from 1.1.0
       - 'error during verify MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
-      - 'error during enroll MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
       - {text: 'totp failed: %s', file: oidc.c} # ziti-sdk-c/library/oidc.c, from 1.1.0
       - 'oidc[internal] totp failed: %s' # ziti-sdk-c/library/oidc.c, newer releases
       - 'TOTP verify failed: %s %s [%s] %s' # ziti-sdk-c/library/oidc.c, from 1.18.0
@@ -99,47 +109,43 @@ signatures:
       - cannot submit MFA code without an active session # ziti-sdk-c/library/legacy_auth.c
       - cannot verify MFA without an authentication method # ziti-sdk-c/library/auth_queries.c
       - 'error during MFA auth call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, older releases
-      - 'error during create MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during create recovery codes MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during get recovery codes MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c
       - 'error during remove MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c
-      - error initiating MFA enroll # ziti-sdk-c/library/auth_queries.c
       - error initiating MFA verify # ziti-sdk-c/library/auth_queries.c
-      - 'failed to parse TOTP enroll response: %s' # ziti-sdk-c/library/oidc.c
       - 'no mfa status callback provided, mfa failed, status was: %s' # ziti-sdk-c/library/auth_queries.c, older releases
-      - 'no mfa status callback provided, mfa was a success, status was: %s' # ziti-sdk-c/library/auth_queries.c, older releases
       - 'totp request failed: %s' # ziti-sdk-c/library/oidc.c
-      - unexpected NULL MFA code # ziti-sdk-c/library/auth_queries.c
-      - 'ztx[%s] MFA unknown status : %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'error during MFA auth call: %s' # ziti-sdk-c/library/auth_queries.c
       - 'failed to submit MFA code: %s' # ziti-sdk-c/library/auth_queries.c
       - failed to submit MFA code # ziti-sdk-c/library/oidc.c, from 1.17.1
       - 'invalid MFA token provided, exiting' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - 'no mfa token provided, exiting' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
+      - 'error during remove MFA call: %s' # ziti-sdk-c/library/auth_queries.c
+      - 'error during get recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
+      - 'error during create recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
     capture: [ctx, code]
     retried: {limit: 10m}
-    meaning: The client could not verify a TOTP code or complete MFA enrollment.
+    meaning: A TOTP code could not be verified, so the authentication or MFA change that needed it failed.
     causes:
       - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.
-        if: {not-text: [enroll, create MFA call]}
       - cause: The identity's MFA enrollment was removed or reset on the controller.
-      - cause: The controller did not respond, or the client was not waiting for a code.
+      - cause: The controller did not respond.
+      - cause: The client was not waiting for a code.
+        if: {text: [not required or completed, without an active session, without an authentication method]}
     steps:
+      - do: Wait until the client prompts for a code, then submit one.
+        if: {text: [not required or completed, without an active session, without an authentication method]}
+      - do: Restart `ziti-prox-c` and enter a current code.
+        if: {text: ['provided, exiting']}
       - do: Try the next code, then a recovery code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
-        if: {not-text: [enroll, create MFA call, verify, remove MFA call, recovery codes]}
+        if: {not-text: [verify, remove MFA call, recovery codes, 'provided, exiting']}
       - do: Repeat the request with the next code.
         if: {text: [verify, remove MFA call, recovery codes]}
       - do: If codes keep failing, correct the authenticator device's clock.
-        if: {not-text: [enroll, create MFA call]}
       - do: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
         warning: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.
-        if: {not-text: [enroll, create MFA call]}
-      - do: Check that the identity is authenticated, then retry the MFA enrollment.
-        command: '@tunneler tunnel_status'
-        run-on: the client (with sudo on Linux)
-        if: {text: [enroll, create MFA call]}
     samples:
       match:
         - '(77)[       20.250]    WARN ziti-sdk:oidc.c:536 on_totp() oidc[internal] totp failed: Bad Request'

@@ -17,9 +17,8 @@ signatures:
       - unable to re-authenticate during service list refresh # sdk-golang/ziti/ziti.go, from 1.2.0
       - unable to re-authenticate during services refresh # sdk-golang/ziti/ziti.go, from 0.20.145
       - unable to re-authenticate during service refresh # sdk-golang/ziti/ziti.go, from 0.20.145
-      - disconnected for longer than configured connect timeout. closing # sdk-golang/ziti/ziti.go, older releases
       - failure to post auth %s # sdk-golang/ziti/edge/api/client.go, older releases
-      - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
+      - unable to re-authenticate during session refresh # sdk-golang/ziti/ziti.go, older releases
     capture: [error]
     harmless-note: A few failures are expected while controllers restart or after sleep.
     retried: {limit: 10m}
@@ -115,18 +114,11 @@ signatures:
     operation: refresh the service list
     texts:
       - failed to load service updates # sdk-golang/ziti/ziti.go
-      - 'could not refresh apiSession: %s' # sdk-golang/ziti/ziti.go
       - controller unavailable checking for service updates, will retry # sdk-golang/ziti/ziti.go, from 1.5.2
       - failed to check if service list update is available # sdk-golang/ziti/ziti.go
       - failed to refresh session for %s # sdk-golang/ziti/ziti.go
       - failed to refresh edge routers for service %s # sdk-golang/ziti/ziti.go, from 2.0.0-pre1
       - failed to refresh services after push unsubscribe # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
-      - 'subscribeOne: subscribe to [%s] failed' # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
-      - 'ensureRouterSubscribed: subscribe to [%s] failed' # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
-      - failed to resubscribe router [%s] after changeset gap # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
-      - failed to request posture resync from router [%s] # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
-      - failed to unmarshal ServiceChangeSet # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
-      - failed to unmarshal PostureStateChange # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
       - failed to load controller information, trying again in 5s # sdk-golang/edge-apis/client_edge_client.go, from 1.4.0
     capture: [error]
     harmless-note: This is expected for a minute or two after sleep or a controller restart.
@@ -151,6 +143,38 @@ signatures:
         warning: restarting drops the application's connections.
     see-also: openziti/sdk-golang#394 describes a failure to re-authenticate after sleep.
 
+  - id: go-router-updates-failed
+    title: Go SDK client could not get updates from an edge router
+    category: tunnel
+    severity: warning
+    program: sdk
+    operation: refresh the service list
+    texts:
+      - 'subscribeOne: subscribe to [%s] failed' # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+      - 'ensureRouterSubscribed: subscribe to [%s] failed' # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+      - failed to resubscribe router [%s] after changeset gap # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+      - failed to request posture resync from router [%s] # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+      - failed to unmarshal ServiceChangeSet # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+      - failed to unmarshal PostureStateChange # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+    capture: [error]
+    harmless-note: This is expected when a router restarts.
+    retried: {limit: 10m}
+    meaning: The client may miss service or posture changes that this router pushes.
+    causes:
+      - cause: The connection to the router closed or stalled.
+        if: {not-text: [failed to unmarshal]}
+      - cause: The router sent an update that this SDK version cannot decode.
+        if: {text: [failed to unmarshal]}
+    steps:
+      - do: Rebuild the application with a Go SDK version that matches the router.
+        if: {text: [failed to unmarshal]}
+      - do: Check that the router is online.
+        command: ziti edge list edge-routers
+      - do: If the errors persist, start the router or restore the network path to it.
+    samples:
+      match:
+        - '{"error":"channel closed","file":"github.com/openziti/sdk-golang/ziti/subscription.go:265","level":"error","msg":"subscribeOne: subscribe to [tls:er1.example.com:3022] failed","time":"2026-11-22T20:02:53.424Z"}'
+
   - id: go-login-not-renewed
     title: Go SDK client could not refresh its API session
     category: tunnel
@@ -161,19 +185,23 @@ signatures:
     texts:
       - {text: 'unable to refresh apiSession, error type %s, will retry', level: info} # sdk-golang/ziti/ziti.go, from 1.2.0
       - {text: 'unable to refresh apiSession, will retry', level: info} # sdk-golang/ziti/ziti.go, until 1.1.2
-      - error updating apiSession token to connected ER # sdk-golang/ziti/ziti.go, older releases
       - 'session is invalid, trying to login again: %s' # sdk-golang/ziti/edge/api/client.go, older releases
-      - unable to re-authenticate during session refresh # sdk-golang/ziti/ziti.go, older releases
       - 'failed to get current apiSession %s, trying to login again' # sdk-golang/ziti/ziti.go, until 0.14
       - 'could not re-authenticate, session lost' # tunnel, until 0.15
+      - 'could not refresh apiSession: %s' # sdk-golang/ziti/ziti.go
     capture: [error]
     meaning: >-
-      The client retries with a backoff from seconds to minutes, which is expected while no controller is reachable.
+      The client retries after a few seconds or minutes, which is expected while no controller is reachable.
       With `error type *oidc.Error`, the session has ended and retries cannot succeed (openziti/sdk-golang#777).
     steps:
+      - do: Restart the tunneler, which has stopped polling for services.
+        if: {text: [session lost]}
       - do: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
         if: {text: [oidc.Error]}
       - do: If the retries persist, start the controller or restore the network path to it.
+        if: {not-text: [oidc.Error]}
+      - do: If the controller responds and the errors persist, restart the application.
+        warning: restarting drops the application's connections.
         if: {not-text: [oidc.Error]}
 
   - id: go-router-has-old-login
@@ -186,6 +214,7 @@ signatures:
       - error updating current api session token on edge routers # sdk-golang/ziti/ziti.go, from 1.2.6
       - errors during api session token update on all connected edge routers # sdk-golang/ziti/ziti.go, from 1.2.6
       - 'failed to update token on ER %s: %s' # sdk-golang/ziti/ziti.go, from 1.2.6
+      - error updating apiSession token to connected ER # sdk-golang/ziti/ziti.go, older releases
     capture: [error]
     harmless-note: One occurrence is expected when a router has just stopped.
     retried: {}
@@ -269,12 +298,13 @@ signatures:
     operation: dial a service
     texts:
       - failure creating %s session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
+      - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [errorType, error]
     harmless-note: One occurrence is harmless if no failed dial follows.
     harmless:
       - {without: [tunnel-dial-failed], within: 1m}
     retried: {}
-    meaning: The request for a Dial or Bind session failed. The SDK retries for a while before failing the dial or bind.
+    meaning: The request for a Dial or Bind session failed. The dial or bind fails unless a retry succeeds.
     causes:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.

@@ -14,6 +14,7 @@ signatures:
       - identity does not have permission to bind service '%s', or service does not exist # sdk-golang/ziti/ziti.go, from 1.2.8
       - {text: 'router indicated unfixable hosting error, closing listener', level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
       - closing listener for service # tunnel/provider.go
+      - disconnected for longer than configured connect timeout. closing # sdk-golang/ziti/ziti.go, older releases
     capture: [service, error]
     harmless-note: '`closing listener for service` alone is expected at shutdown or after a service change.'
     harmless:
@@ -31,6 +32,8 @@ signatures:
       - cause: The application is shutting down, or the service was changed.
         check: look for `stopping tunnel for unavailable service` nearby.
         if: {text: [closing listener for service]}
+      - cause: The application had no Bind session or edge router for longer than its connect timeout.
+        if: {text: [disconnected for longer]}
     steps:
       - do: 'Check that the identity still has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
@@ -45,7 +48,7 @@ signatures:
     see-also: If no other identity hosts the service, dials fail with `has no terminators`.
 
   - id: go-host-offer-trouble
-    title: Service bind failed on one edge router
+    title: Application failed to bind a service
     category: tunnel
     severity: warning
     program: sdk
@@ -66,8 +69,9 @@ signatures:
     capture: [service, serviceName, router, routerName, connId, errorCode, retryHint, error]
     harmless-note: This is expected for about a minute during restarts.
     retried: {}
-    meaning: The service has no terminator from this application on this router. The SDK keeps retrying.
-    resolved-meaning: The service had no terminator from this application on this router.
+    meaning: >-
+      The application may have no terminator on one or more routers. The SDK retries unless the error is permanent.
+    resolved-meaning: The application may have had no terminator on one or more routers.
     causes:
       - cause: The router or controller is restarting or overloaded.
         check: review the Online column of `ziti edge list edge-routers`.
@@ -138,12 +142,14 @@ signatures:
       - invalid connection id, already in use # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
       - Failed to establish connection # sdk-golang/ziti/edge/network/conn_legacy.go
       - no listener for conn id [%s] # sdk-golang/ziti/edge/msg_mux.go, from 2.0.0-pre4
+      - {text: "listener not found", file: sdk-golang/ziti/edge/impl/conn.go} # older releases
+      - failed to start flow control # sdk-golang/ziti/edge/network/hosting_conn.go, older releases
     capture: [connId, parentConnId, circuitId, marker, error]
     harmless-note: This is expected for a minute after a restart or a permission change.
     retried: {}
     meaning: >-
-      The client receives the same error. `invalid token` and `no listener` mean that the dial used a terminator that
-      the application has since replaced or closed.
+      The client's dial fails. `invalid token`, `no listener` and `listener not found` mean that the dial used a
+      terminator that the application has since replaced or closed.
     causes:
       - cause: The controller still has a stale terminator.
         check: run `ziti edge list service terminators SERVICE`.
@@ -158,7 +164,7 @@ signatures:
       - do: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
         run-on: the affected host
         warning: restarting drops the application's connections.
-        if: {text: [invalid token]}
+        if: {not-text: [Failed to establish connection]}
 
   - id: go-not-end-to-end-encrypted
     title: Connection is not end-to-end encrypted
@@ -172,7 +178,7 @@ signatures:
       - unable to setup encryption for service[%s] %s # sdk-golang/ziti/edge/network/factory.go, from 2.0.0-pre1
     capture: [connId, serviceId, circuitId, marker, error]
     meaning: >-
-      The service requires end-to-end encryption, but the peer sent no key. The connection still works and TLS
+      The service requires end-to-end encryption, but one side sent no key. The connection still works and TLS
       protects it in transit, but routers can read the data.
     causes:
       - cause: The peer uses an old SDK, or is a static terminator that connects a router directly to the server.

@@ -84,7 +84,6 @@ signatures:
       - 'failed to establish api session (%s)' # sdk-golang/ziti/ziti.go
       - 'unable to establish API session (%s)' # sdk-golang/ziti/ziti.go
       - 'authentication failed, expected a 302, got %s' # sdk-golang/edge-apis/clients_shared.go
-      - 'auth method %s cannot be used for authentication' # sdk-golang/edge-apis/clients_shared.go
       - 'failed to exchange authorization code' # sdk-golang/edge-apis/clients_shared.go
       - 'token exchange failed with status %s' # sdk-golang/edge-apis/clients_shared.go
       - 'failed to refresh services: %s' # sdk-golang/ziti/ziti.go
@@ -95,6 +94,22 @@ signatures:
       - do: If the message gives no reason, read the controller's log at that time.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+      - do: Restore the connection to the controller or the identity's credentials, as the error indicates.
+
+  - id: go-no-credentials
+    title: Go SDK client has no credentials to authenticate with
+    category: clients
+    severity: error
+    program: sdk
+    operation: authenticate
+    texts:
+      - 'auth method %s cannot be used for authentication' # sdk-golang/edge-apis/clients_shared.go
+    meaning: The application was given no certificate, password or JWT, so it did not try to authenticate.
+    steps:
+      - do: Give the application an enrolled identity file, or have it supply a password or JWT before it authenticates.
+    samples:
+      match:
+        - '{"error":"auth method empty cannot be used for authentication, please provide alternate credentials","file":"github.com/openziti/sdk-golang/ziti/ziti.go:1221","level":"error","msg":"failed to authenticate","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: go-second-factor-missing
     title: Application did not provide a valid TOTP code
@@ -112,9 +127,13 @@ signatures:
     meaning: An auth policy or posture check requires MFA, but no code was entered or it could not be verified.
     causes:
       - cause: The application runs unattended, with no user to enter a code.
-      - cause: The application has no MFA handler (`AddZitiMfaHandler`).
-      - cause: The code was wrong, or the request to the controller failed.
+      - cause: The application has no MFA handler (`AddMfaTotpCodeListener`).
+      - cause: The code was wrong.
+      - cause: The request to the controller failed.
+        if: {text: [unexpected response code, enrollment start failed, enrollment verification failed]}
     steps:
+      - do: Fix the controller or connection error in the message, then authenticate again.
+        if: {text: [unexpected response code, enrollment start failed, enrollment verification failed]}
       - do: If a user runs the application, authenticate again and enter a current code.
       - do: If the application runs unattended, give it an identity whose auth policy does not require MFA.
         command: ziti edge list auth-policies
@@ -288,7 +307,11 @@ signatures:
         check: run `ls -l FILE` as the application's user.
       - cause: The file is empty or truncated, or the directory contains an unrelated JSON file.
         check: '`head -c 200 FILE` should start with `{` and show `ztAPI` and `id`.'
+      - cause: The identity directory does not exist or cannot be listed.
+        if: {text: [failed to scan directory]}
     steps:
+      - do: Set `--identity-dir` to a directory that the tunneler's user can list, and start the tunneler.
+        if: {text: [failed to scan directory]}
       - do: Check that the application's user can read the file and any key file that it references.
         command: ls -l {.file|the identity file}
         run-on: the affected host
@@ -320,29 +343,47 @@ signatures:
       - could not parse issuer as URL # sdk-golang/ziti/token.go
       - 'could not parse url root: %s' # sdk-golang/ziti/enroll/enroll.go
       - could not parse certificates. no certificates added from %s # sdk-golang/ziti/enroll/enroll.go
-      - 'more than one content-type detected. Using response as pem. content-types: %s' # sdk-golang/ziti/enroll/enroll.go
-      - 'problem converting name to json. Using the default name: %s' # sdk-golang/ziti/enroll/enroll.go
-      - could not close response body during certificate lookup # sdk-golang/ziti/enroll/enroll.go, older releases
       - could not parse base url to retrieve CA store # sdk-golang/ziti/enroll/enroll.go, older releases
       - could not read response. no certificates added from %s # sdk-golang/ziti/enroll/enroll.go, older releases
       - unable to retrieve certificates from server at %s. %s # sdk-golang/ziti/enroll/enroll.go, older releases
     capture: [url, error]
-    meaning: >-
-      Enrollment fails if the token's URL or the controller's CA bundle cannot be parsed or fetched. After the other
-      messages, it continues and logs its result last.
+    meaning: The client could not parse the token's controller URL or get the CA bundle from it, so enrollment may fail.
     causes:
-      - cause: The token was truncated or altered when it was copied.
-        check: it should be one long line containing two dots.
-      - cause: A proxy or another server responded instead of the controller.
-        check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
+      - cause: The controller is unreachable, or a proxy or another server responded instead.
+        check: run `curl -k https://CONTROLLER/.well-known/est/cacerts`.
+        if: {text: [certificates]}
+      - cause: The token's issuer is not a valid URL, because the controller's `edge.api.address` is invalid.
+        if: {not-text: [certificates]}
     steps:
-      - do: Check the last line of the enrollment output; if it reports success, no action is needed.
-      - do: If enrollment failed, check whether it is still pending, which means that the token can be reused.
-        command: ziti edge list enrollments 'limit none'
-      - do: Enroll with the original token file rather than pasted text.
+      - do: Check that the controller's address returns the CA bundle as base64 text.
+        command: '@curl -k https://{.controller|the controller hostname and port}/.well-known/est/cacerts'
+        run-on: the affected host
+        if: {text: [certificates]}
+      - do: If it does not, start the controller or route that address directly to it.
+        if: {text: [certificates]}
+      - do: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
+        warning: restarting a standalone controller interrupts authentication and new dials.
+        if: {not-text: [certificates]}
+      - do: Enroll again.
         command: ziti edge enroll --jwt {.file|the token file without .jwt}.jwt --out {.identity}.json
         run-on: the affected host
         warning: use a new output file name; an existing identity file and its private key would be overwritten.
+        always: true
+
+  - id: go-enrollment-notice
+    title: Go SDK continued an enrollment after a minor problem
+    category: tunnel
+    severity: info
+    program: sdk
+    operation: enroll an identity
+    texts:
+      - 'more than one content-type detected. Using response as pem. content-types: %s' # sdk-golang/ziti/enroll/enroll.go
+      - 'problem converting name to json. Using the default name: %s' # sdk-golang/ziti/enroll/enroll.go
+      - could not close response body during certificate lookup # sdk-golang/ziti/enroll/enroll.go, older releases
+    meaning: Enrollment continued. Its result is logged last.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/sdk-golang/ziti/enroll/enroll.go:411","level":"warning","msg":"more than one content-type detected. Using response as pem. content-types: text/plain, text/html","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: go-listener-of-wrong-kind
     title: 'Application exited: unexpected SDK event argument'
@@ -360,8 +401,7 @@ signatures:
       An event's arguments did not match the types that its listener expects. This is a bug in the application or the
       SDK, not a network problem.
     causes:
-      - cause: The application emits its own events under SDK event names, or mixes two SDK versions.
-        check: review the application's `go.mod`.
+      - cause: The application emits its own events under SDK event names.
     steps:
       - do: Restart the application.
         run-on: the affected host
@@ -440,10 +480,8 @@ signatures:
       - error while closing xgress peer # sdk-golang/xgress/xgress.go
       - failed to cleanup connection for service '%s' (%s) # sdk-golang/ziti/edge/impl/factory.go, older releases
       - failed to cleanup listenet for service '%s' (%s) # sdk-golang/ziti/edge/impl/factory.go, older releases
-      - failed to start flow control # sdk-golang/ziti/edge/network/hosting_conn.go, older releases
       - failure to buffer payload # sdk-golang/xgress/xgress.go
       - 'invalid connection type: %s' # sdk-golang/ziti/edge/impl/conn.go, older releases
-      - {text: "listener not found", file: sdk-golang/ziti/edge/impl/conn.go} # older releases
       - {text: "no close handler", file: sdk-golang/xgress/xgress.go}
       - ouroboros (circuit cycle) detected, dropping payload # sdk-golang/xgress/xgress.go
       - payload encoding error, closing # sdk-golang/xgress/xgress.go
