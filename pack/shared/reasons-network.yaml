@@ -287,7 +287,7 @@ reasons:
       - connection closed
       - {text: closed, generic: true}
     meaning: >-
-      The process used a connection or listener that it had already closed. This error is a symptom, not a root cause.
+      The process used a connection, listener or file that was already closed. This is a symptom, not a root cause.
     see-also: In C SDK logs, `connection is closed` (code -24) means a rejected dial; see `sdk-code-conn-closed`.
     causes:
       - cause: The process is shutting down.

@@ -15,11 +15,13 @@ reasons:
     causes:
       - cause: A scanner, health check or browser connected to an OpenZiti port.
         check: look at the remote address.
+        if: {not-text: [could not negotiate connection]}
       - cause: A router or client is configured with the wrong port.
         check: compare the configured ports.
     steps:
       - do: Check the remote address; an unknown one is probably a scanner and can be ignored.
-      - do: If it is one of your routers or clients, correct its configured port and restart it.
+        if: {not-text: [could not negotiate connection]}
+      - do: If one of your routers or clients dialed the wrong port, correct its configuration and restart it.
         run-on: the dialing host
         warning: restarting drops all connections through this process.
 
@@ -66,6 +68,10 @@ reasons:
         confirmed-by: [missing port in address]
       - cause: An IPv6 address is missing its brackets, as in `[2001:db8::1]:443`.
         confirmed-by: [too many colons in address]
+      - cause: The port is not a number from 1 to 65535.
+        if: {text: [unknown port, invalid port]}
+      - cause: The URL does not start with `https://`.
+        if: {text: [unsupported protocol scheme]}
       - cause: A template variable was empty, producing an address such as `tls::1280`.
     steps:
       - do: >-

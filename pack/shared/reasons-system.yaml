@@ -67,8 +67,7 @@ reasons:
         run-on: '{.at|the affected host}'
       - do: If the file is elsewhere, put its absolute path in the configuration.
         run-on: '{.at|the affected host}'
-      - do: If the file was deleted, restore it from a backup.
-        warning: a lost private key cannot be recreated, so look for a copy before you re-enroll.
+      - do: If the file was deleted, restore it from a backup. A private key cannot be recreated.
       - do: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.
 
   - id: wrong-kind-of-path

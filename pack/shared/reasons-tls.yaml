@@ -205,7 +205,13 @@ reasons:
         check: run `head -1` on both files.
       - cause: The path has a scheme other than `file:`, `pem:` or a built-in engine.
         if: {text: [location scheme not supported]}
+      - cause: The `identity` section names a certificate but no key.
+        if: {text: [key specified for identity]}
     steps:
+      - do: Replace the value with the path of the certificate file.
+        if: {text: [location scheme not supported]}
+      - do: Set `key` in the `identity` section to the path of the certificate's private key.
+        if: {text: [key specified for identity]}
       - do: Check that one file starts with `CERTIFICATE` and the other with `PRIVATE KEY`, without `ENCRYPTED`.
         command: sudo head -1 {.cert|the certificate} {.key}
         run-on: '{.at|the affected host}'
@@ -219,6 +225,19 @@ reasons:
         warning: >-
           anyone who can read the copy can impersonate this node, so restrict it to the service account. Keep the
           original.
+
+  - id: identity-certificate-inline
+    summary: inline certificate cannot be replaced
+    owner: operator
+    texts:
+      - location scheme not supported for saving
+    meaning: The certificate is a `pem:` value in the configuration, so there is no file in which to save a new one.
+    steps:
+      - do: Copy the inline `cert` and `server_cert` values to files that the process can write.
+        run-on: '{.at|the affected host}'
+      - do: Replace the `pem:` values with the paths of those files, and restart the process.
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections through this process.
 
   - id: peer-too-slow
     summary: channel message timed out

@@ -40,6 +40,7 @@ signatures:
     operation: connect to an edge router
     texts:
       - {text: 'finished synchronizing api sessions [count: %s', level: info} # router/state/apiSessionAdded.go
+      - 'finished synchronizing api sessions [count: %s, syncId: %s, duration: %s]' # router/state/apiSessionAdded.go, from 0.32.0
     meaning: The router received the controller's full list of API sessions.
 
   - id: router-got-policies
@@ -53,13 +54,25 @@ signatures:
       - {text: finished processing full router data model state, level: info} # router/state/dataState.go, from 1.2.0
       - received full router data model state # router/state/dataState.go, from 0.32.0-alpha-1
       - subscribed to new controller for router data model changes # router/state/manager.go, from 1.3.0
-      - loaded router model from file # router/state/manager.go, from 1.3.0
-      - router data model file does not exist [%s] # router/state/manager.go, from 1.1.8
-      - 'finished synchronizing api sessions [count: %s, syncId: %s, duration: %s]' # router/state/apiSessionAdded.go, from 0.32.0
-    capture: [ctrlId, index, renew, path]
+    capture: [ctrlId, index, renew]
     meaning: >-
-      The router has loaded its data model or API sessions, or renewed its subscription, which it does every 5
-      minutes. `index` should be nearly the same on all routers. `file does not exist` is expected on first startup.
+      The router has received its data model, or renewed its subscription, which it does every 5 minutes. `index`
+      should be nearly the same on all routers.
+
+  - id: router-data-model-cache-read
+    title: Router looked for its cached data model
+    category: routers
+    severity: info
+    program: router
+    texts:
+      - {text: loaded router model from file, level: info} # router/state/manager.go, from 1.3.0
+      - router data model file does not exist [%s] # router/state/manager.go, from 1.1.8
+    capture: [index, path]
+    meaning: >-
+      At startup, the router loads the data model that it last saved, which may be out of date until a controller
+      updates it. `file does not exist` is expected on first startup.
+    samples:
+      match: ['{"index":12,"level":"info","msg":"loaded router model from file","path":"config.yml.proto.gzip"}']
 
   - id: router-certificate-renewed
     aliases: [story-router-certificate-renewed]
@@ -194,13 +207,24 @@ signatures:
     operation: connect to an edge router
     texts:
       - {text: 'connected. EdgeRouter version: %s', level: info} # ziti-sdk-c/library/channel.c
-      - (%s) new channel for ztx[%s] identity[%s] # ziti-sdk-c/library/channel.c
-      - ztx[%s] added edge router %s@%s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - ztx[%s] router %s connected # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture: [channel, router, ctx, identity]
+    meaning: The connection to this edge router is up.
+
+  - id: client-added-router
+    title: Client added an edge router to its list
+    category: clients
+    severity: info
+    program: sdk-c
+    texts:
+      - (%s) new channel for ztx[%s] identity[%s] # ziti-sdk-c/library/channel.c
+      - {text: 'ztx[%s] added edge router %s@%s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     meaning: >-
-      Only `connected` confirms the connection. `new channel` precedes the first attempt, and maps `ch[N]` to the
-      router's name and `ztx[N]` to the identity's name.
+      This precedes the first connection attempt, and does not show that it succeeded. `new channel` maps `ch[N]` to
+      the router's name and `ztx[N]` to the identity's name.
+    samples:
+      match:
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example.com'
 
   - id: client-logged-in-by-browser
     title: Client is fully authenticated

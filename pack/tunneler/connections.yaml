@@ -88,15 +88,19 @@ signatures:
       - cause: The service was removed or changed.
         check: '`stopping UDP read loop` precedes the error.'
         if: {text: [use of closed network connection]}
+      - cause: The kernel delivered the packet without its original IPv4 destination.
+        if: {text: [original destination]}
     steps:
+      - do: If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
+        if: {text: [original destination]}
       - do: Find the process that has bound the service's port on all addresses.
         command: '@show-port {.port}'
         run-on: the tunneler's host
-        if: {not-text: [too many open files, use of closed network connection]}
+        if: {not-text: [too many open files, use of closed network connection, original destination]}
       - do: Bind that process to a specific address.
         run-on: the tunneler's host
         warning: clients that reach it through the host's other addresses will lose access.
-        if: {not-text: [too many open files, use of closed network connection]}
+        if: {not-text: [too many open files, use of closed network connection, original destination]}
       - do: >-
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
           restart the tunneler. Otherwise, look for a leak.

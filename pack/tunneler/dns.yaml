@@ -13,8 +13,8 @@ signatures:
       - {text: failed to start DNS resolver, file: router/xgress_edge_tunnel/tunneler.go, level: error} # until 0.32.2
       - 'dns server failed to start: %s' # tunnel/dns/dns_linux.go, from 0.31.1
       - invalid resolver configuration '%s'. must be 'file://' or 'udp://' URL # tunnel/dns/server.go
-      - dns server stopped prematurely # tunnel/dns/server.go, older releases
-      - 'failed to parse resolver configuration ''%s'': %s' # tunnel/dns/server.go, older releases
+      - dns server stopped prematurely # tunnel/dns/dns_linux.go
+      - 'failed to parse resolver configuration ''%s'': %s' # tunnel/dns/server.go
     capture: [error]
     harmless:
       - {after: [router-hosts-only], within: 1m}
@@ -42,6 +42,9 @@ signatures:
       - do: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
         command: '@read-config ziti-router | grep -A 4 "binding: *tunnel"'
         run-on: the tunneler's host (paths are for a packaged router)
+      - do: Correct the setting that the error names. `resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
+        run-on: the tunneler's host
+        if: {text: [invalid resolver configuration, failed to parse resolver configuration, invalid dns upstream mode, unsupported upstream DNS scheme]}
       - do: Find the process that is using port 53.
         command: '@show-port 53'
         run-on: the tunneler's host
@@ -165,6 +168,43 @@ signatures:
     see-also: >-
       In 0.32 and earlier, routers wrap this error in `failed to start DNS resolver`, even though the resolver did
       start. The message's dhclient.conf advice applies only to hosts that use dhclient.
+
+  - id: tunnel-hosts-file-not-updated
+    title: Tunneler could not add a service hostname to the hosts file
+    category: tunnel
+    severity: error
+    program: tunnel
+    operation: resolve DNS names
+    texts:
+      - 'failed to add host/ip mapping to resolver: %s -> %s' # tunnel/intercept/iputils.go
+    capture: [error]
+    meaning: The tunneler could not write to the file of its `file://` resolver, so the hostname does not resolve.
+    steps:
+      - do: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
+        run-on: the tunneler's host
+      - do: Restart the tunneler.
+        command: '@restart ziti-router'
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    samples:
+      match:
+        - '{"error":"open /etc/hosts: permission denied","level":"error","msg":"failed to add host/ip mapping to resolver: wiki.ziti -> 100.64.0.2"}'
+
+  - id: tunnel-dns-cache-not-flushed
+    title: Tunneler could not flush the host's DNS cache
+    category: tunnel
+    severity: info
+    program: tunnel
+    texts:
+      - unable to flush dns caches, consider adding a dns flush to your restart process # tunnel/dns/dns_linux.go
+      - unable to find systemd-resolve or resolvectl in path, consider adding a dns flush to your restart process # tunnel/dns/dns_linux.go
+    harmless-note: This is expected in containers and on hosts without systemd-resolved.
+    meaning: Cached answers for service hostnames stay until their TTL of one minute expires.
+    steps:
+      - do: If a service hostname resolves to an old address after a restart, wait a minute.
+    samples:
+      match:
+        - '{"error":"exit status 1","level":"warning","msg":"unable to flush dns caches, consider adding a dns flush to your restart process"}'
 
   - id: tunnel-dns-range-invalid
     title: 'Tunneler exited: invalid DNS service IP range'

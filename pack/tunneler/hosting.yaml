@@ -310,11 +310,7 @@ signatures:
     operation: connect to a backend server
     texts:
       - {text: dial failed, file: tunnel/provider.go}
-      - complete accept success failed # tunnel/provider.go
     capture: [service, error]
-    harmless-note: An occasional `complete accept success failed` is expected when clients exit while connecting.
-    harmless:
-      - {when: {msg: complete accept success failed}}
     retried: {subject: [service], success: [tunnel-server-reached]}
     meaning: A dial reached this tunneler, but the connection to the backend server did not complete.
     resolved-meaning: Dials reached this tunneler, but the connections to the backend server did not complete.
@@ -331,9 +327,6 @@ signatures:
       - cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: ['bind: cannot assign requested address']}
-      - cause: The backend took longer to accept than the router waits, which is at most 5 seconds.
-        check: time a direct connection to the backend.
-        if: {text: [complete accept success failed]}
     steps:
       - do: >-
           Add the client's source address to `allowedSourceAddresses`, or remove `sourceIp` from the intercept config.
@@ -341,23 +334,36 @@ signatures:
           allowed source addresses become local on this host, which can then no longer reach real machines that have
           them.
         if: {text: ['bind: cannot assign requested address']}
-      - do: Find out why the backend is slow to accept, and fix that; a longer client timeout does not help.
-        if: {text: [complete accept success failed]}
       - do: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
         stage: connect
-        if:
-          not-text: [is not in allowed, required but not provided, cannot assign requested address,
-            complete accept success failed]
+        if: {not-text: [is not in allowed, required but not provided, cannot assign requested address]}
       - do: If the test fails, start the server, or fix the firewall or DNS.
         stage: connect
-        if:
-          not-text: [is not in allowed, required but not provided, cannot assign requested address,
-            complete accept success failed]
+        if: {not-text: [is not in allowed, required but not provided, cannot assign requested address]}
       - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
         command: ziti edge list service configs '{service}' -j
     see-also: The client receives the same error after `failed to establish connection with terminator address`.
+
+  - id: tunnel-hosted-dial-not-confirmed
+    title: Hosting tunneler could not confirm a dial to the router
+    category: tunnel
+    severity: info
+    program: tunnel
+    texts:
+      - complete accept success failed # tunnel/provider.go
+    capture: [service, error]
+    harmless-note: This is expected occasionally, when clients exit while connecting.
+    meaning: The tunneler connected to the backend server, but could not complete the dial and closed both connections.
+    causes:
+      - cause: The client exited, or the connection to the edge router closed.
+      - cause: The backend took longer to accept than the router waits, which is at most 5 seconds.
+        check: time a direct connection to the backend.
+    steps:
+      - do: If it is frequent, check whether the backend is slow to accept; a longer client timeout does not help.
+    samples:
+      match: ['{"error":"connection closed","level":"error","msg":"complete accept success failed","service":"wiki"}']
 
   - id: tunnel-session-not-prepared
     title: Tunneler could not prefetch a service session

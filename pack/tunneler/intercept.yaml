@@ -61,8 +61,6 @@ signatures:
         check: run `sudo iptables -t mangle -S NF-INTERCEPT`.
       - cause: The kernel has no TPROXY target, in which case no services are intercepted.
         check: run `sudo modprobe xt_TPROXY` on the host, not in a container.
-      - cause: Two services share a hostname, which fails before 1.6.18 and 2.0.1.
-        check: '`hostname … already assigned` appears at info level, and there is one rule for both services.'
     steps:
       - do: Check that the NF-INTERCEPT chain exists and has a rule for the address.
         command: sudo iptables -t mangle -S NF-INTERCEPT
@@ -71,13 +69,11 @@ signatures:
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-      - do: >-
-          If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address. If two services
-          share a hostname, upgrade to 1.6.18 or 2.0.1.
+      - do: If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address.
     see-also: >-
-      `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The shared
-      hostname bug (openziti/ziti#3867) is fixed in 1.6.18, 2.0.1 and 2.1.0; the lost chain (openziti/ziti#1073) is
-      still open.
+      `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The lost chain
+      (openziti/ziti#1073) is still open. If two services share a hostname, a rule can be missing without this message;
+      see `defect-ziti-3867`.
 
   - id: tunnel-intercepted-address-becomes-local
     title: Tunneler is adding an iptables intercept rule

@@ -10,9 +10,8 @@ signatures:
     operation: start a tunneler
     texts:
       - {text: failed to start DNS resolver, file: ziti/tunnel/root.go, level: fatal} # from 0.31.1
-      - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
     capture: [error]
-    meaning: The tunneler exited because it could not start its DNS resolver or initialize interception.
+    meaning: The tunneler exited because it could not start its DNS resolver.
     causes:
       - cause: Another process is using port 53 on the resolver's address, 127.0.0.1 by default.
         check: run `sudo ss -lunp 'sport = :53'`.
@@ -76,6 +75,7 @@ signatures:
       - unable to add %s to lo # tunnel/intercept/tproxy/tproxy_linux.go, from 0.33.0
       - 'failed to initialize tproxy interceptor: %s' # ziti/tunnel/tproxy.go
       - failed to initialize tproxy interceptor # router/xgress_edge_tunnel/tunneler.go
+      - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
     capture: [error]
     meaning: The process exited because it could not set up interception.
     causes:
@@ -103,7 +103,7 @@ signatures:
         if: {platform: docker}
       - do: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
         if: {platform: kubernetes}
-      - do: If you use `ziti tunnel tproxy`, run it as root.
+      - do: If you use `ziti tunnel tproxy` or `ziti tunnel run`, run it as root.
         run-on: the tunneler's host
       - do: 'If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.'
         run-on: the tunneler's host
@@ -191,10 +191,10 @@ signatures:
       - do: List the network interfaces.
         command: ip -br link
         run-on: the tunneler's host
-      - do: Correct or remove `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`.
+      - do: >-
+          Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. If you remove
+          it instead, allow the service addresses in the firewall yourself.
         run-on: the tunneler's host
-        warning: >-
-          without `lanIf`, LAN clients stay blocked until you allow the service addresses in the firewall yourself.
       - do: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -241,13 +241,13 @@ signatures:
       - error loading dynamic service proxy configuration # tunnel/intercept/proxy/proxy.go, from 1.7.0
     capture: [service, error]
     meaning: >-
-      The config type named in the message is malformed, so the service is not intercepted or is only partly
-      intercepted.
+      The config is malformed, so the service is not intercepted or is only partly intercepted. A proxy ignores a
+      malformed `proxy.v1` config and keeps the service's existing port.
     causes:
       - cause: A value has the wrong type, such as a string for a port, and the config type's schema did not catch it.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Inspect the config of the type named in the message.
+      - do: Inspect the config of the type named in the message, or `proxy.v1` for a proxy.
         command: ziti edge list service configs {.service} -j
       - do: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
@@ -299,6 +299,20 @@ signatures:
       - do: If the service name contains a colon, set its port in a `proxy.v1` config instead.
         versions: '>=1.7'
 
+  - id: tunnel-working-directory-missing
+    title: 'Tunneler exited: cannot resolve a relative identity directory'
+    category: tunnel
+    severity: critical
+    program: tunnel
+    texts:
+      - 'failed to listing file %s: %s' # ziti/tunnel/root.go
+    meaning: The path in `--identity-dir` is relative, and `ziti tunnel` could not determine its working directory.
+    steps:
+      - do: Start the tunneler with an absolute path in `--identity-dir`.
+        run-on: the tunneler's host
+    samples:
+      match: ['{"level":"fatal","msg":"failed to listing file anna.json: getwd: no such file or directory"}']
+
   - id: story-tunnel-started
     title: Tunneler started
     category: tunnel
@@ -346,6 +360,7 @@ signatures:
       - tunnel started # tunnel/tunnel.go
       - 'tunnel closed: %s bytes sent; %s bytes received' # tunnel/tunnel.go
       - successful connection %s->%s # tunnel/provider.go
+      - {text: stopping pipe, file: tunnel/tunnel.go}
     capture: [service, circuitId]
     meaning: >-
       The `circuitId` identifies the connection. A hosting tunneler logs `successful connection` once it reaches the
@@ -371,13 +386,10 @@ signatures:
       - failed to close hosts file # tunnel/dns/file.go, from 1.7.1
       - {text: 'write failed: %s', file: tunnel/dns/server.go}
       - invalid wildcard domain '%s' # tunnel/dns/server.go, from 0.33.0
-      - unable to flush dns caches, consider adding a dns flush to your restart process # tunnel/dns/dns_linux.go
-      - unable to find systemd-resolve or resolvectl in path, consider adding a dns flush to your restart process # tunnel/dns/dns_linux.go
       - 'coding error, check was of incorrect type: %s' # tunnel/health/health.go
       - no health check context found for %s # tunnel/health/health.go
       - "current fail duration: %s, required duration: %s\n" # tunnel/health/checks.go
       - Failed to set DNS intercept range # tunnel/intercept/iputils.go, from 0.33.0
-      - 'failed to add host/ip mapping to resolver: %s -> %s' # tunnel/intercept/iputils.go
       - failed to get dial IP # tunnel/intercept/hosting.go
       - failed to remove local address # tunnel/intercept/hosting.go
       - not implemented # tunnel/intercept/hosting_resolv.go
@@ -389,7 +401,6 @@ signatures:
       - failed to unmarshal inspect request # ziti/tunnel/agent.go, from 2.0.0
       - failed to marshal inspect response # ziti/tunnel/agent.go, from 2.0.0
       - {text: failed to send inspect response, file: ziti/tunnel/agent.go, level: error} # from 2.0.0
-      - 'failed to listing file %s: %s' # ziti/tunnel/root.go
       - close of ziti connection failed # tunnel/provider.go
       - close of external connection failed # tunnel/provider.go
       - failure closing netlink connection (%s) # tunnel/router/router_linux.go
@@ -400,7 +411,6 @@ signatures:
       - failed to close geneve interface - fd # router/xgress_geneve/listener_linux.go, from 1.7.1
       - closing geneve interface # router/xgress_geneve/listener_linux.go
       - {text: copy failed, file: tunnel/tunnel.go} # from 1.6.6
-      - {text: stopping pipe, file: tunnel/tunnel.go}
       - GOT SERVICE LIST BEFORE INITIALIZATION COMPLETE. SHOULD NOT HAPPEN! # router/xgress_edge_tunnel/servicepoll.go, older releases
       - could not convert active sessions to map # router/fabric/manager.go, older releases
       - could not create signer keys on edge router connect # controller/sync_strats/sync_instant.go, older releases
@@ -408,6 +418,4 @@ signatures:
       - could not parse signer public key # router/fabric/manager.go, older releases
       - could not unmarshal public key signers # router/handler_edge_ctrl/hello.go, older releases
       - could not unmarshal services list # router/handler_edge_ctrl/serviceList.go, older releases
-    meaning: >-
-      An internal check failed, a connection had already closed or a client stopped waiting. If a DNS cache flush
-      failed, stale answers expire after a minute or their TTL.
+    meaning: An internal check or cleanup failed, a connection had already closed or a client stopped waiting.

@@ -214,13 +214,17 @@ signatures:
       - cause: The update server is unreachable or blocked by a proxy.
         check: run `Test-NetConnection get.openziti.io -Port 443`.
         stage: connect
+        if: {not-text: [DOWNLOAD URL not found]}
       - cause: Antivirus software or a proxy altered the download, or the published checksum is wrong.
         if: {text: [hash is not valid, hash invalid]}
+      - cause: The release that the update URL describes has no installer.
+        if: {text: [DOWNLOAD URL not found]}
     steps:
       - do: Check that the update server is reachable.
         command: Test-NetConnection get.openziti.io -Port 443
         run-on: the client (PowerShell)
         stage: connect
+        if: {not-text: [DOWNLOAD URL not found]}
       - do: If the update is urgent, install it manually.
         run-on: the client
 

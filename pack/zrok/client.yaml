@@ -201,7 +201,6 @@ signatures:
     texts:
       - 'the zrok service returned an error: %s' # zrok/cmd/zrok2/enable.go
       - unable to create share # zrok/cmd/zrok2/createShare.go
-      - unable to create private access # zrok/cmd/zrok2/accessPrivate.go
       - unable to create access # zrok/sdk/golang/sdk/access.go
       - '[POST /access][401] accessUnauthorized' # zrok/rest_client_zrok
       - '[POST /access][404] accessNotFound' # zrok/rest_client_zrok

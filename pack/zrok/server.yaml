@@ -24,7 +24,7 @@ signatures:
         run-on: the host of the zrok service
 
   - id: zrok-service-data-trouble
-    title: zrok controller hit a database or OpenZiti API error
+    title: zrok controller hit a database error
     category: tunnel
     severity: error
     program: zrok
@@ -34,21 +34,21 @@ signatures:
       - 'error committing %s: %s' # zrok/controller
       - 'error starting transaction: %s' # zrok/controller
       - 'error starting transaction for %s: %s' # zrok/controller
-      - 'error getting automation client: %s' # zrok/controller, from 1.1
-      - 'error getting edge client: %s' # zrok/controller, until 1.1
+      - error creating share record # zrok/controller/share.go
+      - error creating share name mapping # zrok/controller/share.go
     harmless:
       - {times: 3, in: 1h}
-    meaning: A database operation or a call to the OpenZiti controller failed, so the client's request failed.
+    meaning: A database operation failed, so the client's request failed.
     causes:
       - cause: The requested record does not exist, such as a deleted share.
         confirmed-by: [no rows in result set]
       - cause: The database is down, locked or full.
-      - cause: The OpenZiti controller is unreachable, or zrok's credentials for it are wrong.
-        check: review `ziti:` in the zrok controller's configuration.
     steps:
-      - do: Check that the database and the OpenZiti controller are running.
+      - do: Ignore this unless the record should exist; the client asked for one that is not in the database.
+        if: {text: [no rows in result set]}
+      - do: Check that the database in the `store` section is available and has free disk space.
         run-on: the host of the zrok service
-      - do: If both are up, troubleshoot the error at the end of the message.
+      - do: If it is, troubleshoot the error at the end of the message.
 
   - id: zrok-frontend-not-started
     title: zrok controller cannot start its TLS listener
@@ -141,12 +141,9 @@ signatures:
     steps:
       - do: Confirm that this is the intended network and check for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
-      - do: If it is missing, bootstrap zrok (use `zrok2` in 2.0 and later).
+      - do: If it is missing, bootstrap zrok (use `zrok2` in 2.0 and later). This does not recover earlier shares.
         command: zrok admin bootstrap {.ctrl|the zrok controller configuration}
         run-on: the zrok controller's host
-        warning: >-
-          this creates identities and policies in whichever network the configuration names. It does not recover
-          shares from a previous network.
 
   - id: zrok-public-frontend-missing
     title: zrok has no public frontend configured
@@ -180,9 +177,14 @@ signatures:
       - unable to create dial policy for user '%s' # zrok/controller/access.go
       - error ensuring '%s' config type exists # zrok/controller/bootstrap.go
       - error asserting identity '%s' # zrok/controller/bootstrap.go
+      - 'error getting automation client: %s' # zrok/controller, from 1.1
+      - 'error getting edge client: %s' # zrok/controller, until 1.1
+      - error creating agent remoting # zrok/controller/agentEnroll.go
+      - error finding config for share # zrok/controller/skipInterstitialGrant.go
     capture: [error]
     meaning: >-
-      zrok could not create an identity, service or policy, so `zrok enable` and `zrok share` fail with a 500 error.
+      zrok could not manage its identities, services or policies, so commands such as `zrok enable` and `zrok share`
+      fail.
     causes:
       - cause: The credentials in zrok's `ziti` section are wrong or do not belong to an administrator.
         confirmed-by: [401, UNAUTHORIZED]
@@ -322,6 +324,8 @@ signatures:
       - there was an error saving the new environment # zrok/cmd/zrok2/enable.go
       - unable to create name # zrok/cmd/zrok2/createName.go
       - controller config validation failed # zrok/cmd/zrok2/controllerValidate.go
+      - unable to create private access # zrok/cmd/zrok2/accessPrivate.go
+      - error enrolling agent # zrok/cmd/zrok2/agentEnroll.go
     capture: [error]
     meaning: The command exited with an error.
     steps:
@@ -435,7 +439,6 @@ signatures:
       - error creating agent # zrok/cmd/zrok2/agentStart.go
       - unable to connect to agent # zrok/cmd/zrok2/agentShareHttpHealthcheck.go
       - error checking if agent is running # zrok/cmd/zrok2/util.go
-      - error enrolling agent # zrok/cmd/zrok2/agentEnroll.go
       - agent not enrolled; use 'zrok2 agent enroll' to enroll # zrok/cmd/zrok2/agentUnenroll.go
       - agent already enrolled; 'zrok2 agent unenroll' first # zrok/cmd/zrok2/agentEnroll.go
       - error releasing access # zrok/cmd/zrok2/agentReleaseAccess.go
@@ -471,7 +474,6 @@ signatures:
       - unauthorized email '%s' # zrok/endpoints/dynamicProxy/authOauth.go
       - '%s -> no oauth cfg for ''%s''' # zrok/endpoints/dynamicProxy/authOauth.go
       - missing oauth configuration for access point # zrok/endpoints/dynamicProxy/authOauth.go
-      - 'oauth server error: %s' # zrok/endpoints/dynamicProxy/authOauthRouter.go
       - 'error getting user info from google: %s' # zrok/endpoints/dynamicProxy/providerGoogle.go
       - 'unable to refresh tokens: %s' # zrok/endpoints/dynamicProxy/providerOidc.go
       - invalid email address pattern glob '%s' # zrok/endpoints/dynamicProxy/authOauth.go
@@ -486,15 +488,36 @@ signatures:
         if: {text: [missing oauth configuration]}
       - cause: The share's own OAuth settings are missing or have an invalid email pattern.
         if: {text: [no oauth cfg, pattern glob]}
-      - cause: The frontend could not listen on `oauth.bind_address`.
-        if: {text: [oauth server error]}
       - cause: The provider was unreachable or rejected the request.
         if: {text: [user info, refresh tokens]}
     steps:
-      - do: Review the share's allowed email addresses, and recreate it if they are wrong.
+      - do: Review the share's OAuth provider and allowed email addresses, and recreate it if they are wrong.
         run-on: the sharing host
-      - do: If no visitor can log in, check the frontend's `oauth` section.
+        if: {text: [unauthorized email, no oauth cfg, pattern glob]}
+      - do: Add an `oauth` section to the frontend's configuration.
         run-on: the zrok frontend's host
+        if: {text: [missing oauth configuration]}
+      - do: If no visitor can log in, check that the frontend can reach the provider, and review its `oauth` section.
+        run-on: the zrok frontend's host
+        if: {text: [user info, refresh tokens]}
+
+  - id: zrok-oauth-listener-failed
+    title: zrok frontend's OAuth listener failed
+    category: zrok
+    severity: error
+    program: zrok
+    operation: listen on a port
+    texts:
+      - 'oauth server error: %s' # zrok/endpoints/dynamicProxy/authOauthRouter.go
+    meaning: The frontend keeps running, but visitors cannot log in to shares that require OAuth.
+    steps:
+      - do: Set `oauth.bind_address` to a free port on a local address.
+        run-on: the zrok frontend's host
+      - do: Restart the frontend, which does not retry automatically.
+        run-on: the zrok frontend's host
+        warning: restarting drops all connections to public shares through this frontend.
+    samples:
+      match: ['{"level":"error","msg":"oauth server error: listen tcp :8181: bind: address already in use"}']
 
   - id: zrok-visitor-logs-in-again
     title: zrok share visitor was redirected to log in
@@ -557,5 +580,5 @@ signatures:
     texts:
       - 'expected 2 results; got ''0''' # zrok/controller/limits/influxReader.go
       - 'expected 2 results; got ''%s'' (%s)' # zrok/controller/limits/influxReader.go
-    harmless-note: This is expected for accounts and shares that were idle during the limit period.
+    harmless-note: A count of 0 is expected for an idle account or share; zrok 0.4.0 and later do not log it.
     meaning: The limits check found no complete traffic data for the period, so it applied no bandwidth limit.
