@@ -71,7 +71,9 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 		listPossibleBugs(d, c.Bugs.Possible)
 	}
 	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
-	if c.Recurrence != nil && (c.Pattern == diagnosis.Periodic || !set.IsOnDemand(c.Signature.Operation)) {
+	// Neither does it if they are only a part of the occurrence that is reported.
+	if p := c.Recurrence; p != nil && (c.Pattern == diagnosis.Periodic ||
+		!set.IsOnDemand(c.Signature.Operation) && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related) {
 		d.Summary = describeRecurrence(c) + " " + d.Summary
 	}
 }
