@@ -46,6 +46,7 @@ type recordAssembler struct {
 	near              func(source string) time.Time // see Options.Near
 	classifier        classifier
 	unwrapper         unwrapper
+	unwrapped         unwrappedLine // the current line; a local variable would be allocated for every line
 	export            journalExport
 	properties        propertyBlock
 	crash             crashBuffer
@@ -143,10 +144,11 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 		a.export.add(p, m.cutBytes, a.maxLineBytes)
 		return
 	}
-	var w unwrappedLine
+	w := &a.unwrapped
+	*w = unwrappedLine{}
 	// avoids classifying the envelope as a record first
-	if k := a.unwrapper.lastKind; a.expectsShipperEnvelopes() && len(p) > 0 && wrappers[k].unwrap(&a.unwrapper, p, &w) {
-		a.addUnwrapped(&w, k, m)
+	if k := a.unwrapper.lastKind; a.expectsShipperEnvelopes() && len(p) > 0 && wrappers[k].unwrap(&a.unwrapper, p, w) {
+		a.addUnwrapped(w, k, m)
 		return
 	}
 	if inner, ok := bytes.CutPrefix(p, boxBorder); ok {
@@ -154,17 +156,17 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 	}
 	p = trimAfterObject(p)
 	s := a.classifier.classify(p)
-	if a.mayBeShipperDocument(p, s, m.line) && a.isFalseRecordMatch(p, s.kind, &w) {
+	if a.mayBeShipperDocument(p, s, m.line) && a.isFalseRecordMatch(p, s.kind, w) {
 		s, a.inspectUntil = lineShape{}, m.line+inspectFirstLines
 	}
-	if w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldCheckForEnvelope(m.line)) &&
-		a.unwrapper.unwrapQuoted(p, &w) {
+	if *w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldCheckForEnvelope(m.line)) &&
+		a.unwrapper.unwrapQuoted(p, w) {
 		a.unwrapper.lastKind = wrapQuoted
-		a.addUnwrapped(&w, wrapQuoted, m)
+		a.addUnwrapped(w, wrapQuoted, m)
 		return
 	}
-	if a.unwrapper.unwrapSupervisorRecord(p, &s, &w) {
-		a.addUnwrapped(&w, wrapPrefix, m)
+	if a.unwrapper.unwrapSupervisorRecord(p, &s, w) {
+		a.addUnwrapped(w, wrapPrefix, m)
 		return
 	}
 	if s.kind != kindUnknown || len(p) == 0 || m.cutBytes > 0 && p[0] == '{' && !bytes.HasPrefix(p, dockerPrefix) {
@@ -175,7 +177,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 		a.addPayload(st, p, nil, s, timestamp{}, m)
 		return
 	}
-	k := a.unwrapper.unwrap(p, &a.classifier, &w)
+	k := a.unwrapper.unwrap(p, &a.classifier, w)
 	if k == wrapNone {
 		if a.addCommandLine(trimTrailingSpace(p), m) {
 			return
@@ -198,7 +200,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 		}
 	}
 	m.described, m.clusterEvent = k == wrapKubernetesEvent, w.clusterEvent
-	a.addUnwrapped(&w, k, m)
+	a.addUnwrapped(w, k, m)
 }
 
 // isFalseRecordMatch reports whether a line that looks like a record of kind k is really a shipper's document or

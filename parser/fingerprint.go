@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"hash/crc32"
 
 	"zlog/internal/diagnosis"
 )
@@ -37,10 +38,7 @@ func (f *fingerprinter) add(at timestamp, text []byte) {
 	if i := bytes.IndexByte(text, '\n'); i >= 0 {
 		text = text[:i]
 	}
-	hash := uint32(2166136261) // FNV-1a
-	for _, c := range bytes.TrimRight(text, " \t\r") {
-		hash = (hash ^ uint32(c)) * 16777619
-	}
+	hash := crc32.ChecksumIEEE(bytes.TrimRight(text, " \t\r"))
 	f.samples = append(f.samples, diagnosis.FingerprintSample{Time: at.sec*1000 + int64(at.nsec/1e6), Checksum: hash})
 	if len(f.samples) < maxFingerprintSamples {
 		return

@@ -87,9 +87,10 @@ type LineContext struct {
 	Kind         diagnosis.Kind
 	operation    string
 	Version      string
-	Resolved     bool   // the problem is over
-	Installation string // the ID of its type
-	readOnly     bool   // offer no risky step, and only commands that change nothing
+	Resolved     bool      // the problem is over
+	Installation string    // the ID of its type
+	readOnly     bool      // offer no risky step, and only commands that change nothing
+	platformsOf  *[]string // the result of platforms, once it is known
 }
 
 // applicability is the result of checking a cause or a step against a LineContext.
@@ -201,7 +202,11 @@ func (l *LineContext) knownKind() bool { return l.Kind != "" && l.Kind != diagno
 
 // platforms returns the platforms that the installation or else the line proves. Packages and containers run on Linux.
 func (l *LineContext) platforms() []string {
+	if l.platformsOf != nil {
+		return *l.platformsOf
+	}
 	var on []string
+	l.platformsOf = &on
 	if l.Installation != "" {
 		on = append(on, l.Installation)
 	}

@@ -14,11 +14,14 @@ import (
 //
 // A record is cached the second time that it occurs. The first time, only its hash is stored.
 type matchCache struct {
-	seed    maphash.Seed
 	hashes  [maxCachedRecords]uint64
 	entries [maxCachedRecords]cacheEntry
 	key     []byte
+	digest  uint64 // the hash of the record that was last passed to lookup; 0 if it cannot be cached
 }
+
+// digestSeed is shared, so that the digests of all matchers can be compared.
+var digestSeed = maphash.MakeSeed()
 
 type cacheEntry struct {
 	key     string
@@ -41,7 +44,7 @@ const (
 // lookup returns the cache entry for e, or nil if e is new or cannot be cached. On the second occurrence it returns an
 // entry without a key, which the caller should fill with store.
 func (c *matchCache) lookup(e *event.Event) *cacheEntry {
-	if c == nil || e.Loose || len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
+	if c.digest = 0; len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
 		return nil
 	}
 	key := append(append(c.key[:0], byte(e.Level)), e.Program...)
@@ -52,8 +55,8 @@ func (c *matchCache) lookup(e *event.Event) *cacheEntry {
 		f := &e.Fields[i]
 		key = append(append(append(append(key, 0), f.Key...), 0), f.Value...)
 	}
-	c.key = key
-	hash := maphash.Bytes(c.seed, key)
+	hash := maphash.Bytes(digestSeed, key)
+	c.key, c.digest = key, hash
 	if x := &c.entries[hash%maxCachedRecords]; x.key == string(key) {
 		return x
 	}

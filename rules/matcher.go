@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"hash/maphash"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,29 +33,41 @@ type Matcher struct {
 
 // Matcher returns a new Matcher for s.
 func (s *Set) Matcher() *Matcher {
-	return &Matcher{set: s, cache: &matchCache{seed: maphash.MakeSeed()}}
+	return &Matcher{set: s, cache: &matchCache{}}
 }
 
 // Match returns a match for every signature that e matches, in rule order. The matches are valid until the next call,
 // and share strings with e; see event.MatchCloner.
 func (m *Matcher) Match(e *event.Event) []*event.Match {
-	n := 0
-	if e.Loose {
+	n, digest := 0, uint64(0)
+	switch {
+	case e.Loose:
 		n = m.matchNonRecordText(e)
-	} else if !isWarningOrUnleveled(e) { // prefilter marks make this cheaper than the cache
+	case m.cache == nil || !isWarningOrUnleveled(e): // prefilter marks make this cheaper than the cache
 		n = m.matchRecord(e)
-	} else if known := m.cache.lookup(e); known == nil {
-		n = m.matchRecord(e)
-	} else if known.key != "" {
-		n = m.replayCached(e, known.matches)
-	} else if n = m.matchRecord(e); !m.testedRaw {
-		m.cache.store(known, m.matches[:n], m.set)
+	default:
+		n = m.matchCached(e)
+		digest = m.cache.digest
 	}
 	m.out = m.out[:0]
 	for i := range n {
+		m.matches[i].Digest = digest
 		m.out = append(m.out, &m.matches[i])
 	}
 	return m.out
+}
+
+// matchCached is matchRecord with the cache.
+func (m *Matcher) matchCached(e *event.Event) int {
+	known := m.cache.lookup(e)
+	if known != nil && known.key != "" {
+		return m.replayCached(e, known.matches)
+	}
+	n := m.matchRecord(e)
+	if known != nil && !m.testedRaw {
+		m.cache.store(known, m.matches[:n], m.set)
+	}
+	return n
 }
 
 // matchRecord matches a log record without the cache and returns the number of matches.

@@ -169,7 +169,9 @@ type Reference struct{ Kind, Name, ID, Host, Port, IP, Channel string }
 
 // References returns the entities that a line mentions.
 func (s *Set) References(text string) []Reference {
-	text = jsonEscapes.Replace(text)
+	if strings.Contains(text, `\`) { // Replace always copies
+		text = jsonEscapes.Replace(text)
+	}
 	var out []Reference
 	for _, m := range s.network.Mentions {
 		if !strings.Contains(text, m.Hint) {

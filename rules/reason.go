@@ -152,24 +152,3 @@ func (s *Set) initLazyIndexes() {
 		return newReasonIndex(list)
 	})
 }
-
-// ErrorPhrase returns the words of a line that say what went wrong: its innermost known error, or else the longest
-// fixed part of a text of its signature, which may be nil. It returns "" if there are none.
-func (s *Set) ErrorPhrase(sig *Signature, line string) string {
-	var texts []Text
-	if r := s.InnermostReason(line); r != nil {
-		texts = r.Texts
-	} else if sig != nil {
-		texts = sig.Texts
-	}
-	phrase, low := "", strings.ToLower(line)
-	for i := 0; i < len(texts) && len(low) == len(line); i++ {
-		for _, part := range texts[i].literalParts() {
-			part = strings.Trim(strings.ToLower(part), " :[(")
-			if at := strings.LastIndex(low, part); at >= 0 && len(part) > len(phrase) {
-				phrase = line[at : at+len(part)]
-			}
-		}
-	}
-	return phrase
-}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
@@ -26,10 +27,11 @@ func (o *Outcome) Timeline() []diagnosis.Moment {
 // incidents returns the occurrences of all problems that were found, those that the report lists first.
 func (o *Outcome) incidents(found []diagnosis.Diagnosis) []cluster.Incident {
 	var out []cluster.Incident
+	entities := sync.OnceValue(o.Entities)
 	add := func(d *diagnosis.Diagnosis, listed bool) {
 		for _, oc := range occurrencesOf(d) {
 			out = append(out, cluster.Incident{
-				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc),
+				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc, entities),
 				Services: unhostedServices(d, &oc), Listed: listed,
 			})
 		}
@@ -67,7 +69,9 @@ func isReported(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) bool {
 }
 
 // involvedNodes returns the part that each node has in one occurrence of d.
-func (o *Outcome) involvedNodes(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) map[string]diagnosis.Involvement {
+func (o *Outcome) involvedNodes(
+	d *diagnosis.Diagnosis, oc *diagnosis.Occurrence, entities func() []diagnosis.Entity,
+) map[string]diagnosis.Involvement {
 	parts := map[string]diagnosis.Involvement{}
 	add := func(part diagnosis.Involvement, nodes []string) {
 		for _, node := range nodes {
@@ -87,7 +91,9 @@ func (o *Outcome) involvedNodes(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence
 	if d.Impact != nil {
 		add(diagnosis.AffectedClient, d.Impact.Clients)
 	}
-	add(diagnosis.AffectedHost, o.hostsOf(unhostedServices(d, oc)))
+	if services := unhostedServices(d, oc); len(services) > 0 {
+		add(diagnosis.AffectedHost, o.hostsOf(services, entities()))
+	}
 	return parts
 }
 
@@ -101,12 +107,9 @@ func unhostedServices(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) []string
 }
 
 // hostsOf returns the tunnelers that host some services.
-func (o *Outcome) hostsOf(services []string) []string {
-	if len(services) == 0 {
-		return nil
-	}
+func (o *Outcome) hostsOf(services []string, entities []diagnosis.Entity) []string {
 	var providers, hosts []string
-	for _, e := range o.Entities() {
+	for _, e := range entities {
 		if slices.Contains(services, e.Name) {
 			providers = append(providers, e.DependsOn...)
 		}

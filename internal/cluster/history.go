@@ -24,6 +24,7 @@ type History struct {
 	significant       []*event.Match // the Matches that affect the history; see filterSignificant
 	commandNames      []string       // command type names, indexed by appliedEntry.kind
 	memberships       []membership
+	memberIDs         map[string]string   // by the ID or address with which a membership first lists the server
 	interleaved       map[string][]string // IDs of the interleaved nodes, by source
 	usesMemberLists   bool                // memberships come from controllers' member lists, not from Raft
 	tenures           []*leaderTenure

@@ -25,12 +25,29 @@ func (hist *History) collectMemberships() {
 	for _, capture := range []string{"servers", "list"} {
 		for _, m := range hist.significant {
 			if sv := parseServers(m.Capture(capture)); len(sv) > 0 {
-				hist.memberships = append(hist.memberships, membership{m.At, m.Node, sv, m})
+				hist.addMemberships(membership{m.At, m.Node, sv, m})
 			}
 		}
 		if len(hist.memberships) > 0 {
 			hist.usesMemberLists = capture == "list"
 			return
+		}
+	}
+}
+
+// addMemberships appends memberships, and indexes their servers.
+func (hist *History) addMemberships(all ...membership) {
+	if hist.memberIDs == nil {
+		hist.memberIDs = map[string]string{}
+	}
+	hist.memberships = append(hist.memberships, all...)
+	for _, m := range all {
+		for _, sv := range m.servers {
+			for _, word := range []string{sv.id, sv.address} {
+				if _, known := hist.memberIDs[word]; !known && word != "" {
+					hist.memberIDs[word] = sv.id
+				}
+			}
 		}
 	}
 }

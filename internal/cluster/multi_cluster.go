@@ -70,7 +70,7 @@ func (b *Builder) buildMultiCluster(
 		all.Nodes = append(all.Nodes, p.Nodes...)
 		all.Matches = append(all.Matches, p.Matches...)
 		all.Facts = append(all.Facts, p.Facts...)
-		all.memberships = append(all.memberships, p.memberships...)
+		all.addMemberships(p.memberships...)
 		all.tenures = append(all.tenures, p.tenures...)
 		all.usesMemberLists = all.usesMemberLists || p.usesMemberLists
 		maps.Copy(mentions, p.index.mentions)

@@ -136,14 +136,7 @@ func (hist *History) ResolveName(idOrAddress string) string {
 	if n := hist.findNode(idOrAddress, idOrAddress); n != nil {
 		return n.Name
 	}
-	for _, m := range hist.memberships {
-		for _, sv := range m.servers {
-			if idOrAddress != "" && (sv.id == idOrAddress || sv.address == idOrAddress) {
-				return sv.id
-			}
-		}
-	}
-	return ""
+	return hist.memberIDs[idOrAddress]
 }
 
 // mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.

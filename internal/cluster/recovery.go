@@ -153,16 +153,19 @@ func (hist *History) incidentOf(l *loss) *Incident {
 	var found *Incident
 	// A controller witnesses many incidents, which have nothing to do with the routers that it loses meanwhile.
 	witness := l.kind == diagnosis.ControlChannel && hist.kind(l.node) == diagnosis.Controller
+	// An incident that shows only on demand starts some time after the loss.
+	to := l.lastFailure.Add(2 * event.Related)
+	if !l.until.IsZero() {
+		to = minTime(to, l.until)
+	}
 	for i := range hist.incidents {
 		in := &hist.incidents[i]
+		if !in.Overlaps(l.from, to) {
+			continue
+		}
 		concerned := in.Parts[l.node.Name] == diagnosis.AtFault || in.Parts[l.peer] == diagnosis.AtFault ||
 			in.Parts[l.node.Name] != "" && !witness || in.Parts[l.peer] != "" && in.isAboutPeerOf(l)
-		// An incident that shows only on demand starts some time after the loss.
-		to := l.lastFailure.Add(2 * event.Related)
-		if !l.until.IsZero() {
-			to = minTime(to, l.until)
-		}
-		if concerned && in.Overlaps(l.from, to) &&
+		if concerned &&
 			(found == nil || !l.restored && in.Status == diagnosis.Ongoing && found.Status != diagnosis.Ongoing) {
 			found = in
 		}

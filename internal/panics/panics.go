@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 )
 
 // Error is a recovered panic.
@@ -69,4 +70,20 @@ func (g *Group) Wait() {
 	if g.first != nil {
 		panic(g.first)
 	}
+}
+
+// Each calls work(i) for every i below n, on up to limit goroutines, and waits for all calls. newWorker is called once
+// in each goroutine, so that its work function can have state of its own.
+func Each(n, limit int, newWorker func() (work func(i int))) {
+	var taken atomic.Int64
+	var g Group
+	for range min(runtime.GOMAXPROCS(0), limit, n) {
+		g.Go(func() {
+			work := newWorker()
+			for i := int(taken.Add(1)) - 1; i < n; i = int(taken.Add(1)) - 1 {
+				work(i)
+			}
+		})
+	}
+	g.Wait()
 }

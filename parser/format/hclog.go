@@ -26,7 +26,7 @@ func cutHclog(line string) (h Header, ok bool) {
 			return h, false
 		}
 		h.Time, tail, _ = strings.Cut(tail, " ")
-		if hasZone := strings.LastIndexAny(h.Time, "Z+-") >= len("2026-11-22T"); !hasZone {
+		if !strings.HasPrefix(tail, "[") || strings.LastIndexAny(h.Time, "Z+-") < len("2026-11-22T") { // no zone
 			return h, false
 		}
 		h.End = len(h.Time) + len(" ")

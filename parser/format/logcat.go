@@ -26,7 +26,7 @@ var Logcat = Format{
 }
 
 func cutLogcat(line string) (h Header, ok bool) {
-	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' {
+	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' || line[10] == 'T' {
 		return h, false
 	}
 	date, rest, _ := strings.Cut(line, " ")

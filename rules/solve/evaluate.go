@@ -5,9 +5,6 @@
 package solve
 
 import (
-	"runtime"
-	"sync/atomic"
-
 	"zlog/internal/panics"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -27,17 +24,10 @@ const maxSolvers = 4
 // parallel.
 func (l *Logs) Evaluate() []Evaluation {
 	out := make([]Evaluation, len(l.Rules.Diagnoses))
-	var taken atomic.Int64
-	var solvers panics.Group
-	for range min(runtime.GOMAXPROCS(0), maxSolvers) {
-		solvers.Go(func() {
-			s := newSolver(l)
-			for i := int(taken.Add(1)) - 1; i < len(out); i = int(taken.Add(1)) - 1 {
-				out[i] = s.evaluate(l.Rules.Diagnoses[i])
-			}
-		})
-	}
-	solvers.Wait()
+	panics.Each(len(out), maxSolvers, func() func(int) {
+		s := newSolver(l)
+		return func(i int) { out[i] = s.evaluate(l.Rules.Diagnoses[i]) }
+	})
 	return out
 }
 

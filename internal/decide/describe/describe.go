@@ -69,7 +69,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := c.Diagnosis
 	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
 	d.Explains, d.References = []string{}, []string{}
-	d.Evidence = buildEvidenceOf(c.Scope.Rules, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
+	d.Evidence = buildEvidenceOf(c.Scope, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
 	switch c.Kind {
 	case finding.Rule:
@@ -121,7 +121,7 @@ func restartCanCause(c *finding.Candidate) bool {
 
 // addOtherSide adds to a controller's finding the evidence and nodes of the failure that it causes in another program.
 func addOtherSide(d *diagnosis.Diagnosis, other *finding.Candidate) {
-	d.Evidence = append(d.Evidence, buildEvidence(other.Scope.Rules, other.Lines)...)
+	d.Evidence = append(d.Evidence, buildEvidence(other.Scope, other.Lines)...)
 	slices.SortStableFunc(d.Evidence, func(a, b diagnosis.Evidence) int { return a.Time.Compare(b.Time.Time) })
 	d.Nodes = slices.Concat(d.Nodes, other.Nodes)
 	slices.Sort(d.Nodes)

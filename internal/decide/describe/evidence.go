@@ -32,18 +32,18 @@ type lineKind struct {
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
 // lines of one kind in a list, the first is kept, and of a primary kind also the next two and the last. The count of an
 // omitted line goes to the preceding one of its kind.
-func buildEvidence(set *rules.Set, lists ...[]*event.Match) []diagnosis.Evidence {
-	return buildEvidenceOf(set, nil, lists...)
+func buildEvidence(s *finding.Scope, lists ...[]*event.Match) []diagnosis.Evidence {
+	return buildEvidenceOf(s, nil, lists...)
 }
 
 // buildEvidenceOf is buildEvidence for a finding that may have recurred. As far as there is room, it also keeps the
 // first line of each kind in each occurrence, so that a count stays within its occurrence.
-func buildEvidenceOf(set *rules.Set, times []diagnosis.Occurrence, lists ...[]*event.Match) []diagnosis.Evidence {
+func buildEvidenceOf(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	index := map[event.Position]int{} // into out, of the line itself or the one that stands for it
 	compare := !slices.ContainsFunc(lists, func(list []*event.Match) bool { return len(list) > maxLinesCompared })
 	for _, list := range lists {
-		kinds, previous := lineKinds(set, list, compare), map[lineKind]int{}
+		kinds, previous := lineKinds(s, list, compare), map[lineKind]int{}
 		quoted := chooseLines(list, kinds, times, maxEvidence/2-len(out))
 		for i, m := range list {
 			at, seen := index[m.Position()]
@@ -52,7 +52,7 @@ func buildEvidenceOf(set *rules.Set, times []diagnosis.Occurrence, lists ...[]*e
 				continue
 			case seen:
 			case len(out) < maxEvidence && quoted[m]:
-				at, out = len(out), append(out, newEvidence(set, m))
+				at, out = len(out), append(out, newEvidence(s, m))
 				out[at].Message = kinds[i].message
 			default:
 				if at, seen = previous[kinds[i]]; !seen {
@@ -93,18 +93,17 @@ func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurre
 }
 
 // lineKinds returns the kind of each line. Unless compare is set, only signatures and nodes tell them apart.
-func lineKinds(set *rules.Set, lines []*event.Match, compare bool) []lineKind {
+func lineKinds(s *finding.Scope, lines []*event.Match, compare bool) []lineKind {
 	kinds, messages := make([]lineKind, len(lines)), map[lineKind][]uint64{}
-	for i, m := range lines {
-		k := lineKind{signature: m.Signature, node: m.Node}
-		if !compare {
-			k.primary = true
-			kinds[i] = k
-			continue
+	if !compare {
+		for i, m := range lines {
+			kinds[i] = lineKind{signature: m.Signature, node: m.Node, primary: true}
 		}
-		sig := set.Signature(m.Signature)
-		k.phrase = set.ErrorPhrase(sig, m.Text)
-		message, known := set.MessageKey(sig, m.Text), messages[k]
+		return kinds
+	}
+	for i, text := range s.Read(lines...) {
+		k := lineKind{signature: lines[i].Signature, node: lines[i].Node, phrase: text.Phrase}
+		message, known := text.Message, messages[k]
 		if len(known) < maxMessages && !slices.Contains(known, message) {
 			known = append(known, message)
 			messages[k] = known
@@ -117,13 +116,14 @@ func lineKinds(set *rules.Set, lines []*event.Match, compare bool) []lineKind {
 	return kinds
 }
 
-func newEvidence(set *rules.Set, m *event.Match) diagnosis.Evidence {
+func newEvidence(s *finding.Scope, m *event.Match) diagnosis.Evidence {
 	e := diagnosis.Evidence{
 		Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
 		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
 	}
-	sig := set.Signature(m.Signature)
-	if e.Phrase, e.Message = set.ErrorPhrase(sig, m.Text), set.MessageKey(sig, m.Text); sig != nil {
+	text := s.Read(m)[0]
+	e.Phrase, e.Message = text.Phrase, text.Message
+	if sig := s.Rules.Signature(m.Signature); sig != nil {
 		e.Label = sig.Title
 	}
 	return e
@@ -183,24 +183,28 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 // quoteWithRepeats returns the first logged line behind m, if there is one. It stands for its repeats in the incident,
 // except those that c has as evidence of its own.
 func quoteWithRepeats(c *finding.Candidate, m *event.Match) []diagnosis.Evidence {
-	set, logged := c.Scope.Rules, event.Logged(m)
+	logged := event.Logged(m)
 	if len(logged) == 0 {
 		return nil
 	}
-	first := newEvidence(set, logged[0])
+	first := newEvidence(c.Scope, logged[0])
 	seen := map[event.Position]bool{logged[0].Position(): true}
 	for _, own := range slices.Concat(c.Lines, c.Supporting) {
 		seen[own.Position()] = true
 	}
+	var similar []*event.Match
 	for _, f := range c.Incident.Members {
 		for _, line := range f.Lines {
 			if line.Signature != first.Signature || line.Node != first.Node || seen[line.Position()] {
 				continue
 			}
 			seen[line.Position()] = true
-			if e := newEvidence(set, line); e.Phrase == first.Phrase && e.Message == first.Message {
-				first.Count, first.Last.Time = first.Count+e.Count, event.Later(first.Last.Time, e.Last.Time)
-			}
+			similar = append(similar, line)
+		}
+	}
+	for i, text := range c.Scope.Read(similar...) {
+		if text.Phrase == first.Phrase && text.Message == first.Message {
+			first.Count, first.Last.Time = first.Count+similar[i].Count, event.Later(first.Last.Time, similar[i].Last)
 		}
 	}
 	return []diagnosis.Evidence{first}

@@ -62,7 +62,7 @@ func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Candidate, r *rule
 	if cause, _ := rules.SplitCauses(m); len(m.Causes) > 0 && m.Causes[0].Confirmed {
 		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + r.Summary
 		d.Cause, d.Remediation = m.Summary+" "+cause, slices.Concat(m.Steps, d.Remediation)
-		line := buildEvidence(set, lines[i:i+1])[0]
+		line := buildEvidence(c.Scope, lines[i:i+1])[0]
 		line.Key = true
 		d.Evidence = append(slices.DeleteFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 			return e.Source == line.Source && e.Line == line.Line

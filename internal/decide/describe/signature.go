@@ -53,7 +53,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	}
 	noteFrame(d, c.Signature)
 	if c.Preceding != nil && c.Preceding.Signature != "" { // addPrecedingUnknown quotes an unknown one
-		line := buildEvidence(set, []*event.Match{c.Preceding})[0]
+		line := buildEvidence(c.Scope, []*event.Match{c.Preceding})[0]
 		line.Key, d.Evidence[0].Key = true, true
 		d.Evidence = append(d.Evidence, line)
 	}

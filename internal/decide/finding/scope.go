@@ -34,6 +34,7 @@ type Scope struct {
 	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
 
 	versions map[string]rules.VersionRange // by node; see PossibleVersions
+	readings map[readingKey]*rules.Reading
 }
 
 // maxVersionLines is how many of a node's first lines are searched for signs of its version.

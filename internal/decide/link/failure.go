@@ -60,20 +60,24 @@ func newNetwork(s *finding.Scope, all []*finding.Candidate) *network {
 	if s.History != nil {
 		n.from, n.to = s.History.Period()
 	}
+	var sample []*event.Match
 	for _, c := range all {
 		lines := slices.Concat(c.Lines, c.Supporting)
-		for i, m := range lines {
-			if i%(1+len(lines)/maxLinesRead) == 0 && n.readings[m] == nil {
-				n.readings[m] = n.read(m)
-			}
+		for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesRead {
+			sample = append(sample, lines[i])
+		}
+	}
+	for i, text := range s.Read(sample...) {
+		if m := sample[i]; n.readings[m] == nil {
+			n.readings[m] = n.place(m, text)
 		}
 	}
 	return n
 }
 
-// read finds the layer, the error and the entities in a line.
-func (n *network) read(m *event.Match) *reading {
-	r := &reading{refs: n.Rules.References(m.Text), reason: n.Rules.InnermostReason(cmp.Or(m.Capture("error"), m.Text))}
+// place finds the layer, the error and the entities of a line that says text.
+func (n *network) place(m *event.Match, text *rules.Reading) *reading {
+	r := &reading{refs: text.References, reason: text.Reason}
 	if r.reason != nil {
 		r.class = r.reason.Class
 	}

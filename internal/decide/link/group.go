@@ -2,6 +2,7 @@ package link
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -42,7 +43,8 @@ func newGroup(members ...*finding.Failure) *group {
 	}
 	for _, f := range g.Members {
 		if f.Layer.Depth() <= max(lead.Layer.Depth(), rules.TrustLayer.Depth()) {
-			g.core = inventory.Union(g.core, f.Targets, involvedObservers(f))
+			maps.Copy(g.core, f.Targets)
+			maps.Copy(g.core, involvedObservers(f))
 		}
 	}
 	g.reach = g.core.WithProviders()

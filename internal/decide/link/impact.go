@@ -1,6 +1,7 @@
 package link
 
 import (
+	"maps"
 	"slices"
 
 	"zlog/internal/decide/finding"
@@ -15,7 +16,7 @@ func (n *network) findImpact(g *group) {
 	g.Services = inventory.Set{}
 	failed := false
 	for _, f := range g.Members {
-		g.Services = inventory.Union(g.Services, f.Targets.OfKind(inventory.Service))
+		maps.Copy(g.Services, f.Targets.OfKind(inventory.Service))
 		failed = failed || f.OnDemand
 	}
 	g.Working = n.Dials != nil && !failed && len(g.Services) == 0 && g.last.Sub(g.start) > event.Nearby &&

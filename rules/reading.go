@@ -1,0 +1,77 @@
+package rules
+
+import (
+	"hash/fnv"
+	"strings"
+
+	"zlog/internal/event"
+)
+
+// A Reading is what the text of a matched line says, beyond its signature.
+type Reading struct {
+	References []Reference
+	Reason     *Reason // the innermost known error in its error capture or, without one, in the line; may be nil
+	Phrase     string  // the words that say what went wrong
+	// Two lines of a signature have the same Message if they are repeats: they contain the same text of the signature,
+	// and name the same entities.
+	Message uint64
+}
+
+// Read reads the line of a match.
+func (s *Set) Read(m *event.Match) Reading {
+	sig := s.Signature(m.Signature)
+	r := Reading{References: s.References(m.Text), Reason: s.InnermostReason(m.Text)}
+	r.Phrase, r.Message = errorPhrase(sig, r.Reason, m.Text), messageKey(sig, m.Text, r.References)
+	if captured := m.Capture("error"); captured != "" {
+		r.Reason = s.InnermostReason(captured)
+	}
+	return r
+}
+
+// messageKey returns Reading.Message for a line with some references. sig may be nil.
+func messageKey(sig *Signature, line string, refs []Reference) uint64 {
+	var parts []string
+	for i := 0; sig != nil && i < len(sig.Texts); i++ {
+		parts = append(parts, sig.Texts[i].literalParts()...)
+	}
+	for i := 0; sig != nil && i < len(sig.When); i++ {
+		for _, f := range sig.When[i].Fields {
+			if f.Field == "msg" && f.Op != OpRegex {
+				parts = append(parts, f.Text)
+			}
+		}
+	}
+	longest := ""
+	for _, part := range parts {
+		if len(part) > len(longest) && strings.Contains(line, part) {
+			longest = part
+		}
+	}
+	key := fnv.New64a()
+	key.Write([]byte(longest))
+	for _, ref := range refs {
+		key.Write([]byte("\x00" + ref.Name + ref.ID + ref.Host + ref.Channel))
+	}
+	return key.Sum64()
+}
+
+// errorPhrase returns the words of a line that say what went wrong: its innermost known error, or else the longest
+// fixed part of a text of its signature, which may be nil. It returns "" if there are none.
+func errorPhrase(sig *Signature, r *Reason, line string) string {
+	var texts []Text
+	if r != nil {
+		texts = r.Texts
+	} else if sig != nil {
+		texts = sig.Texts
+	}
+	phrase, low := "", strings.ToLower(line)
+	for i := 0; i < len(texts) && len(low) == len(line); i++ {
+		for _, part := range texts[i].literalParts() {
+			part = strings.Trim(strings.ToLower(part), " :[(")
+			if at := strings.LastIndex(low, part); at >= 0 && len(part) > len(phrase) {
+				phrase = line[at : at+len(part)]
+			}
+		}
+	}
+	return phrase
+}
