@@ -279,11 +279,11 @@ signatures:
     severity: error
     program: controller
     texts:
-      - could not resolve json pointer
+      - 'could not resolve attribute claim property %s: could not resolve json pointer'
     bug: {issue: openziti/ziti#4063, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
-      The controller wrongly requires the role attribute claim. The same error is legitimate for a missing name or ID
-      claim.
+      The controller wrongly requires the role attribute claim. It discards this error and logs only `no valid
+      candidate tokens were found`, which zlog reports as `enroll-token-refused`.
     steps:
       - do: Configure the identity provider to always send the claim, even as an empty list.
 

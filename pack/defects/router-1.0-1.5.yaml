@@ -38,7 +38,7 @@ signatures:
           stopping drops all connections through this router. Confirm that the addresses in its config are current.
 
   - id: defect-ziti-2947
-    title: Router with no edge or tunnel binding panics at startup
+    title: Router with no edge or tunnel binding panics after four hours
     category: defects
     severity: critical
     program: router
@@ -47,7 +47,9 @@ signatures:
       - router/xgress_edge_tunnel_v2.(*hostedServiceRegistry).pruneTerminatorIdCache
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#2947, fixed: [1.5.4], since: '1.4.0'}
-    meaning: A router that has neither listener hits a nil pointer dereference in `GetTerminatorIdCache`.
+    meaning: >-
+      Four hours after startup, the router prunes its terminator ID cache. A router that has neither listener hits a nil
+      pointer dereference in `GetTerminatorIdCache`.
     steps:
       - do: Upgrade the router to 1.5.4 or later.
 
