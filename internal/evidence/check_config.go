@@ -96,8 +96,8 @@ func (r *Report) checkAPIAddress(n *Node) {
 }
 
 // selfBootstrapOutcome returns an outcome that is failed if the db or minClusterSize setting would make n bootstrap its
-// own cluster when it starts without data. The second result is false if that is unknown. Such a setting is harmless on
-// the first controller and on an established member.
+// own cluster when it starts without data. The second result is false if that is unknown; the outcome is then failed
+// only if db makes a join unsafe. Such a setting is harmless on the first controller and on an established member.
 func (n *Node) selfBootstrapOutcome() (Outcome, bool) {
 	section, _ := n.clusterSections()
 	if section == nil {
@@ -107,10 +107,15 @@ func (n *Node) selfBootstrapOutcome() (Outcome, bool) {
 	o.addValues("section", section.Name, "address", n.Advertise.Value)
 	size, err := strconv.Atoi(section.MinClusterSize.Value)
 	version := majorMinorNumber(n.Version)
-	switch readsSize := section.Name == "raft" && version < noMinClusterSizeSince; {
-	case n.DB.Value != "":
+	// 1.1 bootstraps only once minClusterSize is met, with or without db (v1.1.15, controller/raft/raft.go).
+	readsSize := section.Name == "raft" && version < noMinClusterSizeSince
+	switch {
+	case n.DB.Value != "" && (version == 0 || !readsSize):
 		o.Cited = append([]Citation{n.cite(n.DB)}, o.Cited...)
 		o.fail("setting", "db")
+		if readsSize && section.MinClusterSize.Line > 0 && (err != nil || size >= 2) {
+			return o, false // 1.2 and 1.3 would bootstrap, but 1.1 may not
+		}
 	case !readsSize || err == nil && size >= 2:
 	case err == nil:
 		o.Cited = []Citation{n.cite(section.MinClusterSize)}

@@ -59,9 +59,13 @@ func memberCases() []checkCase {
 func configCases() []checkCase {
 	east, west := controllerConfig("east"), controllerConfig("west")
 	raft := west.edit("west.yml", "cluster:\n", "raft:\n")
+	waiting := raft.edit("west.yml", "raft:\n", "raft:\n  minClusterSize: 3\n").edit("west.yml", "identity:", withDB)
 	split := func(version string) files {
 		return files{"east.txt": members("east leader "+version, "west nonvoter "+version),
 			"west.txt": members("west leader " + version)}
+	}
+	joining := func(version string) files {
+		return files{"east.txt": members("east leader "+version, "west nonvoter "+version)}.with(refusedJoin)
 	}
 	return []checkCase{
 		{"joining controller has db", west.edit("west.yml", "identity:", withDB).with(refusedJoin),
@@ -71,6 +75,11 @@ func configCases() []checkCase {
 		{"minClusterSize unset in 1.1", raft.with(split("v1.1.9")), evidence.SelfBootstrap, "west"},
 		{"minClusterSize 3", raft.edit("west.yml", "raft:\n", "raft:\n  minClusterSize: 3\n").with(refusedJoin), "",
 			""},
+		{"db and minClusterSize 3 in 1.1", waiting.with(joining("v1.1.15")), "", ""},
+		{"db and minClusterSize 3 in 1.2", waiting.with(joining("v1.2.2")), evidence.SelfBootstrap, "west"},
+		{"db and minClusterSize 3 in an unknown version", waiting.with(refusedJoin), "", ""},
+		{"db without minClusterSize in 1.1", raft.edit("west.yml", "identity:", withDB).with(split("v1.1.15")),
+			evidence.SelfBootstrap, "west"},
 		{"first controller has db", east.edit("east.yml", "identity:", withDB).with(west, refusedJoin), "", ""},
 		{"established member has db", west.edit("west.yml", "identity:", withDB).with(refusedJoin,
 			files{"m.txt": members("north leader", "west")}), "", ""},
