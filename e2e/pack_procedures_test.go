@@ -369,6 +369,9 @@ func TestPack_AdviceFitsTheMessage(t *testing.T) {
 		{"dumping 734003200 bytes of undelivered data", "ziti-tunnel-sdk-c#1378", "routine"},
 		{"tunnel failed: context deadline exceeded", "If it is 0", "Dial: N"},
 		{"failed to open network interface: failed to open tun device:Operation not permitted", "cap_add", "modprobe"},
+		{"could not enable file watching on identity: too many open files", "max_user_instances", "LimitNOFILE"},
+		{"failed to parse JWT: token contains an invalid number of segments", "enrol-file-not-usable", "router"},
+		{"invalid service bus topic name", "is not a string", "output file"},
 		{"dumping 4096 bytes of undelivered data", "routine", "1378"},
 	} {
 		_, out, _ := runZlog(t, "", "explain", c.message)
@@ -391,5 +394,17 @@ func TestPackCommands_RestoredDatabaseGetsItsOwner(t *testing.T) {
 	}
 	if seen < 3 {
 		t.Errorf("only %d restores", seen)
+	}
+}
+
+func TestPack_InotifyLimitIsNotAResourceFault(t *testing.T) {
+	for _, cause := range []string{"too many open files", "no space left on device"} {
+		line := `{"level":"warning","msg":"could not enable file watching on identity","error":"` + cause +
+			`","time":"2026-03-04T03:00:00Z"}`
+		_, out, _ := runZlog(t, line, "diagnose", "-")
+		if !strings.Contains(out, "max_user_instances") || strings.Contains(out, "LimitNOFILE") ||
+			strings.Contains(out, "df -h") {
+			t.Errorf("%s: want advice on inotify only:\n%s", cause, out)
+		}
 	}
 }

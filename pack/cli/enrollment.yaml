@@ -176,12 +176,14 @@ signatures:
       - 'the provided jwt file does not exist: %s' # ziti/enroll/enroll_identity.go
       - 'ERROR: no jwt provided' # ziti/enroll/enroll_identity.go
       - 'failed to parse JWT: token is malformed: %s' # ziti/enroll/enroll_identity.go
+      - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not validate token, %s' # ziti/enroll/enroll_identity.go
+      - 'failed to parse JWT: %s' # ziti/enroll/enroll_identity.go
     meaning: The command could not read a valid `.jwt` file.
     causes:
       - cause: The path is wrong, or the file was deleted after use.
         check: run `ls -l FILE.jwt`.
         confirmed-by: [jwt file does not exist]
-        if: {not-text: [token is malformed]}
+        if: {not-text: [failed to parse JWT]}
       - cause: The token was truncated or wrapped during copying.
         check: '`grep -o ''\.'' FILE.jwt | wc -l` should print 2.'
         if: {not-text: [jwt file does not exist, no jwt provided]}

@@ -206,9 +206,11 @@ signatures:
         A client created the same entity twice or concurrently, in which case every member logs the error at the same
         Raft index.
       - The databases have diverged, in which case other members log no error at this Raft index.
-    remedy: >-
-      Correct the request. If the other members applied this Raft index without error, follow `recipe-rejoin-node` for
-      this member.
+    steps:
+      - do: Correct the request.
+      - do: If only one member failed to apply this Raft index, reset that member and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"error":"duplicate value ''dup'' in unique index on identities store","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":42,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:42:36.897Z"}'
@@ -263,9 +265,11 @@ signatures:
     causes:
       - A client retried a successful create, in which case every member logs the error at the same Raft index.
       - The databases have diverged, in which case only this member logs the error at this Raft index.
-    remedy: >-
-      Correct the request. If the other members applied this Raft index without error, follow `recipe-rejoin-node` for
-      this member.
+    steps:
+      - do: Correct the request.
+      - do: If only one member failed to apply this Raft index, reset that member and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
@@ -344,7 +348,7 @@ signatures:
         do: Reset this member's data directory and rejoin it.
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
-      `recipe-recover-without-quorum`.
+      `zlog rules show recipe-recover-without-quorum`.
     samples:
       match:
         - '{"error":"no decoder for command type 42","file":"github.com/openziti/ziti/controller/raft/fsm.go:252","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'

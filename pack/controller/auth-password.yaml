@@ -124,8 +124,8 @@ signatures:
         run-on: the sole controller's host, as the service user
         warning: do not do this in a cluster, because the controllers' databases would diverge.
       - do: >-
-          If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore
-          it with `recipe-restore-cluster`.
+          If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore it
+          with `zlog rules show recipe-restore-cluster`.
         command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
         run-on: the leader's host, as the service user
         warning: >-

@@ -20,11 +20,16 @@ signatures:
         if: {not-text: [is after]}
         confirmed-by: [is before]
       - The certificate belongs to a connecting router, if the message starts with `connection handler error for`.
-    remedy: >-
-      Identify the certificate's owner from the dialed or remote address. Check the certificate and its intermediate
-      with `openssl x509 -noout -subject -dates -in <file>`, and the clocks with `timedatectl`. For a controller,
-      reissue it with the same CA, SANs and SPIFFE ID (`zlog rules show recipe-controller-certificate`). For a router,
-      re-enroll. Then restart the process.
+    steps:
+      - do: Identify the certificate's owner from the dialed or remote address.
+      - do: Check the dates of the certificate and its intermediate, and the clocks with `timedatectl`.
+        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+      - do: If the owner is a controller, reissue its certificate and restart it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+      - do: If the owner is a router, re-enroll and restart it.
+        command: zlog rules show recipe-enrol-router
+        warning: re-enrolling invalidates the router's current certificate.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -61,7 +66,7 @@ signatures:
         run-on: '{.at|the affected host}'
       - do: >-
           Renew the controller's certificates and restart it. If you issued them yourself, use
-          `recipe-controller-certificate` instead.
+          `zlog rules show recipe-controller-certificate` instead.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}

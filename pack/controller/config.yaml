@@ -150,9 +150,12 @@ signatures:
       - The certificate was renewed without this hostname or IP address.
       - The advertise address changed or is misspelled, in which case the error lists the original name.
       - The certificate belongs to another node, in which case the error lists that node's names.
-    remedy: >-
-      Correct `ctrl.options.advertiseAddress`, or add the host to the certificate, keeping its CA, SANs and SPIFFE ID
-      (`zlog rules show recipe-controller-certificate`). Restart, and re-add a member whose address changed.
+    steps:
+      - do: If `ctrl.options.advertiseAddress` is wrong, correct it and restart the controller.
+      - do: Otherwise, add the host to the certificate's SANs.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+      - do: If a member's address changed, add it to the cluster again.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -396,9 +399,11 @@ signatures:
       does the same on a stopped controller.
     causes:
       - A custom recovery build was run, as shown by `version` and `revision` in the startup message.
-    remedy: >-
-      Restart this controller, then reset the other controllers' data directories and add them back. Do not start them
-      with their old data. For the procedure, see `zlog rules show recipe-fresh-data`.
+    steps:
+      - do: Restart this controller.
+      - do: Reset each of the other controllers and add it back.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on those controllers will be lost. Do not start them with their old data.
     references: ["https://github.com/openziti/ziti/issues/3849", "https://github.com/openziti/ziti/pull/3850"]
     samples:
       match:

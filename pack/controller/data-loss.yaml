@@ -24,10 +24,13 @@ diagnoses:
       - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.
         command: zlog rules show recipe-restore-alone
         warning: do not initialize the controller. Later changes would be silently lost.
+        impact: reset
+        member: '{node}'
     after-recovery:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
         run-on: '{node}'
+      # No impact: resending the lost log looks like a completed reset, which would drop this step.
       - do: Reset {node} and rejoin it, because it may be missing changes.
         command: zlog rules show recipe-rejoin-node
         warning: anything that exists only on {node} will be lost.
@@ -82,6 +85,8 @@ diagnoses:
         warning: >-
           do not initialize the controller, even though its log suggests it. That would bootstrap a new, empty
           network.
+        impact: reset
+        member: '{node}'
     after-recovery:
       - do: Check that the data directory is on persistent storage that is mounted before the service starts.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
@@ -142,6 +147,8 @@ diagnoses:
       - do: If this is the only member, recover the database from a Raft snapshot with this procedure.
         command: zlog rules show recipe-model-from-snapshot
         warning: do not delete anything or initialize the controller, or its data may be lost permanently.
+        impact: stop
+        member: '{node}'
     confirm:
       - command: sudo ls -l "${DATADIR:?the cluster.dataDir path}/snapshots"
         expect: a snapshot, whose contents are missing from the database

@@ -9,6 +9,9 @@ signatures:
     when:
       - {error: "unable to open controller database ["}
       - {msg: "unable to open controller database ["}
+    unless: # the leader logs a follower's error
+      - {msg: failed to install snapshot}
+      - {msg: failed to send snapshot to}
     capture:
       path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
     meaning: The controller exits, unless the file is a backup to restore.
@@ -44,12 +47,20 @@ signatures:
         command: sudo namei -l {path|the database file}
         run-on: the controller's host
         if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
-      - do: >-
-          If the file is corrupt, reset and rejoin the cluster member. For a sole member, use `zlog rules show
-          recipe-restore-alone`. For a standalone controller, move the file aside and put the latest backup in its
-          place.
+      - do: If the file is corrupt and the cluster has other members, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
-        warning: any change that exists only on this controller will be lost.
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
+      - do: If the file is corrupt and this is the cluster's only member, restore the latest backup.
+        command: zlog rules show recipe-restore-alone
+        warning: all changes since the backup will be lost.
+        impact: reset
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
+      - do: >-
+          If the file is corrupt and this is a standalone controller, move the file aside and put the latest backup in
+          its place.
+        warning: all changes since the backup will be lost.
         if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
       - do: If the backup is corrupt, repeat the restore with an intact copy. The controller's own data is unchanged.
         if: {text: [agent error performing]}
@@ -63,6 +74,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
       no-match:
+        - '{"error":"failed to restore snapshot: unable to open controller database [/srv/raft/ctrl-ha.db] (invalid database)","level":"error","msg":"failed to install snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: db-folder-missing
@@ -250,6 +262,8 @@ diagnoses:
       - do: If this is the cluster's only member, restore the latest backup with this procedure.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
+        impact: reset
+        member: '{node}'
       - do: If this is a standalone controller, replace its `db:` file with the latest backup.
         command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller'
         run-on: '{node}'
@@ -329,12 +343,16 @@ diagnoses:
           it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+        impact: reset
+        member: '{node}'
       - do: >-
           If you must keep the older version and have no such members, restore the backup created by the upgrade. For a
           standalone controller, follow `zlog rules show db-version-unsupported` instead.
         command: zlog rules show recipe-restore-alone
         warning: >-
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
+        impact: reset
+        member: '{node}'
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database

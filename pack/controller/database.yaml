@@ -21,10 +21,15 @@ signatures:
       - >-
         A snapshot restore failed in 1.1, in which case this message repeats every two seconds after `failed to
         restore snapshot`.
-    remedy: >-
-      If the process exits within seconds, make sure that it restarts automatically. If the messages continue, restart
-      it unless it logged `failed to restore snapshot`, after which a restart loses changes. In that case, or if the
-      restart does not help a cluster member, reset and rejoin it: see `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: If the process exits within seconds, make sure that it restarts automatically.
+      - do: If the messages continue, restart the controller.
+        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+      - do: >-
+          If a cluster member logged `failed to restore snapshot`, or a restart does not help it, reset it and rejoin
+          it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -41,15 +46,24 @@ signatures:
       - {error: invalid database}
       - msg: {regex: '^panic: .*invalid database'}
         hint: invalid database
+    unless: # the leader logs a follower's error
+      - {msg: failed to install snapshot}
+      - {msg: failed to send snapshot to}
     meaning: Both meta pages are invalid, so the file is truncated, overwritten or not a database.
     causes:
       - A crash or power loss occurred on storage that acknowledges writes before persisting them.
       - The file was copied or restored while the controller was running.
       - The path points to the wrong file, as shown by its size and `file <path>`.
-    remedy: >-
-      Preserve the file. For a cluster member, reset and rejoin it (`zlog rules show recipe-rejoin-node`). For a sole
-      member, restore the latest backup (`zlog rules show recipe-restore-alone`). For a standalone controller, put the
-      latest backup in place of its `db:` file, with the same owner.
+    steps:
+      - do: Preserve the file.
+      - do: If the file belongs to one of several cluster members, reset that member and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
+      - do: If this is the cluster's only member, restore the latest backup.
+        command: zlog rules show recipe-restore-alone
+        warning: all changes since the backup will be lost.
+      - do: If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
+        warning: all changes since the backup will be lost.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -60,6 +74,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
       no-match:
+        - '{"error":"failed to restore snapshot: unable to open controller database [/srv/raft/ctrl-ha.db] (invalid database)","level":"error","msg":"failed to install snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
 
   - id: page-damaged
@@ -79,11 +94,18 @@ signatures:
     causes:
       - The storage is failing, in which case `dmesg` shows I/O errors and other files are affected.
       - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.
-    remedy: >-
-      Stop restarting the controller and preserve its files. For a cluster member, reset and rejoin it (`zlog rules
-      show recipe-rejoin-node`). For a sole member, restore the latest backup (`zlog rules show
-      recipe-restore-alone`). For a standalone controller, put the latest backup in place of its `db:` file, with the
-      same owner.
+    steps:
+      - do: Stop restarting the controller, and preserve its files.
+      - do: If the cluster has other members, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
+      - do: If this is the cluster's only member, restore the latest backup.
+        command: zlog rules show recipe-restore-alone
+        warning: all changes since the backup will be lost.
+        impact: reset
+      - do: If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
+        warning: all changes since the backup will be lost.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

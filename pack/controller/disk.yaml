@@ -20,10 +20,16 @@ signatures:
       - The Raft log, snapshots or database grew, as shown by `du -sh <dataDir>/*`.
       - Event or log files filled the same volume.
       - Another application filled the volume, if the data directory itself is small.
-    remedy: >-
-      Find the full volume with `df -h` and move event and log files elsewhere. Do not delete anything in the data
-      directory. If the full disk caused `applying log resulted in error` and other members applied that change, reset
-      and rejoin this one: see `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Find the full volume.
+        command: df -h
+      - do: Move event and log files elsewhere.
+        warning: do not delete anything in the data directory.
+      - do: >-
+          If the full disk caused `applying log resulted in error` on one member and the others applied that change,
+          reset that member and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -54,10 +60,15 @@ signatures:
       - The disk is failing or network storage was lost, in which case `dmesg` shows errors.
       - cause: The volume or container is configured as read-only, in which case it fails from the first startup.
         if: {text: [read-only file system]}
-    remedy: >-
-      Check `dmesg`. If the disk is healthy, mount the volume read-write. Otherwise, stop the controller and copy the
-      data to a healthy volume. If it is unreadable and other members have a leader, reset this one: see `zlog rules
-      show recipe-rejoin-node`.
+    steps:
+      - do: Check the kernel log for disk errors.
+        command: sudo dmesg | tail -50
+      - do: >-
+          If the disk is healthy, mount the volume read-write. Otherwise, stop the controller and copy its data to a
+          healthy volume.
+      - do: If a member's data is unreadable and the other members have a leader, reset that member and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:03.276Z"}'

@@ -30,18 +30,24 @@ signatures:
     when:
       - {msg: Unable to create event handler}
       - {msg: Unable to process subscription for event handler}
+      - {text: invalid service bus} # controller/events/servicebus_logger.go, from 1.7.0
     meaning: >-
       A handler or subscription under `events` is invalid, so the controller panics at startup. The reason follows the
       colon in the message.
     causes:
-      - The handler has an unknown type or format, or is missing a setting.
-      - The output file cannot be opened.
+      - cause: The Service Bus handler's `connectionString`, `topic` or `queue` is not a string.
+        if: {text: [invalid service bus]}
+      - cause: The handler has an unknown type or format, or is missing a setting.
+        if: {not-text: [invalid service bus]}
+      - cause: The output file cannot be opened.
+        if: {not-text: [service bus]}
     remedy: >-
       Correct the `events` section and restart the controller.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:220","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to create event handler: invalid handler type","time":"2026-11-22T19:43:15.356Z"}'
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:224","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to process subscription for event handler: invalid metric filter","time":"2026-11-22T19:43:15.356Z"}'
+        - 'panic: unable to parse service bus config: invalid service bus topic name'
       no-match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:304","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"warning","msg":"invalid event type. valid types are fabric.cluster","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
 

@@ -9,6 +9,9 @@ signatures:
     when:
       - {error: unable to load identity}
       - {msg: unable to load identity}
+    unless:
+      - {msg: error loading ziti router config}
+      - {frames: {regex: 'ziti/run\.\(\*RouterAction\)|ziti/router\.run'}}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
     meaning: >-
@@ -36,6 +39,7 @@ signatures:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
           	github.com/openziti/ziti/ziti/run/run_controller.go:69 +0xd73
       no-match:
+        - '{"error":"unable to load identity (open /etc/ziti/router.cert: no such file or directory)","level":"error","msg":"error loading ziti router config","time":"2026-11-22T19:32:15.525Z"}'
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"open /etc/ziti/ctrl1.yml: no such file or directory","file":"github.com/openziti/ziti/ziti/run/run_controller.go:68","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T20:07:35.837Z","version":"v0.0.0"}'
 
   - id: identity-reload
@@ -143,6 +147,9 @@ signatures:
       - {msg: 'unable to read [edge.enrollment.cert]'}
       - {error: 'could not read file CA file from [edge.enrollment.signingCert'}
       - {error: {regex: 'error loading \[edge\.enrollment\.signingCert\]: .*(no such file or directory|no file found at|permission denied|is a directory)'}, hint: 'error loading [edge.enrollment.signingCert'}
+    unless:
+      - {msg: error loading ziti router config}
+      - {frames: {regex: 'ziti/run\.\(\*RouterAction\)|ziti/router\.run'}}
     capture:
       path: [{field: error, regex: 'open (\S+):'}, {field: msg, regex: 'open (\S+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}]
     meaning: A file under `identity` or `edge.enrollment.signingCert` is missing or cannot be opened.
@@ -171,6 +178,7 @@ signatures:
         - '{"error":"error loading [edge.enrollment.signingCert]: open /etc/ziti/signer.key: permission denied","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error loading [edge.enrollment.signingCert]: read /etc/ziti/signer.key: is a directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
       no-match:
+        - '{"error":"unable to load identity (open /etc/ziti/router.cert: no such file or directory)","level":"error","msg":"error loading ziti router config","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti/ctrl1.yml: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"unable to load identity (no certificate found)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error loading [edge.enrollment.signingCert]: no certificate found","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'

@@ -284,8 +284,6 @@ signatures:
       - could not process API Session certificate event, failed to query for parent API Session # controller/env/broker.go
       - failed to convert time for %s to time.Time # controller/storage/boltz/typed_bucket.go
       - could not handle %s for %s # controller/sync_strats/sync_instant.go, older releases
-      - could not handle new peer(s) connection, existing controller could not be read # controller/model/controller_manager.go, older releases
-      - could not list controllers to handle new peer(s) connection # controller/model/controller_manager.go, older releases
       - encountered error checking for session that was not expected; returning masking unauthorized response # controller/env/appenv.go, older releases
       - 'error on external signature update for authentication module %s: could not read entity: %s' # controller/model/authenticator_mod_ext_jwt.go, older releases
       - unable to get current snapshot id # controller/network/network.go, older releases
@@ -317,6 +315,7 @@ signatures:
       - do: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"error":"database not open","level":"error","msg":"failed to set index after restore","time":"2026-11-22T19:35:05.123Z"}'

@@ -329,11 +329,12 @@ diagnoses:
       - recipe: recipe-add-member
         with: {do: 'If the member list does not show the correct address for this ID, re-add the controller you kept. It retains its data.', address: '{swap.old}'}
       - recipe: recipe-agent
-      - do: >-
-          If you also need the second controller, reissue its certificates with a unique ID, then reset its data
-          directory and add it.
-        command: zlog rules show recipe-controller-certificate; zlog rules show recipe-fresh-data
+      - do: If you also need the second controller, reissue its certificates with a unique ID.
+        command: zlog rules show recipe-controller-certificate
         warning: do not start it with its old certificate, or it will displace the first controller again.
+      - do: Once the second controller has its own ID, reset it and add it.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
     confirm:
       - command: '@cluster list'
         expect: the ID listed once, with only one of the two addresses

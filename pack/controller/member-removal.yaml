@@ -18,9 +18,11 @@ signatures:
     causes:
       - An operator ran `ziti agent cluster remove <id>`.
       - The member is being re-added with a different address or voter status, which removes it first.
-    remedy: >-
-      Stop the removed controller, which otherwise keeps serving stale data. To reuse it, reset its data directory: see
-      `zlog rules show recipe-fresh-data`.
+    steps:
+      - do: Stop the removed controller, which otherwise keeps serving stale data.
+      - do: To reuse the removed controller, reset it and add it back.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
@@ -42,9 +44,12 @@ signatures:
       - >-
         An operator removed the leader's ID, deliberately or by mistake, as shown by a preceding `updating
         configuration` with command 3.
-    remedy: >-
-      If the removal was intended, stop the process. Otherwise, reset its data directory and add it back: see `zlog
-      rules show recipe-fresh-data`.
+    steps:
+      - do: If the removal was intended, stop the process.
+      - do: Otherwise, reset this controller and add it back.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"info","msg":"removed ourself, transitioning to follower","time":"2026-11-22T20:12:02.860Z"}'

@@ -159,6 +159,11 @@ signatures:
       - identity file watcher received an error # identity identity_watcher.go:80
       - identity file watcher received !ok from events, no further information # identity identity_watcher.go
       - identity file watcher received !ok from errors, no further information # identity identity_watcher.go
+    capture: # with the message, which tells inotify's limits from those on file descriptors and disk space
+      error:
+        - {field: error, regex: too many open files, text: 'could not enable file watching: too many open files'}
+        - {field: error, regex: no space left on device, text: 'could not enable file watching: no space left on device'}
+        - error
     harmless-note: The `!ok` messages are expected during shutdown.
     harmless:
       - {when: {msg: 'received !ok'}, stop: 30s}

@@ -309,6 +309,8 @@ diagnoses:
       - do: If another CA issued it, reissue it from the cluster's CA.
         command: zlog rules show recipe-controller-certificate
         warning: keep the SANs and the SPIFFE ID, or peers will reject it.
+        impact: stop
+        member: '{odd,refusal.address.name,refusal.address}'
       - do: >-
           If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
           then restart them one at a time to load it.
@@ -370,6 +372,8 @@ diagnoses:
       - do: If the address is correct, reissue the certificate with {refusal.host} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        impact: stop
+        member: '{refusal.address.name,refusal.address,node}'
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: SANs that do not include the advertised host

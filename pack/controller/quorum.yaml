@@ -81,11 +81,11 @@ signatures:
     harmless-note: This is expected on a new controller that is waiting to be added.
     finding: true
     meaning: >-
-      This controller has had no leader for over a minute, so writes through it fail, including enrollment and
-      terminator creation.
+      This controller has had no leader for longer than `warnWhenLeaderlessFor` (one minute by default), so writes
+      through it fail, including enrollment and terminator creation.
     resolved-meaning: >-
-      This controller had no leader for over a minute, so writes through it failed, including enrollment and
-      terminator creation.
+      This controller had no leader for longer than `warnWhenLeaderlessFor` (one minute by default), so writes through
+      it failed, including enrollment and terminator creation.
     causes:
       - cause: The cluster lost quorum because at least half of its voters are down or unreachable.
         check: compare the Voter and Connected columns of `ziti agent cluster list` on several members.
@@ -160,9 +160,14 @@ signatures:
       - Only this controller is partitioned, in which case another soon logs `election won`.
       - This controller stalled because of a VM pause, disk or CPU, in which case its log has a gap just before.
       - The Raft timeouts are too short, if this happens repeatedly to every leader.
-    remedy: >-
-      Restart the missing voters, which you can find with `ziti agent cluster list` on each controller. If they are
-      permanently lost, see `zlog rules show recipe-recover-without-quorum`.
+    steps:
+      - do: Find the missing voters.
+        command: '@cluster list'
+        run-on: each controller, as root
+      - do: Restart the missing voters.
+      - do: If they are permanently lost, recover the cluster.
+        command: zlog rules show recipe-recover-without-quorum
+        warning: changes that had not reached the surviving members will be lost.
     harmless:
       - {restart: 1m}
     samples:

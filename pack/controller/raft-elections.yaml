@@ -46,9 +46,12 @@ signatures:
         The controller was removed but is still running, in which case the leader logged `removed peer, stopping
         replication` for it and never contacts it again.
       - A newly started or added non-voter is waiting out a leader change, in which case the voters log an election.
-    remedy: >-
-      If a leader returns, no action is needed. If the controller was removed, stop it. To reuse it, reset its data
-      directory: see `zlog rules show recipe-fresh-data`.
+    steps:
+      - do: If this controller was removed, stop it. No action is needed if a leader returns.
+      - do: To reuse this controller after its removal, reset it and add it back.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
@@ -100,9 +103,15 @@ signatures:
         The controller was removed but left running, in which case the leader logged `removed peer, stopping
         replication` for it.
       - Two clusters were joined, and the surviving member list omits this controller.
-    remedy: >-
-      Run `ziti agent cluster list` on the leader. A connected member with VOTER false needs no action. If the
-      controller was removed, stop it. To reuse it, reset its data directory: see `zlog rules show recipe-fresh-data`.
+    steps:
+      - do: List the members. A connected member with VOTER false needs no action.
+        command: '@cluster list'
+        run-on: the leader, as root
+      - do: If this controller was removed, stop it.
+      - do: To reuse this controller after its removal, reset it and add it back.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
@@ -295,9 +304,14 @@ signatures:
         replication` for it.
       - Two clusters were joined, in which case `ziti agent cluster list` differs between controllers.
       - This controller missed the requester's addition, in which case the leader lists the requester.
-    remedy: >-
-      Run `ziti agent cluster list` on the leader, and stop the requester only if it is not listed. To reuse it, reset
-      its data directory and add it: see `zlog rules show recipe-fresh-data`.
+    steps:
+      - do: Check whether the requester is a member.
+        command: '@cluster list'
+        run-on: the leader, as root
+      - do: Stop the requester only if it is not listed.
+      - do: To reuse a requester that is not listed, reset it and add it.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on the requester will be lost. Do not initialize it after the reset.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:

@@ -26,9 +26,11 @@ signatures:
         The logs have diverged, in which case `next` keeps decreasing by one and the peer logs `previous log term
         mis-match`.
       - The follower's disk is full, in which case the message keeps recurring for that peer.
-    remedy: >-
-      If `pipelining replication` does not follow, check the peer's log. If its history has diverged, reset and rejoin
-      it: see `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: If `pipelining replication` does not follow, check the peer's log.
+      - do: If the peer's history has diverged, reset the peer and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"warning","msg":"appendEntries rejected, sending older logs","next":1,"peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.1.2:6262"},"time":"2026-11-22T19:45:00.395Z"}'
@@ -54,9 +56,11 @@ signatures:
         The controller bootstrapped its own cluster, in which case it logged `entering leader state` before the join
         and applied entries are deleted.
       - A member's data directory was restored from backup, in which case its term or index went backward at a restart.
-    remedy: >-
-      If applied entries were deleted, reset the controller's data directory and rejoin it: see `zlog rules show
-      recipe-rejoin-node`.
+    steps:
+      - do: If applied entries were deleted, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -79,9 +83,12 @@ signatures:
       - >-
         A separately bootstrapped controller joined the cluster, in which case `from` is at or below an index it had
         applied.
-    remedy: >-
-      Compare `from` with the highest `index` that the controller applied. If applied entries were deleted, reset and
-      rejoin it: see `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Compare `from` with the highest `index` that the controller applied.
+      - do: If applied entries were deleted, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -131,9 +138,12 @@ signatures:
       - The `raft.db` file was replaced, truncated or restored without its snapshots.
       - cause: The disk has read errors, or the file is corrupt.
         if: {not-text: [log not found]}
-    remedy: >-
-      Do not try to repair the file. Check the disk, then reset the controller's data directory and rejoin it: see
-      `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Check the disk. Do not try to repair the file.
+      - do: Reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
@@ -161,9 +171,10 @@ signatures:
       - >-
         The newly added controller had bootstrapped its own cluster, if this comes within a second of `added peer,
         starting replication`.
-    remedy: >-
-      If the peer was just added, reset its data directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
-      Otherwise, no action is needed.
+    steps:
+      - do: If the peer was just added, reset the peer and rejoin it. Otherwise, no action is needed.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -326,10 +337,14 @@ signatures:
     causes:
       - A leader already lists this controller as a member and has contacted it, so it should join instead.
       - Part of an old data directory remains, or `raft.db` was replaced.
-    remedy: >-
-      If the controller should join a cluster, do not initialize it, and look for it in `ziti agent cluster list` on a
-      member. If it holds unneeded data from an old installation, reset its data directory: see `zlog rules show
-      recipe-fresh-data`.
+    steps:
+      - do: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
+        command: '@cluster list'
+        run-on: a member, as root
+      - do: If this controller holds unneeded data from an old installation, reset it.
+        command: zlog rules show recipe-fresh-data
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (failed to bootstrap cluster (bootstrap only works on new clusters)))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'

@@ -51,10 +51,14 @@ signatures:
         if: {text: [CRC mismatch, no snapshots found]}
       - cause: The snapshot is too large for the network, or the follower has stalled.
         confirmed-by: [timeout]
-    remedy: >-
-      Check the follower's log at the same timestamp, then free disk space or fix the network. Do not restart a
-      follower that logged `failed to restore snapshot`, or it will permanently miss changes. If it keeps receiving
-      the same snapshot, reset and rejoin it: see `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Check the follower's log at the same timestamp.
+      - do: Free disk space on the follower, or fix the network.
+        warning: >-
+          do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.
+      - do: If the follower keeps receiving the same snapshot, reset the follower and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on the follower will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'
@@ -112,9 +116,12 @@ signatures:
       - >-
         The restore never completes, a known problem in 1.1, if the controller exits after this message at every
         startup.
-    remedy: >-
-      Make sure that the controller restarts automatically after exit status 0. If it keeps looping, reset its data
-      directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Make sure that the controller restarts automatically after exit status 0.
+      - do: If this controller keeps looping, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:10:59.922Z"}'

@@ -85,10 +85,14 @@ signatures:
       - cause: The disk is failing or mounted read-only.
         confirmed-by: [input/output error, read-only file system]
       - The controller has just logged a shutdown and already closed `raft.db`, which is harmless.
-    remedy: >-
-      Free disk space or repair the volume, then restart the controller unless it logged `failed to restore snapshot`,
-      after which a restart loses changes. If `raft.db` is corrupt, reset the controller and rejoin it: `zlog rules
-      show recipe-rejoin-node`.
+    steps:
+      - do: Free disk space or repair the volume.
+      - do: Restart the controller.
+        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+      - do: If `raft.db` is corrupt, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -111,10 +115,14 @@ signatures:
         confirmed-by: [no space left on device]
       - cause: The disk is failing or mounted read-only.
         confirmed-by: [input/output error, read-only file system]
-    remedy: >-
-      Free disk space or repair the volume, then restart the controller unless it logged `failed to restore snapshot`,
-      after which a restart loses changes. If `raft.db` is corrupt, reset the controller and rejoin it: `zlog rules
-      show recipe-rejoin-node`.
+    steps:
+      - do: Free disk space or repair the volume.
+      - do: Restart the controller.
+        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+      - do: If `raft.db` is corrupt, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'
@@ -140,11 +148,14 @@ signatures:
         The controller is in the 1.1 snapshot restart loop, where it exits with status 0 after several `restoring from
         snapshot` messages and the last restore fails.
       - The file named in the error is on a full disk or has the wrong permissions.
-    remedy: >-
-      On a follower, fix its disk space or permissions and let the leader resend the snapshot. Do not restart it first,
-      or it will permanently miss changes. If it has restarted or does not catch up, reset and rejoin it: `zlog rules
-      show recipe-rejoin-node`. On a leader, the database is unaffected, so transfer leadership or wait for its next
-      snapshot.
+    steps:
+      - do: If this controller is a follower, fix its disk space or permissions and let the leader resend the snapshot.
+        warning: do not restart it first, or it will permanently miss changes.
+      - do: If it is the leader, transfer leadership or wait for its next snapshot. Its database is unaffected.
+      - do: If it is a follower that has restarted or does not catch up, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -167,9 +178,15 @@ signatures:
     causes:
       - The disk is failing, which usually also causes I/O errors in the kernel log.
       - This controller's files were copied or restored manually.
-    remedy: >-
-      Check the disk and back up the database. On a leader, transfer leadership or wait for the next snapshot to replace
-      it. If a follower keeps logging this, reset and rejoin it: `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Check the disk and back up the database.
+      - do: >-
+          If this controller is the leader, transfer leadership or wait for the next snapshot to replace the corrupt
+          one.
+      - do: If it is a follower and keeps logging this, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - '{"computed":"3b1f9a20","file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Open","level":"error","msg":"CRC checksum failed","stored":"9f00e1aa","time":"2026-11-22T20:12:01.902Z"}'

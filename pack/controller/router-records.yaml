@@ -164,6 +164,8 @@ signatures:
       - could not delete controller during cluster member change # controller/model/controller_manager.go, from 1.6.0
       - could not update self # controller/model/controller_manager.go, from 1.6.7
       - failed to list controllers # controller/model/controller_manager.go, from 1.2.1
+      - could not handle new peer(s) connection, existing controller could not be read # controller/model/controller_manager.go, older releases
+      - could not list controllers to handle new peer(s) connection # controller/model/controller_manager.go, older releases
     capture:
       ctrlId: ctrlId
       error: error

@@ -41,7 +41,7 @@ signatures:
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
-          `recipe-recover-without-quorum` instead of resetting it.
+          `zlog rules show recipe-recover-without-quorum` instead of resetting it.
         impact: stop
       - do: >-
           If `raft.db` is corrupt and the other members have a leader, reset this controller and rejoin it:
@@ -205,7 +205,8 @@ signatures:
           loses the changes since the snapshot.
       - do: >-
           If a snapshot postdates the loss, extract the last earlier one elsewhere, start the controller and restore
-          that file with `recipe-restore-cluster`.
+          that file with this procedure.
+        command: zlog rules show recipe-restore-cluster
         warning: changes made after that snapshot are lost.
     see-also: >-
       The node previously held data if the same startup logs a Raft `initial configuration` with several servers or an

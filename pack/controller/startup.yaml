@@ -81,10 +81,15 @@ signatures:
       - cause: The source database is empty or is the wrong file (2.x).
         if: {text: [source db has no default admin identity]}
       - No leader was elected within ten seconds of the bootstrap.
-    remedy: >-
-      Correct `db:` and restart, then remove `db:` once the migration succeeds. The 1.x Linux package then needs the
-      override in `package-check-refuses-clustered`. If the new cluster starts without the data, import it with
-      `recipe-restore-cluster`. Do not empty the data directory of a cluster that is in use.
+    steps:
+      - do: Correct `db:` and restart the controller.
+        warning: do not empty the data directory of a cluster that is in use.
+      - do: >-
+          Remove `db:` once the migration succeeds. The 1.x Linux package then needs the override in
+          `package-check-refuses-clustered`.
+      - do: If the new cluster starts without the data, import the standalone database.
+        command: zlog rules show recipe-restore-cluster
+        warning: this replaces the data on every member.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

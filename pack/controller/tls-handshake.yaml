@@ -46,10 +46,14 @@ signatures:
     causes:
       - '`identity.cert` does not match `identity.key`, so all outbound connections fail.'
       - '`identity.server_cert` needs its own `identity.server_key`, so only inbound connections fail.'
-    remedy: >-
-      Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`. If they differ, pair
-      each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and restart the process. If no
-      key matches, reissue the certificate (`recipe-controller-certificate`), or re-enroll the router or identity.
+    steps:
+      - do: Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`.
+      - do: >-
+          If they differ, pair each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and
+          restart the process.
+      - do: If no key matches, reissue the controller's certificate. For a router or an identity, re-enroll instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

@@ -102,9 +102,11 @@ signatures:
       rejects the older one's connections and data, so nothing replicates between them.
     causes:
       - One controller runs a version before 1.2.1, as the `VERSION` column of `ziti agent cluster list` shows.
-    remedy: >-
-      Upgrade the older controller to the newest version in the cluster. If it still does not replicate, reset it and
-      rejoin it: `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Upgrade the older controller to the newest version in the cluster.
+      - do: If the upgraded controller still does not replicate, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
     samples:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'

@@ -148,7 +148,7 @@ diagnoses:
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: this drops connections through the router.
-      - do: Upgrade the controllers, then the routers, to 2.1.0 once it is released. It fixes openziti/ziti#4196.
+      - do: Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
     confirm:
       - command: ziti fabric list links
         expect: no link between the routers, although both have logged one

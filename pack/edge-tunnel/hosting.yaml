@@ -302,7 +302,6 @@ signatures:
       - 'hosted_service[%s] client[%s] unsupported protocol %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'cannot host service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
       - 'unexpected protocol id %s for service %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'service %s is hostable but no server config of type %s is available' # tunnel/intercept, until 0.19
     capture: [service]
     meaning: >-
       Depending on the setting, the tunneler ignores it, drops the affected connections or does not host the service.

@@ -21,9 +21,11 @@ diagnoses:
           SPIFFE ID.
         command: zlog rules show recipe-controller-certificate
         warning: Use the same root CA, or the other controllers will reject the certificates.
-      - do: "Reset that controller and add it to the cluster under its new ID."
+      - do: Reset that controller and add it to the cluster under its new ID.
         command: zlog rules show recipe-fresh-data
-        warning: Do not remove the shared ID from the cluster; that would remove the working member.
+        warning: >-
+          Anything that exists only on it will be lost. Do not remove the shared ID from the cluster; that would remove
+          the working member.
     confirm:
       - command: 'sudo openssl x509 -noout -subject -in "${CERT:?the identity.cert path}"'
         expect: the same common name on both controllers
@@ -50,7 +52,7 @@ diagnoses:
         if: {text: [role=CA]}
       - do: >-
           Renew {f.node}'s certificate through its package, image or chart. If you issued it yourself, use
-          `recipe-controller-certificate` instead.
+          `zlog rules show recipe-controller-certificate` instead.
         command: zlog rules show recipe-renew-certificates
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {not-text: [kind=router]}
@@ -121,6 +123,8 @@ diagnoses:
       - do: "Reissue the {f.role} certificate with --spiffe-id controller/{f.id|ID} and replace {f.file}."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA and SANs. An existing member must also keep the ID that the member list shows.
+        impact: stop
+        member: '{f.node}'
     confirm:
       - command: 'sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the path of the certificate}"'
         expect: no URI of the form spiffe://DOMAIN/controller/ID that matches the common name

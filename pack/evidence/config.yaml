@@ -23,12 +23,14 @@ diagnoses:
         command: '@controller snapshot-db'
         run-on: "{f.node}, as root"
       - do: >-
-          Reset {f.node}, then add it from the leader. If the leader already lists it, use `recipe-rejoin-node`
-          instead.
+          Reset {f.node}, then add it from the leader. If the leader already lists it, use
+          `zlog rules show recipe-rejoin-node` instead.
         command: zlog rules show recipe-fresh-data
         warning: >-
           Anything that exists only on {f.node} will be lost. Do not initialize it after the reset; that would
           bootstrap a second cluster again.
+        impact: reset
+        member: '{f.node}'
     prevention: Run zlog preflight on the configurations before adding a controller.
     confirm: [{command: '@cluster list', expect: "on {f.node}, it is the only voter and the leader"}]
     alternatives: [{cause: The controller was also initialized manually, check: its shell history has an init command}]

@@ -240,10 +240,15 @@ signatures:
       - >-
         The corrupt file is `raft.db` if the stack trace includes `raft-boltdb`, and the controller's database
         otherwise.
-    remedy: >-
-      Check the disk and preserve the files. If other members are healthy, reset this controller and rejoin it: `zlog
-      rules show recipe-rejoin-node`. If it is the only controller, restore its latest backup: `zlog rules show
-      database-corrupt`.
+    steps:
+      - do: Check the disk and preserve the files.
+      - do: If the other members are healthy, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
+      - do: If it is the only controller, restore its latest backup.
+        command: zlog rules show database-corrupt
+        warning: all changes since the backup will be lost.
     samples:
       match:
         - |-
@@ -306,9 +311,12 @@ signatures:
     causes:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.
-    remedy: >-
-      If the other members are healthy, reset this one and rejoin it: `zlog rules show recipe-rejoin-node`. Otherwise,
-      keep the data, upgrade and report the stack trace.
+    steps:
+      - do: If the other members are healthy, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
+      - do: Otherwise, keep the data, upgrade and report the stack trace.
     samples:
       match:
         - |-
@@ -343,9 +351,12 @@ signatures:
     causes:
       - '`raft.db` or the snapshots are missing, mismatched or corrupt, if the panic recurs at every startup.'
       - The disk is full or failing, if storage errors come just before the panic.
-    remedy: >-
-      Fix any disk problem. If the panic recurs and the other members are healthy, reset the controller and rejoin it:
-      `zlog rules show recipe-rejoin-node`.
+    steps:
+      - do: Fix any disk problem.
+      - do: If the panic recurs and the other members are healthy, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
+        impact: reset
     samples:
       match:
         - |-

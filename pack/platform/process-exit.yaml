@@ -158,6 +158,8 @@ signatures:
     when:
       - {error: too many open files}
       - {msg: too many open files}
+    unless:
+      - {msg: could not enable file watching}
     meaning: New inbound and outbound connections fail, which can look like a network or peer problem.
     causes:
       - The open file limit is too low for the number of routers and clients.

@@ -54,10 +54,12 @@ signatures:
       - The certificate is not the enrolled one, and the controller logs `router fingerprint mismatch`.
       - The controller still holds an older connection and logs `router already connected` for up to a minute.
       - The controller was shutting down, if `connection refused` follows.
-    remedy: >-
-      Search the controller's log for the router's ID at that time. If other controllers accept the router, fix this
-      controller. Re-enroll (`zlog rules show recipe-enrol-router`) only if the router's certificate is expired or
-      mismatched, because that invalidates it.
+    steps:
+      - do: Search the controller's log for the router's ID at that time.
+      - do: If other controllers accept the router, fix this controller.
+      - do: Re-enroll the router only if its certificate is expired or mismatched.
+        command: zlog rules show recipe-enrol-router
+        warning: re-enrolling invalidates the router's current certificate.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
@@ -90,10 +92,11 @@ signatures:
         if: {text: [certificate is valid for, cannot validate certificate for, not valid for any names]}
       - cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
-    remedy: >-
-      Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle. If the router's
-      certificate was rejected, re-enroll it (`zlog rules show recipe-enrol-router`), which invalidates that
-      certificate.
+    steps:
+      - do: Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle.
+      - do: If the router's certificate was rejected, re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: re-enrolling invalidates the router's current certificate.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:33:06.328Z"}'
@@ -299,8 +302,12 @@ signatures:
       - The router was down or disconnected during the certificate's last week.
       - Renewal kept failing, as earlier `could not extend enrollment` messages would show.
       - This host's clock is ahead of the controllers' clocks.
-    remedy: >-
-      Check the host's clock first. If it is correct, re-enroll the router: `zlog rules show recipe-enrol-router`.
+    steps:
+      - do: Check the host's clock.
+        command: '@show-clock'
+      - do: If the clock is correct, re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: re-enrolling invalidates the router's current certificate.
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'

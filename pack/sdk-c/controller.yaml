@@ -217,7 +217,6 @@ signatures:
       - 'certificate verify failed: %s' # tlsuv/src/mbedtls/engine.c
       - 'openssl: handshake was terminated: %s' # tlsuv/src/openssl/engine.c, from 0.23.4
       - 'failed to start TLS on socket: %s' # tlsuv/src/http.c
-      - 'tls connection error: %s' # tlsuv/src/tlsuv.c
       - verify failed for certificate[%s] # tlsuv/src/openssl/engine.c
       - 'TLS handshake error %s' # tlsuv/src/tls_link.c, until 0.9
     capture: [host]

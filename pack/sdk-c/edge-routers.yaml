@@ -77,6 +77,7 @@ signatures:
       - 'TLS read %s(%s)' # tlsuv/src/tls_link.c
       - 'openssl read[%s]: %s/%s' # tlsuv/src/openssl/engine.c
       - 'TLS write error: %s' # tlsuv/src/tls_link.c
+      - 'tls connection error: %s' # tlsuv/src/tlsuv.c
       - 'aborting after TLS engine error: %s' # tlsuv/src/tls_link.c
       - 'openssl: write error: %s' # tlsuv/src/openssl/engine.c
       - 'openssl: write[%s] error: %s' # tlsuv/src/openssl/engine.c

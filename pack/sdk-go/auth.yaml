@@ -124,7 +124,7 @@ signatures:
     harmless-note: This is expected for a minute or two after sleep or a controller restart.
     retried: {limit: 10m}
     meaning: The client does not learn of service and policy changes until a retry succeeds.
-    resolved-meaning: The client did not learn of service and policy changes during that time.
+    resolved-meaning: Each failed refresh delayed any service and policy changes until a retry succeeded.
     causes:
       - cause: The controller is restarting or unreachable, or the cluster has no leader.
         check: read the controller's log at that time.

@@ -61,9 +61,11 @@ reasons:
         warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
           have newer data.
-      - do: For a cluster member, reset and rejoin it by following `recipe-rejoin-node`.
-        run-on: the controller's host
-        warning: do not reset it unless the remaining members have a leader, or you risk losing data.
+      - do: For a cluster member, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+        warning: >-
+          any change that exists only on that member will be lost. Do not reset it unless the remaining members have a
+          leader.
 
   - id: database-closed
     summary: database not open

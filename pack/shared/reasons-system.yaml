@@ -289,6 +289,19 @@ reasons:
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: '{.at|the affected host}'
 
+  - id: file-watch-limit
+    summary: inotify limit reached
+    class: resource
+    owner: self
+    texts:
+      - could not enable file watching%stoo many open files
+      - could not enable file watching%sno space left on device
+    meaning: The kernel limits the inotify instances and watches of each user.
+    steps:
+      - do: Confirm that the inotify limits have been raised.
+        command: sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches
+        run-on: '{.at|the affected host}'
+
   - id: no-memory
     summary: out of memory or system resources
     class: resource

@@ -10,6 +10,7 @@ signatures:
     operation: host a service
     texts:
       - 'service is hostable but no compatible host config found. supported types: [%s, %s, %s]' # tunnel/intercept/svcpoll.go
+      - 'service %s is hostable but no server config of type %s is available' # tunnel/intercept, until 0.19
     capture: [serviceId, serviceName]
     harmless-note: This is expected for services hosted by an SDK application.
     meaning: The identity has Bind permission, but the tunneler cannot host a service without a host config.
