@@ -65,6 +65,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		if mappingValue(n, "harmless") != nil || mappingValue(n, "retried") != nil {
 			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
 		}
+		if mappingValue(n, "remedy") != nil {
+			sig.Steps = Lazy[[]RemediationStep]{} // they would hide the remedy, which the rule may once have had instead
+		}
 		l.d.read(n, sig)
 		if mappingValue(n, "capture") != nil {
 			sig.Capture = mergeCaptures(sig.Capture, inherited)

@@ -47,6 +47,15 @@ diagnoses: [{id: mesh-lost, severity: info}]`)
 	}
 }
 
+// A user's advice must survive a release that gives the rule steps.
+func TestLoad_OverridingRemedyReplacesSteps(t *testing.T) {
+	s := loadWithBase(t, "signatures: [{id: peer-lost, steps: [{do: Wait.}]}]",
+		"signatures: [{id: peer-lost, remedy: Call the network team.}]")
+	if sig := s.Signature("peer-lost"); len(sig.Steps.Get()) > 0 || sig.Remedy.Get() != "Call the network team." {
+		t.Errorf("steps %v, remedy %q", sig.Steps.Get(), sig.Remedy.Get())
+	}
+}
+
 func TestLoad_LastOverrideWins(t *testing.T) {
 	s := loadWithBase(t, `signatures: [{id: peer-lost, title: A}]`, `signatures: [{id: peer-lost, title: B}]`)
 	if got := s.Signature("peer-lost").Title; got != "B" {

@@ -49,9 +49,9 @@ signatures:
     when:
       - {error: "remote error: tls: expired certificate"}
       - {msg: "remote error: tls: expired certificate"}
-    meaning: TLS handshakes fail because the peer considers the certificate that this node presents to be expired.
+    meaning: TLS handshakes fail because the peer considers this node's certificate to be expired or not yet valid.
     resolved-meaning: >-
-      TLS handshakes failed because the peer considered the certificate that this node presented to be expired.
+      TLS handshakes failed because the peer considered this node's certificate to be expired or not yet valid.
     causes:
       - cause: That is the server certificate, in `identity.server_cert` or a listener's own `identity`.
         if: {text: [handshake failed, TLS handshake error]}

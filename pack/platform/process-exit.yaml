@@ -297,7 +297,7 @@ diagnoses:
       - {name: startup failure, confidence: possible, summary: '{node} failed to start: {gave.error}', steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]}
 
   - id: process-aborted
-    title: Controller was terminated by a signal and dumped its goroutines
+    title: Process was terminated by a signal and dumped its goroutines
     layer: process
     headline: '{node} was terminated by {dump.signal}'
     resolved-headline: '{node} was terminated by {dump.signal} and has restarted'
@@ -306,21 +306,18 @@ diagnoses:
     summary: '{node} exited after receiving {dump.signal}.'
     cause: SIGQUIT and SIGABRT usually come from an operator or a watchdog. SIGSEGV, SIGBUS and SIGILL indicate a crash.
     remedy:
-      - do: Check whether the controller has restarted.
-        command: '@status ziti-controller'
+      - do: Check whether the process has restarted.
+        command: systemctl status 'ziti*'
         run-on: '{node}'
       - do: >-
-          For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the controller
-          was doing.
-      - do: Use the agent for future dumps, which leaves the process running.
-        command: '@agent stack --app-type controller'
-        run-on: '{node}, as root'
-      - recipe: recipe-agent
+          For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the process was
+          doing.
+      - do: Use `ziti agent stack` for future dumps, which leaves the process running.
     confirm:
-      - command: '@log ziti-controller'
+      - command: sudo journalctl -u 'ziti*'
         expect: '`status=2` and a SIGQUIT message'
     alternatives:
-      - cause: The controller crashed.
+      - cause: The process crashed.
         check: the dump would begin with `panic:`, `fatal error:` or a signal such as SIGSEGV.
     suppresses: [controller-panic, killed-without-trace]
     evidence: [sigquit-dump, peer-conn-refused]

@@ -56,8 +56,8 @@ signatures:
         if: {not-text: ['cidr: %s.%s.%s.%s/']}
         confirmed-by: ['cidr: %s::']
       - cause: >-
-          The NF-INTERCEPT chain was removed by a firewall reload, by a second tunneler or, in OpenZiti 0.27.5, with the last
-          service.
+          The NF-INTERCEPT chain was removed by a firewall reload, by a second tunneler or, before OpenZiti 0.27.9, with
+          the last service.
         check: run `sudo iptables -t mangle -S NF-INTERCEPT`.
       - cause: The kernel has no TPROXY target, in which case no services are intercepted.
         check: run `sudo modprobe xt_TPROXY` on the host, not in a container.
@@ -72,8 +72,8 @@ signatures:
       - do: If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address.
     see-also: >-
       `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The lost chain
-      (openziti/ziti#1073) is still open. If two services share a hostname, a rule can be missing without this message;
-      see `defect-ziti-3867`.
+      (openziti/ziti#1073) is fixed in 0.27.9. If two services share a hostname, a rule can be missing without this
+      message; see `defect-ziti-3867`.
 
   - id: tunnel-intercepted-address-becomes-local
     title: Tunneler is adding an iptables intercept rule

@@ -210,7 +210,9 @@ func selectRules(set *rules.Set, choose func(kind, id string) bool) []*exportedR
 	var out []*exportedRule
 	for _, sig := range set.Signatures {
 		if choose == nil || choose("signature", sig.ID) {
-			out = append(out, fromSignature(sig))
+			t := fromSignature(sig)
+			t.remedy = cmp.Or(formatSteps(set.ExpandSteps(sig.Steps.Get())), t.remedy)
+			out = append(out, t)
 		}
 	}
 	for _, dg := range set.Diagnoses {
