@@ -70,18 +70,12 @@ func (b *Builder) thin(s *stream) {
 	}
 	maps.DeleteFunc(s.folds, func(_ string, f *foldState) bool { return f.last.Seq < s.matches[older].Seq })
 	var kept []*event.Match
-	for batch := range slices.Chunk(s.matches[:older], event.MatchBatchSize) {
-		holes := slices.ContainsFunc(batch, func(m *event.Match) bool { return m.Count == 0 })
-		for _, m := range batch {
-			switch {
-			case m.Count == 0:
-				s.perSignature[m.Signature]--
-				b.kept--
-			case holes: // the copy frees the memory that it shared with folded matches
-				kept = append(kept, b.keeper.Clone(m))
-			default:
-				kept = append(kept, m)
-			}
+	for _, m := range s.matches[:older] {
+		if m.Count > 0 {
+			kept = append(kept, b.keeper.Clone(m)) // the copy frees the batch that it shared with folded matches
+		} else {
+			s.perSignature[m.Signature]--
+			b.kept--
 		}
 	}
 	s.matches = append(kept, s.matches[older:]...)

@@ -16,7 +16,7 @@ type MatchCloner struct {
 
 // The sizes of a MatchCloner's batches.
 const (
-	MatchBatchSize   = 16      // 4.5 KB
+	matchBatchSize   = 16      // 4.5 KB
 	captureBatchSize = 64      // 2 KB
 	textBatchBytes   = 4 << 10 // about ten lines
 )
@@ -24,7 +24,7 @@ const (
 // Clone returns a deep copy of m's text and captures in a new Match.
 func (mc *MatchCloner) Clone(m *Match) *Match {
 	if len(mc.matches) == 0 {
-		mc.matches = make([]Match, MatchBatchSize)
+		mc.matches = make([]Match, matchBatchSize)
 	}
 	c := &mc.matches[0]
 	mc.matches = mc.matches[1:]
