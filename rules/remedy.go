@@ -126,6 +126,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			}
 			out = append(out, st)
 		}
+		l.platformsOf = inner.platformsOf
 	}
 	return out
 }

@@ -23,8 +23,9 @@ const readWindow = 8
 // readJob is the task of parsing and matching one source.
 type readJob struct {
 	source     *parser.Source
-	matchCount int  // number of matches in the history when the job was queued
-	readAhead  bool // the source is a large part of the input, so it is worth several cores
+	matchCount int     // number of matches in the history when the job was queued
+	share      float64 // its part of the input; 1 if its size is unknown
+	readAhead  bool    // the source is a large part of the input, so it is worth several cores
 	done       chan struct{}
 	err        error // set if reading panicked
 
@@ -77,6 +78,9 @@ func (sess *Session) readAll(
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
 			j := &readJob{source: sources[0], matchCount: sess.History.Kept(), done: make(chan struct{})}
 			j.readAhead = j.source.Size() == 0 || j.source.Size() > fairShare*2/3
+			if j.share = 1; j.source.Size() > 0 {
+				j.share = float64(j.source.Size()) / float64(total)
+			}
 			pending = append(pending, j)
 			queue <- j
 		}
@@ -127,7 +131,8 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	}
 	f := &sessionFork{parent: parent, Session: Session{
 		analyzer: parent.analyzer, from: parent.from, to: parent.to, network: dial.New(),
-		History: parent.History.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(), warnings: map[string]int{},
+		History: parent.History.Fork(j.matchCount, j.share, &w.keeper),
+		unknown: rules.NewUnknowns(), warnings: map[string]int{},
 	}}
 	f.AddEvent = f.newEventHandler(w.matchers[set])
 	return f

@@ -34,6 +34,7 @@ type Builder struct {
 	keyBuf       []byte
 	keeper       *event.MatchCloner
 	kept         int
+	reserve      int // matches per stream after which even rare lines are folded
 	seq          int
 
 	from, to time.Time // set by SetTimeRange
@@ -73,6 +74,7 @@ type stream struct {
 	folds        map[string]*foldState // by signature and captures
 	perSignature map[string]int        // the number of kept matches
 	thinnedTo    int                   // the number of matches after the last call of thin
+	folded       int                   // the matches that thin has dropped since it last copied the others
 	startups     int                   // number of startup lines kept; repeats are never folded across a restart
 	supervisor   bool                  // the source has no OpenZiti records, only supervisor output such as systemd's
 	// the last startup line was folded, so the lines that follow belong to no known process
@@ -117,7 +119,8 @@ const (
 	totalKeptLimit     = 100_000         // matches in all streams after which each stream is held to minStreamQuota
 	minStreamQuota     = 1_000           // matches that a stream may keep regardless of totalKeptLimit
 	rareSignatureLimit = 500             // a signature with fewer kept matches in a stream is rare
-	streamReserveLimit = 50_000          // matches per stream after which even rare lines are folded
+	minStreamReserve   = 25_000          // the lowest Builder.reserve
+	streamReserveLimit = 50_000          // the highest Builder.reserve
 	foldPause          = 2 * time.Minute // the shortest pause that separates episodes
 	maxFoldStates      = 4_000           // fold states per stream
 )
@@ -130,6 +133,7 @@ func NewBuilder() *Builder {
 	return &Builder{
 		streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0}, commandNames: []string{""},
 		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.MatchCloner{},
+		reserve:    streamReserveLimit,
 		severityOf: func(string) diagnosis.Severity { return diagnosis.Error },
 	}
 }
@@ -212,10 +216,10 @@ func (b *Builder) effectiveKeptCount(s *stream, signature string) int {
 	return kept
 }
 
-// canKeepExtraMatches reports whether s may keep extra matches: it holds fewer than streamReserveLimit, and all streams
+// canKeepExtraMatches reports whether s may keep extra matches: it holds fewer than b.reserve, and all streams
 // together are within totalKeptLimit.
 func (b *Builder) canKeepExtraMatches(s *stream) bool {
-	return len(s.matches) < streamReserveLimit && b.kept <= totalKeptLimit
+	return len(s.matches) < b.reserve && b.kept <= totalKeptLimit
 }
 
 // foldStateFor returns the fold state for m's signature and, unless coarse is set, its captures. When a stream has too

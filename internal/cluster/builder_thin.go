@@ -72,11 +72,17 @@ func (b *Builder) thin(s *stream) {
 	var kept []*event.Match
 	for _, m := range s.matches[:older] {
 		if m.Count > 0 {
-			kept = append(kept, b.keeper.Clone(m)) // the copy frees the batch that it shared with folded matches
+			kept = append(kept, m)
 		} else {
 			s.perSignature[m.Signature]--
 			b.kept--
 		}
+	}
+	if s.folded += older - len(kept); s.folded > len(kept)/4 {
+		for i, m := range kept {
+			kept[i] = b.keeper.Clone(m) // the copy frees the batch that it shared with folded matches
+		}
+		s.folded = 0
 	}
 	s.matches = append(kept, s.matches[older:]...)
 	s.thinnedTo = len(s.matches)

@@ -5,11 +5,13 @@ import "zlog/internal/event"
 // Fork returns an empty Builder for the matches of one source, which Merge later adds to b. Forks may be filled
 // concurrently with each other and with calls on b.
 //
-// kept is how many matches count as kept already when the fork applies the limit for all logs. The fork copies matches
-// with keeper, which must not be in use by another goroutine.
-func (b *Builder) Fork(kept int, keeper *event.MatchCloner) *Builder {
+// Forks do not see each other's matches when they apply the limit for all logs. Instead, kept is how many count as kept
+// already, and share is the source's part of the input, from 0 to 1. The fork copies matches with keeper, which must
+// not be in use by another goroutine.
+func (b *Builder) Fork(kept int, share float64, keeper *event.MatchCloner) *Builder {
 	fork := NewBuilder()
 	fork.applied, fork.severityOf, fork.keeper, fork.kept = b.applied, b.severityOf, keeper, kept
+	fork.reserve = min(max(int(share*totalKeptLimit), minStreamReserve), streamReserveLimit)
 	return fork
 }
 

@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 	"sort"
@@ -62,18 +63,24 @@ func (n *Network) compact() {
 
 // groupIntoSeries groups the observations of each log that differ only in time and circuit.
 func (n *Network) groupIntoSeries() (all [][]*observation) {
-	type seriesKey struct {
+	type filledKind struct {
 		kind    *observation
-		service string // may have come from another line
+		service string
 	}
-	index := map[seriesKey]int{}
+	filled := map[filledKind]*observation{} // the first such observation, which stands for a kind of its own
+	index := map[*observation]int{}         // into all, by kind
 	for _, l := range n.orderedLogs {
 		fillServices(l)
 		for _, k := range l.observations {
-			key := seriesKey{k.kind, k.service}
-			i, known := index[key]
+			kind := k.kind
+			if k.service != kind.service { // it came from another line
+				key := filledKind{kind, k.service}
+				kind = cmp.Or(filled[key], k)
+				filled[key] = kind
+			}
+			i, known := index[kind]
 			if !known {
-				i, index[key] = len(all), len(all)
+				i, index[kind] = len(all), len(all)
 				all = append(all, nil)
 			}
 			all[i] = append(all[i], k)

@@ -49,7 +49,9 @@ func fillServices(logs ...*processLog) {
 	}
 	for _, l := range logs {
 		for _, k := range l.observations {
-			k.service = cmp.Or(k.service, services[k.circuit])
+			if k.service == "" {
+				k.service = services[k.circuit]
+			}
 		}
 	}
 }

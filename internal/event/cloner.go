@@ -39,7 +39,11 @@ func (mc *MatchCloner) Clone(m *Match) *Match {
 	}
 	c.Captures, mc.captures = mc.captures[:n:n], mc.captures[n:]
 	for i, f := range m.Captures {
-		c.Captures[i] = Field{f.Key, mc.cloneString(f.Value)}
+		if at := strings.Index(c.Text, f.Value); at >= 0 { // most values appear in the line as they are
+			c.Captures[i] = Field{f.Key, c.Text[at : at+len(f.Value)]}
+		} else {
+			c.Captures[i] = Field{f.Key, mc.cloneString(f.Value)}
+		}
 	}
 	return c
 }

@@ -69,22 +69,11 @@ func parseClient(ev *event.Event, s, more string) string {
 	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
 		s = s[6:]
 	}
-	if class, _, ok := strings.Cut(s, "    "); ok && isDotNetClass(class) { // tabs became spaces when pasted
-		s = strings.ReplaceAll(s, "    ", "\t")
-	}
-	if class, text, ok := strings.Cut(s, "\t"); ok { // NLog's layout
-		text, exception, _ := strings.Cut(text, "\t")
-		ev.Func, ev.Msg = class, text
-		if exception != "" {
-			ev.Add("error", exception)
-		}
-		return more
-	}
 	place, rest, _ := strings.Cut(s, " ")
 	rest = strings.TrimLeft(rest, " ")
 	place, short := strings.CutSuffix(place, ":")
 	if !IsSourceLocation(place) {
-		ev.Msg = s
+		parseNLog(ev, s)
 		return more
 	}
 	ev.Msg = rest
@@ -93,6 +82,24 @@ func parseClient(ev *event.Event, s, more string) string {
 		ev.Func, ev.Msg = name[:strings.IndexByte(name, '(')], text
 	}
 	return more
+}
+
+// parseNLog parses the tab-separated class, text and exception that the Windows client logs. Any other text becomes the
+// message.
+func parseNLog(ev *event.Event, s string) {
+	if class, _, ok := strings.Cut(s, "    "); ok && isDotNetClass(class) { // tabs became spaces when pasted
+		s = strings.ReplaceAll(s, "    ", "\t")
+	}
+	class, text, ok := strings.Cut(s, "\t")
+	if !ok {
+		ev.Msg = s
+		return
+	}
+	text, exception, _ := strings.Cut(text, "\t")
+	ev.Func, ev.Msg = class, text
+	if exception != "" {
+		ev.Add("error", exception)
+	}
 }
 
 // IsSourceLocation reports whether s is a source file with a line number, such as ziti-sdk:utils.c:169.
