@@ -156,3 +156,21 @@ func TestDialPath_InEveryReport(t *testing.T) {
 		}
 	}
 }
+
+// The top of the report has the same clients as the map, the fix as well as the backup, and a dial path that is labeled
+// as a consequence when its failed hop is not the fault.
+func TestIncidentMap_AgreesWithTheText(t *testing.T) {
+	dir := filepath.Join("testdata", "networks", "partial-upgrade")
+	_, page, _ := runZlog(t, "", "diagnose", dir, "-o", "html")
+	top, _, _ := strings.Cut(page, "</header>")
+	for _, want := range []string{"including those from ci-runner", "Upgrade ctrl1 and ctrl3", "Consequence: Service has no terminators. Dial path"} {
+		if !strings.Contains(top, want) {
+			t.Errorf("the top of the report lacks %q", want)
+		}
+	}
+	r, _ := diagnoseDir(t, dir)
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.Dial != nil })
+	if i < 0 || !slices.Equal(r.Diagnoses[i].Nodes, []string{"ctrl1", "ctrl2", "ctrl3"}) {
+		t.Errorf("all three controllers rejected dials: %v", r.Diagnoses[max(i, 0)].Nodes)
+	}
+}

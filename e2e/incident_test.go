@@ -366,3 +366,28 @@ func TestIncidents_UpgradeThatKeepsRejectingWritesIsAnOutage(t *testing.T) {
 		}
 	}
 }
+
+// An outage that returns on a schedule makes its rare symptoms periodic. They must not join its occurrences into one.
+func TestIncidents_OutageThatReturnsOnASchedule(t *testing.T) {
+	const turns = 6
+	date := regexp.MustCompile(`20\d\d-\d\d-\d\d`)
+	dir := t.TempDir()
+	for _, path := range logsIn(t, filepath.Join("testdata", "networks", "site-uplink-down")) {
+		name, data := readLog(t, path)
+		var all strings.Builder
+		for turn := 0; turn == 0 || turn < turns && date.Match(data); turn++ {
+			all.WriteString(date.ReplaceAllStringFunc(string(data), func(s string) string {
+				day, _ := time.Parse(time.DateOnly, s)
+				return day.AddDate(0, 0, 4*turn).Format(time.DateOnly)
+			}))
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(all.String()), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r, _ := diagnoseDir(t, dir)
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return len(d.Place) > 0 })
+	if i < 0 || len(r.Diagnoses[i].Occurrences) != turns {
+		t.Fatalf("want %d occurrences of the outage:\n%+v", turns, r.Diagnoses[max(i, 0)].Occurrences)
+	}
+}

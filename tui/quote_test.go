@@ -29,3 +29,11 @@ func TestElideKeeping_KeepsBothEnds(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+// A finding can quote a wrapping message from one line and the error inside it from another.
+func TestMatchedPhrase_PrefersTheInnermostError(t *testing.T) {
+	m := &Model{cachedPhrases: map[string]bool{"": true, "failed to check for service updates": true, "i/o timeout": true, "timeout": true}}
+	if got := m.matchedPhrase("failed to check for service updates: Get: i/o timeout"); got != "i/o timeout" {
+		t.Errorf("got %q", got)
+	}
+}

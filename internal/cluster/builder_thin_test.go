@@ -104,3 +104,16 @@ func TestMerge_ThinsSmallerStreamsOnlyInLargeInput(t *testing.T) {
 		}
 	}
 }
+
+// Forks are filled in parallel and cannot see each other, so each keeps only its share of the total.
+func TestFork_KeepsItsShareOfTheTotal(t *testing.T) {
+	const forks = 4
+	x := newThinningTest(diagnosis.Error)
+	x.Builder = x.Fork(0, 1.0/forks, &event.MatchCloner{})
+	for range streamReserveLimit {
+		x.addAfter(time.Hour, "failure") // each is an episode
+	}
+	if x.Kept() > totalKeptLimit/forks+foldKeep {
+		t.Errorf("%d matches were kept", x.Kept())
+	}
+}

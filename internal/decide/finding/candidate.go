@@ -57,6 +57,7 @@ type Candidate struct {
 	Transient   bool            // it is a routine event, not a problem
 	Retried     bool            // its lines were judged by episode
 	Recurrence  *Recurrence     // set if it consists of many brief failures
+	Periodic    bool            // on some node, it is a chain of brief failures on a schedule
 	Exits       bool            // for an Unknown: the process exited with this error
 	Conditional bool            // it is a finding only if it explains another one
 	Unconfirmed bool            // the input is too short to tell it from a brief disruption

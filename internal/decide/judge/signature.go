@@ -57,6 +57,7 @@ type problems struct {
 	occurrences   [][]diagnosis.Occurrence
 	latest        *problem  // the last problem that consists of several episodes
 	retried       bool      // some lines were judged by episode
+	periodic      bool      // some problem is periodic
 	confirmed     bool      // there is a failure that is not retried, or a current problem that is not provisional
 	provisionalAt time.Time // the latest end of a log that has a provisional problem
 }
@@ -86,7 +87,7 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 	c.Nodes = c.SummarizeLines()
 	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, c.ReasonIn(c.LastLine())
 	c.SetOccurrences(p.occurrences...)
-	c.Stale = j.isStale(c)
+	c.Stale, c.Periodic = j.isStale(c), p.periodic
 	if !p.confirmed {
 		c.ProvisionalAt = p.provisionalAt
 	}
@@ -141,6 +142,7 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 			} else if one.end == stillOpen {
 				p.confirmed = true
 			}
+			p.periodic = p.periodic || one.pattern == diagnosis.Periodic
 			if one.pattern != "" && (p.latest == nil || one.last.After(p.latest.last)) {
 				p.latest = one
 			}

@@ -30,7 +30,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	}
 	var brief *diagnosis.Interruptions
 	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
-	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(failures)), func(g *group) bool {
+	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
 		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
 	})
 	confirmed := slices.ContainsFunc(groups, func(g *group) bool { return !isProvisional(g) })

@@ -220,7 +220,9 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		if len(r.Nodes) > 1 {
 			details = append(details, nodesUnlessIn(row.Title, d))
 		}
-		if n := len(d.Occurrences); n > 1 {
+		if n := len(d.Occurrences); n > 1 && row.Title == d.Headline { // a headline may have the duration of the last
+			details = append(details, fmt.Sprintf("last of %d", n))
+		} else if n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
 		} else if d.Status == diagnosis.Resolved && d.Headline == "" && d.Until.After(startOf(d).Time) {
 			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))

@@ -1,0 +1,30 @@
+package summary
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+func TestClock_RecurringFinding(t *testing.T) {
+	on := func(month time.Month, day int, title string) diagnosis.Occurrence {
+		from := time.Date(2026, month, day, 10, 0, 0, 0, time.UTC)
+		return diagnosis.Occurrence{From: diagnosis.Time{Time: from}, Last: diagnosis.Time{Time: from.Add(time.Hour)},
+			Status: diagnosis.Resolved, Title: title}
+	}
+	c, d := Clock{Days: true}, &diagnosis.Diagnosis{SharedTitle: "Refresh failed"}
+	d.SetOccurrences([]diagnosis.Occurrence{on(6, 12, "Refresh failed: timeout"), on(6, 22, "Refresh failed: EOF")})
+	if got := c.daysOrTime(d); got != "12–22 Jun" {
+		t.Errorf("got %q", got)
+	}
+	want := []string{"12 Jun 10:00:00 to 11:00:00: timeout", "22 Jun 10:00:00 to 11:00:00: EOF"}
+	if got := c.listOccurrences(d); !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+	d.SetOccurrences([]diagnosis.Occurrence{on(5, 30, ""), on(6, 2, "")})
+	if got := c.daysOrTime(d); got != "30 May–2 Jun" {
+		t.Errorf("got %q", got)
+	}
+}
