@@ -18,14 +18,14 @@ signatures:
       - cause: >-
           `ZITI_CONTROLLER_HOST` or `ZITI_CONTROLLER_PORT` is wrong, or the hostname resolves differently inside the
           container.
-      - cause: The controller is down or blocked by a firewall.
+      - cause: The controller's host is down, or a firewall drops the connection.
       - cause: A proxy is responding in place of the controller.
     steps:
       - do: Request the controller's version from the bootstrapper's host or container.
         command: '@curl -k https://{controllerHost}:{controllerPort}/version'
         run-on: the bootstrapper's host
       - do: >-
-          If there is no response, correct the controller host and port or start the controller, then restart the
+          If there is no response, correct the controller host and port or restore access, then restart the
           bootstrapper.
         run-on: the bootstrapper's host
 
@@ -72,6 +72,7 @@ signatures:
       the address they use.
     causes:
       - cause: The controller has no `alt_server_certs` and presents a certificate from its private CA.
+        if: {not-text: [has expired]}
       - cause: The certificate has expired or is served without its intermediate.
         confirmed-by: [certificate has expired]
     steps:
@@ -130,18 +131,21 @@ signatures:
     operation: authenticate
     texts:
       - 'ZitiContext.getFreshAPISession(): Bootstrapper-to-Controller authentication failed' # ziti-browzer-bootstrapper/lib/edge/context.js
-    meaning: The controller rejected the token that the bootstrapper presented for its own identity.
+    meaning: The controller rejected the bootstrapper's attempt to authenticate as its own identity.
     causes:
       - cause: >-
           No identity matches the ID in the token, or the identity's auth policy does not allow this identity
           provider.
-        check: run `ziti edge list ext-jwt-signers`.
+        check: look at `externalId` and `authPolicyId` in `ziti edge list identities -j 'name="NAME"'`.
       - cause: The token does not match the external JWT signer's `audience`, `issuer` or claim.
+      - cause: The bootstrapper could not reach the identity provider, so it had no token.
+        check: '`error attempting to access IdP` precedes the message.'
     steps:
       - do: Find the rejection reason in the controller's log at the same timestamp.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - do: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
+        warning: changing a signer or auth policy can lock out the other identities that use it.
 
   - id: browzer-identity-provider-unreachable
     title: BrowZer cannot reach the identity provider
@@ -196,14 +200,14 @@ signatures:
         run-on: in the bootstrapper's environment
 
   - id: browzer-port-refused
-    title: BrowZer cannot listen on its port
+    title: BrowZer or another Node.js server cannot listen on its port
     category: browzer
     severity: critical
     operation: listen on a port
     texts:
       - 'listen EACCES: permission denied %s' # Node.js
       - 'listen EADDRINUSE: address already in use %s' # Node.js
-    meaning: The bootstrapper failed to bind the logged address and exited.
+    meaning: A Node.js server, such as the BrowZer bootstrapper, failed to bind the logged address.
     causes:
       - cause: The container runs as a non-root user, which cannot bind ports below 1024.
         if: {text: [EACCES]}
@@ -212,9 +216,8 @@ signatures:
         if: {text: [EADDRINUSE]}
     steps:
       - do: Configure a listen port above 1023 and publish it as 443.
-        run-on: the bootstrapper's host
         if: {text: [EACCES]}
-      - do: Find the process that is using the port, and move it or the bootstrapper to another port.
+      - do: Find the process that is using the port, and move it or this server to another port.
         command: '@show-ports'
-        run-on: the bootstrapper's host
+        run-on: the server's host
         if: {text: [EADDRINUSE]}

@@ -18,17 +18,20 @@ signatures:
       section. Nothing was changed.
 
   - id: cli-router-not-of-the-edge
-    title: Fabric router cannot be updated through the Edge API
+    title: Router cannot be updated as a transit router
     category: commands
     severity: warning
     program: cli
     operation: update a router
     texts:
       - The router was not added via the Edge API and cannot be updated # controller/apierror/messages.go
-    meaning: The router was created with `ziti fabric create router`, so `ziti edge` commands cannot modify it.
+    meaning: >-
+      The request used the transit router API for an edge router or for one created with `ziti fabric create router`.
     steps:
-      - do: Update the router with the fabric command instead.
-        command: ziti fabric update router {.id} --help
+      - do: If it is an edge router, update it with the edge router command.
+        command: ziti edge update edge-router --help
+      - do: Otherwise, update it with the fabric command.
+        command: ziti fabric update router --help
 
   - id: controller-without-administrator
     aliases: [standalone-not-initialized]
@@ -67,6 +70,7 @@ signatures:
           If this is a new cluster member, replace `db` with a `cluster` section (`raft` before 1.4) and start it. It
           then waits to be initialized or added to a cluster.
         run-on: the controller's host
+        versions: '>=1.2'
 
   - id: cli-admin-exists
     title: Controller is already initialized with a default admin
@@ -152,5 +156,5 @@ signatures:
         warning: >-
           the next steps erase this controller's data. Make sure the CLI is logged in to this exact controller when
           you check.
-      - recipe: recipe-rejoin-node
+      - recipe: recipe-fresh-data
     references: ["https://github.com/openziti/ziti/issues/2221"]

@@ -268,13 +268,12 @@ signatures:
       login.
     steps:
       - do: Enroll in MFA from a desktop or mobile client that has this identity.
-      - do: If no client is available, ask another administrator to note the identity's auth policy.
-        command: ziti edge list identities 'name="{.name|the identity name}"'
-      - do: Ask that administrator to temporarily assign an auth policy without MFA.
-        command: ziti edge update identity {.name|the identity name} -P {.policy}
-        warning: the password alone then grants console access.
-      - do: Restore the original policy after enrolling in MFA.
-        command: ziti edge update identity {.name|the identity name} -P {.original-policy|the original auth policy}
+      - do: >-
+          If no client has it, use the API under `/edge/client/v1`, which allows enrollment before MFA is complete. POST
+          to `/authenticate`, then to `/current-identity/mfa` with the returned token in the `zt-session` header.
+      - do: >-
+          GET `/current-identity/mfa`, add its `provisioningUrl` to an authenticator app, and POST a `code` to
+          `/current-identity/mfa/verify`.
 
   - id: console-provider-login-not-started
     title: Admin console cannot initialize OAuth login

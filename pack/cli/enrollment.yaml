@@ -135,7 +135,7 @@ signatures:
         run-on: the controller's host
         warning: >-
           the controller may not start unless the two match and its certificate includes the name. Keep the old address
-          reachable, because enrolled devices still connect to it.
+          reachable and in the certificate, or enrolled devices are locked out.
     see-also: The enrollment token has not been consumed.
 
   - id: enrol-no-authorities
@@ -260,6 +260,8 @@ signatures:
       - The certificate is expected to contain and externalId, which was not found # controller/apierror/messages.go
     meaning: No registered CA both matches the device's certificate and allows enrollment.
     causes:
+      - cause: No third-party CA is registered.
+        if: {text: [No CAs are valid]}
       - cause: The CA is unverified or has enrollment disabled.
         check: >-
           review the flags in `ziti edge list cas`: V is verified, A is auto-enrollment and O is enrollment with a
@@ -276,6 +278,11 @@ signatures:
     steps:
       - do: Check the CA's flags and the certificate's issuer.
         command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
+      - do: Register the CA with `ziti edge create ca` and `--autoca`, then run `ziti edge verify ca`.
+        warning: '`--autoca` grants an identity to anyone holding a certificate from this CA.'
+        if: {text: [No CAs are valid]}
+      - do: Issue the device a certificate that contains the CA's external ID claim.
+        if: {text: ['externalId, which was not found']}
       - do: If the CA is unverified, verify it with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
       - do: >-
@@ -284,8 +291,9 @@ signatures:
         command: ziti edge update ca {.name|the CA name} --ottca
         warning: >-
           `--autoca` grants an identity to anyone holding a certificate from this CA. On controllers 1.6.17 and
-          earlier, 1.7 and 2.0.0, this update leaves an empty external ID claim that blocks new enrollments. Clear it
-          with `--clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
+          earlier, 1.7 and 2.0.0, a CA without an external ID claim gains an empty one that blocks new enrollments.
+          Only then, use `--clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later): clearing a real claim locks out
+          its devices.
     see-also: For automatic CA enrollment, the controller logs the reason.
 
   - id: enrol-identity-exists
@@ -333,7 +341,7 @@ signatures:
         run-on: the controller's host
       - do: >-
           If the signer should allow this enrollment, update it with `--enroll-to-cert` or `--enroll-to-token`, and
-          choose an `--enroll-auth-policy` that allows the same method.
+          choose an `--enroll-auth-policy` that allows the same method and, for tokens, this signer.
         warning: anyone with a valid token from this provider can then create an identity.
         if: {text: [does not allow this enrollment]}
       - do: If only this device is affected, ask an administrator to create an identity and enrollment token for it.

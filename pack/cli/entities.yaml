@@ -32,7 +32,7 @@ signatures:
     causes:
       - cause: The prefix was omitted.
     steps:
-      - do: Add the prefix and quote the role.
+      - do: Add the prefix and quote the role, as in this example for a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles '#{.service-role|the service role}' --identity-roles '#{.identity-role|the identity role}'
         warning: do not use `#all` unless you mean to grant access to every identity or service.
 
@@ -150,7 +150,7 @@ signatures:
     steps:
       - do: Wrap the filter in single quotes and each value in double quotes.
         command: ziti edge list identities 'name contains "{.part}"'
-      - do: If you use PowerShell or cmd, escape each inner quote with a backslash.
+      - do: If you use cmd or PowerShell before 7.3, escape each inner quote with a backslash.
 
   - id: cli-delete-system-entity
     title: A system entity cannot be deleted
@@ -168,7 +168,7 @@ signatures:
       match: ['{"level":"error","msg":"request failed","error":"cannot delete system edgeRouterPolicy in a non-system context (id=k3Xa)"}']
 
   - id: cli-delete-protected
-    title: Default admin or router identity cannot be deleted
+    title: Default admin, router identity or system entity cannot be deleted
     category: commands
     severity: warning
     program: cli
@@ -177,27 +177,32 @@ signatures:
       - The entity requested for delete can not be deleted # foundation/errorz/messages.go
       - cannot delete router identity %s until associated router is deleted # controller/db/identity_store.go
     meaning: >-
-      The controller protects the default administrator and any identity that belongs to a router. Nothing was
-      deleted.
+      The controller protects the default administrator, router identities and system entities. Nothing was deleted.
     causes:
+      - cause: The controller maintains this entity itself, such as a router's system edge router policy.
+        if: {text: [cannot delete system]}
       - cause: The identity is the default administrator.
         check: look at `isDefaultAdmin` in `ziti edge list identities -j 'name="NAME"'`.
-        if: {not-text: [cannot delete router identity]}
+        if: {not-text: [cannot delete router identity, cannot delete system]}
       - cause: The identity belongs to a router of the same name.
         check: run `ziti edge list edge-routers 'name="NAME"'`.
         confirmed-by: [cannot delete router identity]
+        if: {not-text: [cannot delete system]}
     steps:
+      - do: Leave the system entity in place.
+        if: {text: [cannot delete system]}
       - do: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
-        if: {not-text: [cannot delete router identity]}
+        if: {not-text: [cannot delete router identity, cannot delete system]}
       - do: If that router is no longer needed, delete it instead.
         command: ziti edge delete edge-router {.name|the router name}
         warning: deleting a router drops every connection through it, and it must re-enroll to return.
+        if: {not-text: [cannot delete system]}
       - do: >-
           If you want to retire the default administrator, give it a long random password and use another administrator.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: confirm first that another administrator can log in, or you may be locked out.
-        if: {not-text: [cannot delete router identity]}
+        if: {not-text: [cannot delete router identity, cannot delete system]}
 
   - id: cli-delete-still-used
     title: Entity cannot be deleted while it is still referenced
@@ -246,10 +251,10 @@ signatures:
       The controller manages the identity of a tunneler-enabled router, including its name, type and authenticators.
       Nothing was changed.
     steps:
-      - do: >-
-          Rename the router to rename its identity, and update any scripts that use the old name. Attribute-based
-          policies are unaffected.
+      - do: Rename the router to rename its identity.
         command: ziti edge update edge-router {.name|the router name} -n {.newname|a new name}
+        warning: >-
+          dials to the old name will fail for services that use `bindUsingEdgeIdentity` or `$tunneler_id.name`.
         if: {text: [may not change name]}
       - do: Create a separate identity instead. For a router's identity, enable the router's tunneler with `-t`.
         if: {not-text: [may not change name]}

@@ -12,13 +12,14 @@ signatures:
       - the cached certificate authority at %s no longer trusts the server at %s # ziti/cmd/edge/login.go, from 2.1.0
       - server supplied certificate authority doesn't match cached certs at %s # ziti/cmd/edge/login.go
       - 'authenticate?method=password": tls: failed to verify certificate: x509: certificate signed by unknown authority' # Go's net/http
-    meaning: >-
-      The controller now presents a certificate from a different CA than the one the CLI cached at an earlier login.
+    meaning: The controller's CA bundle differs from the one that the CLI cached at an earlier login.
     causes:
       - cause: The controller was reinstalled or its PKI was regenerated.
         check: >-
           `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates`
           shows a recent `notBefore` date.
+      - cause: A certificate was added to or removed from the bundle, and the controller's own CA is unchanged.
+        if: {text: [match cached certs]}
       - cause: The address points to a different server, or TLS is being intercepted.
         check: the certificate's issuer is not your CA.
     steps:
@@ -33,9 +34,9 @@ signatures:
           do not use `-y`, which accepts the certificates without prompting. An impostor that you trust would receive
           your password.
     see-also: >-
-      The CLI caches CAs in `~/.config/ziti/certs` (`~/.ziti/certs` on macOS and Windows). Previously enrolled devices
-      also need the new CA. In 2.0 and earlier, the CLI shows only the x509 error; 2.1.0 explains it and offers the
-      new CA (openziti/ziti#4039).
+      The CLI caches CAs in `~/.config/ziti/certs` (`~/.ziti/certs` on macOS and Windows). If the CA was replaced,
+      enrolled devices also need the new one. In 2.0 and earlier, the CLI may show only the x509 error; 2.1.0 explains
+      it and offers the new CA (openziti/ziti#4039).
 
   - id: cli-login-no-authority-from-server
     title: CLI cannot retrieve the controller's CA bundle
@@ -122,6 +123,7 @@ signatures:
       - cause: The address has a space, an extra colon or no hostname.
       - cause: The hostname starts with `http`, so the CLI does not prepend `https://`.
         check: the address looks like `httpd.example.com:1280`.
+        if: {text: [URL supplied]}
     steps:
       - do: Use the full URL, `https://HOST:PORT`, with no path after the port.
 
@@ -243,14 +245,9 @@ signatures:
     operation: authenticate
     texts:
       - The supplied authentication method is not valid # controller/apierror/messages.go
-    meaning: The request specified a method that this controller does not recognize.
-    causes:
-      - cause: The client is newer than the controller.
-        check: compare `ziti version` with `ziti edge version`.
-      - cause: A custom request misspells `method`, which must be `password`, `cert` or `ext-jwt`.
+    meaning: The controller has no authenticator for the requested method.
     steps:
-      - do: Compare versions and use the client that matches the controller.
-        command: ziti version; ziti edge version
+      - do: Change the client to use `password`, `cert` or `ext-jwt`.
 
   - id: cli-login-needs-a-terminal
     title: CLI login cannot prompt without a terminal

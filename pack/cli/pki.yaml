@@ -18,7 +18,7 @@ signatures:
       Verification requires a certificate signed by the CA's key, with the controller's verification token as its
       common name. Enrollment with an `ottca` token reports the same chain error for the device's certificate.
     causes:
-      - cause: The key does not match the CA certificate.
+      - cause: The key cannot be parsed or does not match the CA certificate.
         check: >-
           `openssl x509 -in CA.pem -noout -pubkey | sha256sum` and `openssl pkey -in CAKEY.pem -pubout | sha256sum`
           should print the same hash.
@@ -156,12 +156,15 @@ signatures:
     operation: initialize a controller
     texts:
       - 'cannot sign: failed fetching private key: %s' # ziti/pki/pki/pki.go
-    meaning: The key named by `--key-file` is not in the CA's directory, so no certificate was created.
+    meaning: The key named by `--key-file` could not be read from the CA's directory, so no certificate was created.
     steps:
-      - do: Omit `--key-file` to generate a key along with the certificate.
-      - do: If you need a separate key, create it first.
-        command: ziti pki create key --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --key-file {.file|a name for the key file}
+      - do: List the CA's keys, and pass one's name to `--key-file` without its directory or `.key`.
+        command: ls -l {.pkiroot|the PKI directory}/{.name|the CA name}/keys
         run-on: the host with the PKI directory
+      - do: If you want a new key, omit `--key-file`.
+        warning: >-
+          with `--allow-overwrite`, this replaces any key named like the certificate, and other certificates for that
+          key stop working.
 
   - id: pki-no-names
     title: ziti pki server certificate requires a DNS or IP SAN
@@ -173,7 +176,7 @@ signatures:
       - neither --ip or --dns were specified # ziti/cmd/pki/pki_create.go
     meaning: Neither `--dns` nor `--ip` was specified, so no certificate was created.
     steps:
-      - do: Include every hostname and IP address that devices and routers use for this server.
+      - do: Repeat your command with every hostname and IP address that devices and routers use, as in this example.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host},localhost --ip 127.0.0.1
         run-on: the host with the PKI directory
 
