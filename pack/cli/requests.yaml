@@ -47,9 +47,10 @@ signatures:
     operation: call the controller's API
     texts:
       - 'SSL certificate problem: %s'
-    meaning: This is curl's own trust check and does not indicate a problem with the controller, routers or clients.
+    meaning: curl's own check rejected the server's certificate.
     causes:
       - cause: The server is a controller with a private CA, which hosts do not trust by default.
+        if: {not-text: [has expired, not yet valid]}
       - cause: >-
           For a public site, such as a download, a proxy or antivirus software is intercepting TLS, or this host's
           clock is wrong.
@@ -57,6 +58,7 @@ signatures:
       - do: If the server is your own controller, skip verification with `-k`.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         warning: never send a password or token with `-k`, because the server is not verified.
+        if: {not-text: [has expired, not yet valid]}
 
   - id: cli-resty-directory-noise
     title: CLI logs a harmless RESTY "is a directory" error
@@ -130,12 +132,12 @@ signatures:
       - could not parse ztAPI '%s' as a URL # ziti/cmd/edge/login.go
     meaning: The file passed with `--file` is missing or is not a valid identity file.
     causes:
-      - cause: The file does not exist at that path.
+      - cause: The file does not exist at that path, or this user cannot read it.
         confirmed-by: [is not found]
       - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
         check: an identity file starts with `{` in the output of `head -c 20 FILE`.
     steps:
-      - do: Correct the path given to `--file`.
+      - do: Check the path given to `--file` and the file's permissions.
         if: {text: [is not found]}
       - do: If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt
@@ -237,7 +239,7 @@ signatures:
       - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go
     meaning: The value matches more than one entity, so the CLI made no change.
     steps:
-      - do: List both matches with their IDs.
+      - do: List both matches, as in this example for services.
         command: ziti edge list services 'id="{.name}" or name="{.name}"'
         confirmed-by: [please use id instead]
       - do: Retry with `id:ID` or `name:NAME`. In a policy, use `@ID`.

@@ -11,8 +11,7 @@ signatures:
     texts:
       - 'message": "path %s was not found' # go-openapi/errors, in the response from controller/apierror/messages.go
       - 'message":"path %s was not found' # go-openapi/errors
-    meaning: >-
-      The controller does not have the requested endpoint. The CLI is either newer or much older than the controller.
+    meaning: The CLI's version differs from the controller's, or this port does not serve the requested API or path.
     steps:
       - do: To serve the admin console at `/zac`, install it, add its binding under `web` and restart the controller.
         run-on: the controller's host
@@ -21,7 +20,7 @@ signatures:
         if: {text: [/zac]}
       - do: Compare the CLI and controller versions.
         command: ziti version; ziti edge version
-      - do: Use the CLI that matches the controller, or upgrade the controller.
+      - do: If they differ, use the matching CLI. Otherwise, check the path and which port serves `edge-management`.
 
   - id: cli-filter-not-understood
     title: 'Filter syntax error: unexpected symbol'
@@ -75,6 +74,8 @@ signatures:
         check: run `systemctl status ziti-controller`.
       - cause: The process is ziti-edge-tunnel, which has no agent.
         check: use `ziti-edge-tunnel dump` instead.
+      - cause: The process is a clustered controller from the Helm chart, whose agent listens on TCP.
+        check: add `--app-addr tcp:127.0.0.1:10001` (`--tcp-addr 127.0.0.1:10001` before 1.6.8).
     steps:
       - do: Check that the service is running.
         command: '@status ziti-controller'
@@ -194,7 +195,7 @@ signatures:
         check: run `sudo ss -ltnp | grep :1280`.
     steps:
       - do: Read the error that precedes this message.
-      - do: If the port is in use, stop the earlier quickstart or choose another port with `--ctrl-port`.
+      - do: If the port is in use, stop the earlier quickstart or set `--ctrl-port` and `--router-port`.
         warning: a quickstart started without `--home` deletes its data when it stops.
       - do: Create a new network in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory} --password {.password}

@@ -242,9 +242,10 @@ signatures:
     causes:
       - The address changed and the certificate was not reissued.
       - The certificate was renewed without that SAN.
-    remedy: >-
-      Issue a server certificate with the existing SANs plus the host in the message, or correct `edge.api.address`
-      and the matching `address` under `web`.
+    steps:
+      - do: If the host is wrong, correct `edge.api.address` and the matching `address` under `web`.
+      - do: Otherwise, reissue the server certificate with the existing SANs plus that host.
+        command: zlog rules show recipe-controller-certificate
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'

@@ -208,7 +208,7 @@ signatures:
       - The databases have diverged, in which case other members log no error at this Raft index.
     steps:
       - do: Correct the request.
-      - do: If only one member failed to apply this Raft index, reset that member and rejoin it.
+      - do: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     samples:
@@ -267,7 +267,7 @@ signatures:
       - The databases have diverged, in which case only this member logs the error at this Raft index.
     steps:
       - do: Correct the request.
-      - do: If only one member failed to apply this Raft index, reset that member and rejoin it.
+      - do: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
     samples:
@@ -297,7 +297,7 @@ signatures:
           `ziti edge list identities 'id in ["TERMINATORIDENTITY","EXISTINGIDENTITY"]'` shows two intended hosts.
       - cause: The host re-enrolled as a new identity, and its old terminator remains.
         check: >-
-          `ziti edge list terminators 'instanceId="INSTANCEID"'` shows a terminator for the host's previous identity.
+          `ziti fabric list terminators 'instanceId="INSTANCEID"'` shows the host's previous identity as `Host ID`.
     steps:
       - do: Check whether the two identities are separate hosts or one host's old and new identities.
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
@@ -344,8 +344,8 @@ signatures:
         run-on: any member, as root
       - do: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
+      - do: "If other members applied this index, reset this member's data directory and rejoin it:"
       - recipe: recipe-rejoin-node
-        do: Reset this member's data directory and rejoin it.
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
       `zlog rules show recipe-recover-without-quorum`.

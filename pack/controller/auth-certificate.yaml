@@ -29,10 +29,12 @@ signatures:
           `edge.enrollment.signingCert.cert` and `edge.enrollment.signingCert.ca`.
       - cause: The issuer is a third-party CA that is unverified or not enabled for authentication.
         check: '`ziti edge list cas` should show V (verified) and E (authentication enabled).'
-      - cause: The CA named at the end of the error has expired.
-        check: the preceding error contains `possibly because of … expired … candidate authority certificate`.
-        confirmed-by: [possibly because of %s expired]
+      - cause: A root or intermediate CA has expired. This check ignores the dates of the device's own certificate.
+        check: this or a preceding error contains `certificate has expired`.
+        confirmed-by: [certificate has expired]
     steps:
+      - do: Renew the expired CA's certificate with the same key and subject.
+        if: {text: [certificate has expired]}
       - do: >-
           Find the issuer of the device's certificate in the list of third-party CAs. It needs the flags V (verified)
           and E (authentication enabled).
@@ -40,9 +42,9 @@ signatures:
       - do: If E is missing, enable the CA. If V is missing, run `ziti edge verify ca`.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
-          on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
-          none, which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI
-          1.6.18 or 2.0.1 and later).
+          do not enable a CA that was disabled deliberately. Controllers up to 1.6.17, 1.7 and 2.0.0 then add an empty
+          external ID claim if there was none, blocking enrollment. Remove it with `--clear-external-id-claim` (CLI
+          1.6.18, 2.0.1 or later).
       - do: If the issuer is another network's CA, create an identity in this one and enroll the device.
       - do: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
@@ -167,10 +169,15 @@ signatures:
           If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
           later.
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
+      - do: Before changing a claim or certificate, give each of the CA's identities the external ID that it will yield.
+        command: ziti edge update identity {.identity|the identity name} -x {.externalid|the external ID}
+        warning: an identity's old external ID stops working, including for external JWT authentication.
       - do: If the claim is correct, reissue the certificates with the required field.
       - do: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
-        warning: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
+        warning: >-
+          this locks out every device of the CA whose identity does not have the external ID that the new claim yields,
+          including devices that now authenticate by fingerprint.
     see-also: The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18, 2.0.1 and 2.1.0.
 
   - id: login-cert-expired
@@ -272,17 +279,15 @@ signatures:
       inconsistent.
     causes:
       - cause: The identity was deleted and left an orphaned authenticator.
-        check: >-
-          `ziti edge list authenticators 'certFingerprint="FINGERPRINT"' -j` shows an identity that `ziti edge list
-          identities 'id="IDENTITYID"'` cannot find.
+        check: '`ziti edge list authenticators ''certFingerprint="FINGERPRINT"''` fails.'
     steps:
-      - do: Find the authenticator's identity and check whether it still exists.
+      - do: Look up the authenticator. The request fails if its identity no longer exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"' -j
       - do: Run a read-only integrity check to find other inconsistencies.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - do: >-
           If the identity no longer exists, recreate it with its attributes and enroll the device. It gets a new ID,
-          so update any policies that referenced it directly. The orphaned authenticator can stay.
+          so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
 
   - id: own-cas-not-refreshed

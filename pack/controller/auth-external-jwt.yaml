@@ -289,8 +289,9 @@ signatures:
       - do: >-
           Upgrade the controller, or configure the signer with the provider's signing certificate instead of a JWKS
           endpoint.
+        warning: with a static certificate, users are locked out when the provider rotates its key.
         if: {text: [illegal base64 data]}
-      - do: If the JWKS URL is wrong, update the signer.
+      - do: If the JWKS URL is wrong, update the signer with CLI 1.6.1 or later.
         command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
         warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
         if: {not-text: [illegal base64 data, did not parse to any certificates]}
