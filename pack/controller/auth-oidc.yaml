@@ -25,13 +25,15 @@ signatures:
       - cause: No identity has the token's external ID.
         check: '`identity not found by externalId` appears nearby.'
       - cause: The token's audience or issuer does not match the signer.
-        check: compare the two values in `error`.
+        check: compare the token's `aud` and `iss` claims with the expected value in `error`.
     steps:
       - do: Read the `error` field, and look for a nearby `identity not found by externalId` message.
       - do: If the token has expired, ask the user to log in at the provider again.
-      - do: If the identity's external ID is missing or wrong, set it.
+      - do: If that message appears, set the identity's external ID to the claim ID in `error`.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
-        warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
+        warning: >-
+          verify who owns this ID; they gain this identity's access. A device whose certificate maps to the old external
+          ID is locked out.
       - do: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
@@ -62,8 +64,8 @@ signatures:
       - do: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
         command: ziti edge update identity {.wrong|the wrong value} -x '' && ziti edge update identity {.right|the correct value} -x {.externalid|the external ID}
         warning: >-
-          the first identity loses access through the provider. Verify who owns this ID, because they will be able to
-          authenticate as the second identity.
+          both identities lose their current external IDs, which locks out any certificate or provider that maps to
+          them. Verify who owns this ID, because they will be able to authenticate as the second identity.
     see-also: >-
       Versions 1.3 to 1.7 log both identities in a candidate JWT's error: `jwt mapped to identity [x], which does not
       match the current sessions identity [y]`.
@@ -144,8 +146,8 @@ signatures:
           Read the reason at the end of the message. An expired or revoked token needs no action, because the client
           re-authenticates.
       - do: >-
-          If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` under `web`, then
-          restart the controllers one at a time.
+          If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` option under `web`,
+          then restart the controllers one at a time.
         run-on: each controller's host
         warning: >-
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
@@ -208,7 +210,7 @@ signatures:
           then restart that controller so that its peers learn it.
         run-on: the controller named in `subject`
         warning: >-
-          keep the same CA and SANs, or peers will reject the certificate. Back up the old certificate and key first.
+          keep the same CA, SANs and SPIFFE ID, or peers will reject it. Back up the old certificate and key first.
 
   - id: oidc-revocation-lost
     aliases: [revocation-dropped]

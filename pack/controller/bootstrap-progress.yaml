@@ -86,10 +86,10 @@ signatures:
       The controller did not become leader within ten seconds of bootstrapping. The init command failed, but the Raft
       data has already been created.
     causes:
-      - The `electionTimeout` setting is too long.
+      - The `heartbeatTimeout` setting is five seconds or more. The first election waits up to twice that long.
       - A slow disk is delaying the election.
     remedy: >-
-      Check `cluster.electionTimeout` and disk latency. Once the controller is the leader, repeat the init or restore
+      Check `heartbeatTimeout` and disk latency. Once the controller is the leader, repeat the init or restore
       command. Before 2.0.3, the cluster can then be left without a cluster ID. Only if it has never held data, you can
       start over instead: stop it, move ctrl-ha.db, raft.db and snapshots out of the data directory and start it.
     samples:

@@ -24,10 +24,14 @@ signatures:
       - do: Identify the certificate's owner from the dialed or remote address.
       - do: Check the dates of the certificate and its intermediate, and the clocks with `timedatectl`.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
-      - do: If the owner is a controller, reissue its certificate and restart it.
+      - do: If a clock is wrong, correct it. A certificate that is not yet valid then works from its start date.
+        if: {not-text: [is after]}
+      - do: If a controller's certificate has expired, reissue it and restart the controller.
+        if: {not-text: [is before]}
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
-      - do: If the owner is a router, re-enroll and restart it.
+      - do: If a router's enrolled certificate has expired, re-enroll and restart the router.
+        if: {not-text: [is before]}
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -53,7 +57,7 @@ signatures:
     resolved-meaning: >-
       TLS handshakes failed because the peer considered this node's certificate to be expired or not yet valid.
     causes:
-      - cause: That is the server certificate, in `identity.server_cert` or a listener's own `identity`.
+      - cause: That is the server certificate, in `identity.server_cert`, `alt_server_certs` or a listener's `identity`.
         if: {text: [handshake failed, TLS handshake error]}
       - cause: That is the client certificate, in `identity.cert`.
         if: {not-text: [handshake failed, TLS handshake error]}
@@ -66,11 +70,11 @@ signatures:
         run-on: '{.at|the affected host}'
       - do: >-
           Renew the controller's certificates and restart it. If you issued them yourself, use
-          `zlog rules show recipe-controller-certificate` instead.
+          `zlog rules show recipe-controller-certificate` instead. Renew `alt_server_certs` with their own CA.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}
-      - do: Re-enroll the router to get new certificates.
+      - do: Re-enroll the router, unless the certificate is in `alt_server_certs`. Renew those with their own CA.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {program: router}
@@ -216,7 +220,7 @@ diagnoses:
         command: sudo timedatectl set-ntp true
         run-on: the host with the wrong clock
         warning: a large clock jump can invalidate API sessions on this host.
-      - do: If the clocks are correct, wait for the start date or reissue the certificate with this procedure.
+      - do: If the clocks are correct, wait for the start date, or reissue the certificate if it is a controller's.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
     confirm:

@@ -77,7 +77,7 @@ signatures:
         confirmed-by: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]
     steps:
       - do: Check which of the two lists is missing the router.
-        command: ziti edge list service edge-routers {.service}; ziti edge list identity edge-routers {.identity}
+        command: ziti edge list service edge-routers {.service} 'limit none'; ziti edge list identity edge-routers {.identity} 'limit none'
         if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
       - do: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}

@@ -77,7 +77,7 @@ signatures:
         check: compare it with the Identity column in `ziti edge list service terminators NAME`.
     steps:
       - do: List the service's instance IDs, shown in the Identity column.
-        command: ziti edge list service terminators {.service}
+        command: ziti edge list service terminators {.service} 'limit none'
       - do: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
       - do: If the host that you need is not listed, start it.
       - do: >-
@@ -106,8 +106,8 @@ signatures:
     causes:
       - cause: The terminating router is down or has lost its control channel.
         check: >-
-          find it with `ziti edge list service terminators NAME`, then look at Online in `ziti edge list
-          edge-routers`.
+          find it with `ziti edge list service terminators NAME`, then look at Online in `ziti fabric list routers
+          'name="ROUTER"'`.
       - cause: The terminating router is connected only to other controllers in the cluster.
         check: run `ziti fabric inspect connected-routers`.
       - cause: >-
@@ -117,8 +117,8 @@ signatures:
     steps:
       - do: Find the service's terminating router in the Router column.
         command: ziti edge list service terminators {.service}
-      - do: Check whether that router is online.
-        command: ziti edge list edge-routers
+      - do: Check whether that router is online, and that it is not disabled.
+        command: ziti fabric list routers 'name="{.router}"'
       - do: If the router is offline, start it or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
@@ -164,8 +164,8 @@ signatures:
       - cause: The dialer and listener have no link group in common.
         check: compare `link.dialers.groups` with `link.listeners.groups` in the router configurations.
     steps:
-      - do: List the links and look for the two routers in the error.
-        command: ziti fabric list links
+      - do: List the links and look for the two routers. The table shows their names, and the error their IDs.
+        command: ziti fabric list links 'limit none'
       - do: If they have no link, allow one to reach the other's link listener, or both to reach a third router.
       - do: If a link should exist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
@@ -272,7 +272,7 @@ signatures:
         if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
     steps:
       - do: Check whether the service ID still exists. A recreated service has a new ID.
-        command: ziti edge list services 'id="{.id}"'
+        command: ziti edge list services 'id="{serviceId|the service ID}"'
       - do: If the service was recreated, wait a minute for the client to refresh its service list.
       - do: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
@@ -306,6 +306,7 @@ signatures:
         check: restarting a client fixes it immediately.
       - cause: The client authenticated before the controller was upgraded to a version from 2.0.0 to 2.0.2.
         check: confirm the controller's version.
+        if: {versions: '>=2.0.0 <2.0.3'}
     steps:
       - do: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {.identity} {.service} -q

@@ -191,6 +191,9 @@ diagnoses:
         run-on: '{node}'
         warning: do not change the advertised address, which other nodes use to connect.
         if: {not-text: [address already in use]}
+      - do: If the port is free and below 1024, give the service `CAP_NET_BIND_SERVICE`.
+        run-on: '{node}'
+        if: {not-text: [address already in use, cannot assign requested address]}
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -206,7 +209,7 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: addr-in-use, at: node, as: taken}]}
-      - {name: bind error not logged, confidence: likely, summary: '{node} could not open its web listener. The log does not show whether the port is in use or the address is not assigned to the host.', steps: [{see: web-listener-absent, at: node}]}
+      - {name: bind error not logged, confidence: likely, summary: '{node} could not open its web listener. The port may be in use or privileged, or the address may not be assigned to the host.', steps: [{see: web-listener-absent, at: node}]}
       - {name: address not assigned to the host, confidence: certain, headline: '{node} cannot listen on {taken.address}: cannot assign requested address', summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', steps: [{see: addr-not-local, at: node, as: taken}]}
 
   - id: advertise-address-unresolvable
