@@ -17,7 +17,7 @@ diagnoses:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"; findmnt -T "$DATADIR"
         run-on: '{node}'
-      - do: "Reset the member's data directory and rejoin it, because it may be missing changes or vote inconsistently:"
+      - do: "If the cluster has other members, reset this one and rejoin it, because it may be missing changes:"
         warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
@@ -140,7 +140,7 @@ diagnoses:
         warning: >-
           do not make changes through this controller until it has been reset. It may serve an almost empty data
           model.
-      - do: 'Otherwise, reset {node} and rejoin it:'
+      - do: 'Otherwise, if the cluster has other members, reset {node} and rejoin it:'
         warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}

@@ -12,6 +12,7 @@ signatures:
     unless: # the leader logs a follower's error
       - {msg: failed to install snapshot}
       - {msg: failed to send snapshot to}
+      - {error: ".stage]"} # a staged snapshot
     capture:
       path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
     meaning: The controller exits, unless the file is a backup to restore.
@@ -38,7 +39,7 @@ signatures:
         if: {text: [timeout]}
       - do: Make the service user the owner of the file and its directory, and start the controller.
         run-on: the controller's host
-        if: {text: [permission denied]}
+        if: {text: [permission denied], not-text: [agent error performing]}
       - do: Free up space or make the volume writable, and start the controller.
         run-on: the controller's host
         warning: do not delete files in the data directory.
@@ -51,19 +52,22 @@ signatures:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing, error bootstrapping raft]}
       - do: If the file is corrupt and this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing, error bootstrapping raft]}
       - do: >-
           If the file is corrupt and this is a standalone controller, move the file aside and put the latest backup in
           its place.
         warning: all changes since the backup will be lost.
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing]}
-      - do: If the backup is corrupt, repeat the restore with an intact copy. The controller's own data is unchanged.
+        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing, error bootstrapping raft]}
+      - do: Repeat the restore with an intact copy that the service user can write. The controller's data is unchanged.
         if: {text: [agent error performing]}
+      - do: If the `db:` file to migrate is corrupt, replace it with an intact copy.
+        warning: to join an existing cluster, remove `db:` instead, or this controller will bootstrap a second cluster.
+        if: {text: [error bootstrapping raft], not-text: [timeout, permission denied, no space left on device, read-only file system]}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -74,6 +78,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
       no-match:
+        - '{"error":"unable to open controller database [/srv/raft/ctrl-ha.db.stage] (invalid database)","level":"error","msg":"failed to restore snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"failed to restore snapshot: unable to open controller database [/srv/raft/ctrl-ha.db] (invalid database)","level":"error","msg":"failed to install snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
@@ -171,8 +176,8 @@ signatures:
         initialized.
       - The path points to a different location inside the container or service than in your shell.
     remedy: >-
-      Point `db:` to the original controller's database, checking its size and date. Then restart, or repeat the restore
-      with that file.
+      To join an existing cluster, remove `db:`, which would bootstrap a second one. To migrate, use the original
+      controller's database. To rebuild a cluster from a backup, see `zlog rules show recipe-restore-alone`.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -196,8 +201,8 @@ signatures:
       - The controller runs in a container or has a private temporary directory, so it cannot see the file.
       - An obsolete `db:` setting points to a deleted file.
     remedy: >-
-      Copy the file somewhere the controller can read, such as its data directory, and use the absolute path. Remove
-      `db:` after a migration; the 1.x package then needs an empty `ExecStartPre=` override to start.
+      If the cluster already exists, remove `db:`, which would bootstrap a second one; the 1.x package then needs an
+      empty `ExecStartPre=`. To migrate or restore, use the absolute path of a copy that the controller can write.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

@@ -18,9 +18,7 @@ signatures:
     causes:
       - A snapshot was restored, in which case `restored snapshot` appears just before and the process soon exits.
       - The controller is shutting down.
-      - >-
-        A snapshot restore failed in 1.1, in which case this message repeats every two seconds after `failed to
-        restore snapshot`.
+      - A snapshot restore failed, in which case this message repeats after `failed to restore snapshot`.
     steps:
       - do: If the process exits within seconds, make sure that it restarts automatically.
       - do: If the messages continue, restart the controller.
@@ -49,6 +47,8 @@ signatures:
     unless: # the leader logs a follower's error
       - {msg: failed to install snapshot}
       - {msg: failed to send snapshot to}
+      - {error: ".stage]"} # a staged snapshot
+      - {msg: error bootstrapping raft} # the source of a migration
     meaning: Both meta pages are invalid, so the file is truncated, overwritten or not a database.
     causes:
       - A crash or power loss occurred on storage that acknowledges writes before persisting them.
@@ -74,6 +74,8 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
       no-match:
+        - '{"error":"unable to open controller database [/srv/raft/ctrl-ha.db.stage] (invalid database)","level":"error","msg":"failed to restore snapshot","time":"2026-11-22T19:32:15.525Z"}'
+        - '{"error":"unable to open controller database [/srv/standalone.db] (invalid database)","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"failed to restore snapshot: unable to open controller database [/srv/raft/ctrl-ha.db] (invalid database)","level":"error","msg":"failed to install snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
 
@@ -267,7 +269,7 @@ signatures:
       shell sees.
     causes:
       - cause: The path is missing, not writable by the controller or hidden by a private temporary directory.
-        confirmed-by: [permission denied, no such file or directory]
+        confirmed-by: [permission denied, no such file or directory, read-only file system]
       - cause: The disk is full.
         if: {text: [no space left on device]}
       - cause: Another snapshot was taken within the last minute.

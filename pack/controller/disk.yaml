@@ -11,11 +11,12 @@ signatures:
       - {msg: no space left on device}
     unless:
       - {msg: could not enable file watching}
+      - {msg: failed to output event} # event files can be on another volume
     capture:
       path: [{field: error, regex: '(?:write|create|open|mkdir) (\S+): no space'}]
     meaning: >-
-      The volume has run out of space or inodes. On a controller, this affects the Raft log, database, snapshots and
-      event log. A change that fails to apply is still marked as applied, so the member's data diverges.
+      The volume has run out of space or inodes. On a controller, this affects the Raft log, database and
+      snapshots. A change that fails to apply is still marked as applied, so the member's data diverges.
     causes:
       - The Raft log, snapshots or database grew, as shown by `du -sh <dataDir>/*`.
       - Event or log files filled the same volume.
@@ -41,6 +42,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0x15f006b64000)
       no-match:
+        - '{"error":"write /var/log/ziti/events.log: no space left on device","level":"error","msg":"failed to output event","time":"2026-11-22T20:04:17.355Z"}'
         - '{"error":"no space left on device","file":"github.com/openziti/ziti/controller/config/config.go:202","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"could not enable file watching on identity","time":"2026-11-22T20:04:17.355Z"}'
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
@@ -53,6 +55,10 @@ signatures:
       - {error: read-only file system}
       - {msg: input/output error}
       - {msg: read-only file system}
+    unless: # the destination of a backup or of events, not the data directory
+      - {msg: failed to snapshot db}
+      - {msg: error performing db.snapshot}
+      - {msg: failed to output event}
     meaning: >-
       A file operation failed because the disk is faulty or mounted read-only. Volumes are often remounted read-only
       after an I/O error.
@@ -64,7 +70,7 @@ signatures:
       - do: Check the kernel log for disk errors.
         command: sudo dmesg | tail -50
       - do: >-
-          If the disk is healthy, mount the volume read-write. Otherwise, stop the controller and copy its data to a
+          If the disk is healthy, mount the volume read-write. Otherwise, stop the process and copy its data to a
           healthy volume.
       - do: If a member's data is unreadable and the other members have a leader, reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
@@ -84,6 +90,9 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0)
       no-match:
+        - '{"error":"open /backup/ctrl.db: read-only file system","level":"error","msg":"failed to snapshot db","time":"2026-11-22T20:12:03.835Z"}'
+        - '{"level":"error","msg":"agent error performing db.snapshot: (open /backup/ctrl.db: read-only file system)","time":"2026-11-22T20:12:03.835Z"}'
+        - '{"error":"write /var/log/ziti/events.log: input/output error","level":"error","msg":"failed to output event","time":"2026-11-22T20:12:03.835Z"}'
         - '{"error":"write /etc/ziti/small/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"error","msg":"failed to append to logs","time":"2026-11-22T19:42:35.955Z"}'
 
 diagnoses:

@@ -78,7 +78,9 @@ signatures:
       - do: If the claim is correct, reissue the certificate with the required field.
       - do: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
-        warning: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
+        warning: >-
+          first set `--external-id` on every identity of this CA to its new claim value, or its device will be locked
+          out, even if it now authenticates by fingerprint.
     see-also: >-
       The client receives `MISSING_CERT_CLAIM`. The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18,
       2.0.1 and 2.1.0.
@@ -142,7 +144,8 @@ signatures:
       - do: If it is unrelated, rename it and retry. A duplicate external ID needs a new certificate instead.
         command: ziti edge update identity {.old|the identity name} -n {.newname|a new name}
         warning: >-
-          do not delete an identity that is in use to free its name. That also deletes its authenticators and access.
+          renaming breaks dials that address the identity by name. Do not delete it instead, which also deletes its
+          authenticators and access.
         if: {text: [duplicate value, must be unique]}
 
   - id: enroll-token-refused
@@ -382,24 +385,16 @@ signatures:
       - do: Check that the server certificate's SANs include the host in `edge.api.address`.
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
         run-on: the controller's host
-      - do: If `edge.api.address` is wrong, correct it and restart the controller.
+      - do: If `edge.api.address` is wrong, correct it and the matching `web` bind point's `address`, then restart.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
-          new clients must be able to reach this address. The restart pauses authentication and new connections, so
+          the controller will not start if the two differ. The restart pauses authentication and new connections, so
           restart cluster members one at a time.
         impact: stop
-      - do: >-
-          If the address is correct, install a certificate with the existing SANs plus that host in the `web` section
-          or `identity.server_cert`.
-        run-on: the controller's host
-      - do: Restart the controller to load the certificate.
-        command: '@restart ziti-controller'
-        run-on: the controller's host
-        warning: >-
-          back up the old certificate, and keep the same CA and all existing SANs, or clients will reject it. The
-          restart pauses authentication and new connections, so restart cluster members one at a time.
-        impact: stop
+      - do: If the address is correct, reissue the client API's server certificate with that host added to its SANs.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.
     see-also: One-time tokens are also affected, so `ziti edge create identity` and `create enrollment ott` fail.
 
   - id: router-re-enrollment-failed

@@ -37,10 +37,10 @@ signatures:
     causes:
       - cause: The Service Bus handler's `connectionString`, `topic` or `queue` is not a string.
         if: {text: [invalid service bus]}
-      - cause: The handler has an unknown type or format, or is missing a setting.
+      - cause: A type, format or subscription option is invalid, or a setting is missing.
         if: {not-text: [invalid service bus]}
       - cause: The output file cannot be opened.
-        if: {not-text: [service bus]}
+        if: {text: [cannot write to log file path]}
     remedy: >-
       Correct the `events` section and restart the controller.
     samples:
@@ -274,7 +274,7 @@ signatures:
       - cause: The disk is full, often with old event files, which are kept indefinitely unless `maxbackups` is set.
         check: run `ls -lh` on the directory configured under `events`.
         confirmed-by: [no space left on device]
-      - cause: The broker queue is full (see `event-broker-unreachable`).
+      - cause: The handler's buffer is full because the broker is unreachable or slow (see `event-queue-full`).
         if: {text: [queue full]}
       - cause: The controller could not format the event, which is an OpenZiti bug.
         if: {text: [failed to output event of type]}
@@ -283,7 +283,7 @@ signatures:
         command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
         run-on: the controller's host, in the directory set in `events`
         if: {not-text: [queue full]}
-      - do: Free up space and set `maxbackups` for a file handler, or restart the broker for a queue handler.
+      - do: Make the event file writable, free up space and set `maxbackups`. Otherwise, check the broker.
         run-on: in the `events` configuration
         warning: archive old event files before deleting them. They may be your only usage records.
     see-also: The network is unaffected.

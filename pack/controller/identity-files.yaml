@@ -121,8 +121,8 @@ signatures:
       - The `edge.api.address` setting changed, in which case enrollment worked before the last restart.
       - The server certificate was renewed without that SAN.
     remedy: >-
-      Reissue the server certificate with its existing SANs plus that host (`ziti pki create server ... --dns
-      <names>`) or correct `edge.api.address`, then restart the controller.
+      Add that host to the certificate's SANs with `zlog rules show recipe-controller-certificate`. If the address is
+      wrong, change both `edge.api.address` and the matching `web` bind point, or the controller will not start.
     references: ["https://github.com/openziti/ziti/issues/2468"]
     samples:
       match:
@@ -256,7 +256,7 @@ diagnoses:
     resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}). It has since started.'
     remedy:
       - do: Check that OpenSSL can read the key without a password.
-        command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file named in the error}"'
+        command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file of the section in the error}"'
         run-on: '{node}'
       - do: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
         run-on: '{node}'
@@ -264,7 +264,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file named in the error}"'
+      - command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file of the section in the error}"'
         expect: an error, unless only the PEM header is wrong
     alternatives:
       - cause: The key file is missing or unreadable.
@@ -305,6 +305,8 @@ diagnoses:
     alternatives:
       - cause: A key or certificate file is missing.
         check: the error would include a path.
+      - cause: A router or client has the wrong key.
+        check: the rejected connections would not come from a controller's host.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss]
     suppresses: [controller-panic, restart-loop, identity-file-missing, config-malformed, join-unreachable]

@@ -141,7 +141,8 @@ signatures:
       - The address points to the wrong controller, and the cluster exists elsewhere.
     remedy: >-
       If no cluster exists yet, run `ziti agent cluster init <user> <password> <name>` (`ziti agent controller init`
-      before 1.4) on the first controller only. Then add the others with `ziti agent cluster add tls:<host>:<port>`.
+      before 1.4) on the first controller only. Run `ziti agent cluster add tls:<host>:<port>` on a member to add each
+      of the others.
     samples:
       match:
         - '{"error":"node not member of bootstrapped cluster, unable to add peers","level":"error","msg":"failed to join cluster","time":"2026-11-22T19:33:06.328Z"}'
@@ -275,7 +276,8 @@ signatures:
     remedy: >-
       Check the address. If that controller should be a member, replace `db:` with a `cluster` section (`raft` before
       1.4), set `ctrl.options.advertiseAddress`, restart it and add it by that address. Its existing data is not copied
-      to the cluster. If `db:` remains, it bootstraps a separate cluster.
+      to the cluster. If `db:` remains, it bootstraps a separate cluster. Without `db:`, the 1.x package needs an empty
+      `ExecStartPre=` override.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (peer at tls:127.0.3.3:6262 did not supply advertise address)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
@@ -401,7 +403,7 @@ diagnoses:
         if: {not-text: [did not supply advertise address]}
       - do: >-
           Replace `db:` with a `cluster` section (`raft` before 1.4) whose `dataDir` is a new directory, set
-          `ctrl.options.advertiseAddress` and restart the controller.
+          `ctrl.options.advertiseAddress` and restart. The 1.x package also needs an empty `ExecStartPre=` override.
         run-on: the new controller's host
         warning: its existing database is not copied into the cluster, so back it up first.
         if: {text: [did not supply advertise address]}
