@@ -105,6 +105,8 @@ signatures:
       - {msg: Too many requests to alter state have been issued}
     texts:
       - Too many requests to alter state have been issued # controller/apierror/messages.go; also logged by clients
+    unless:
+      - {msg: {is: handshake failed}} # see tls-handshake-rate-limited
     meaning: >-
       The write was rejected with HTTP 429. In 2.0 and later, the same error can mean that the leader was unreachable
       or did not respond within 5 seconds, as `cause` will show.
@@ -127,7 +129,31 @@ signatures:
         - '{"error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","level":"error","msg":"could not create terminator","time":"2026-11-22T19:43:15.356Z"}'
         - '{"level":"error","msg":"ch{ctrl} error performing create.terminator: (Too many requests to alter state have been issued. Please slow your request rate or try again later.)","time":"2026-11-22T19:43:15.356Z"}'
       no-match:
+        - '{"_context":"tls:0.0.0.0:1280","error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"192.0.2.7:40112","time":"2026-11-22T19:43:15.356Z"}'
         - '{"error":"The requested operation is rate limited and the rate limit has been exceeded. Please try again later","level":"error","msg":"login failed","time":"2026-11-22T19:43:15.356Z"}'
+
+  - id: tls-handshake-rate-limited
+    title: Controller is rate-limiting TLS handshakes
+    category: load
+    severity: error
+    program: controller
+    when:
+      - {msg: {is: handshake failed}, error: Too many requests to alter state have been issued}
+    finding: true
+    harmless-note: This is expected for a few minutes after a restart, while clients and routers reconnect.
+    retried: {limit: 10m}
+    meaning: >-
+      Too many handshakes were in progress, so `tls.rateLimiter`, which is off by default, closed the connection. No
+      write was involved, despite the wording of the error.
+    causes:
+      - Many clients or routers are connecting at once.
+      - The host has too little CPU to complete handshakes, so the limiter has lowered its limit.
+    remedy: Check the host's CPU load. Add CPUs if it is high; otherwise, raise `tls.rateLimiter.maxSize` and restart.
+    samples:
+      match:
+        - '{"_context":"tls:0.0.0.0:1280","error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"192.0.2.7:40112","time":"2026-11-22T19:43:15.356Z"}'
+      no-match:
+        - '{"error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","level":"error","msg":"could not create terminator","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: rate-limited-auth
     title: Controller rejected a repeated database snapshot or integrity check
@@ -200,7 +226,7 @@ diagnoses:
     summary: '{node} rejected {count} data model updates because its queue was full.'
     cause: Clients are writing faster than Raft can commit, because of a bulk job or a slow disk or quorum.
     remedy:
-      - do: Check the leader's disk latency, and reduce the clients' write rate.
+      - do: Check the disk latency, and reduce the clients' write rate.
         command: iostat -x 5 3
         run-on: the leader
       - do: >-

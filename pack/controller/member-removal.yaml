@@ -163,8 +163,8 @@ diagnoses:
     remedy:
       - do: Confirm that no voter is listed at {refusal.address,removed.address|the controller's address}.
         command: '@cluster list'
-        run-on: '{voter|a member of the cluster}, as root'
-        warning: if a voter is listed there, do not stop or reset it. It is still a member.
+        run-on: the leader, as root
+        warning: if a voter is listed there, or there is no leader, do not stop or reset it. It may still be a member.
       - recipe: recipe-agent
       - do: Stop and disable the removed controller.
         command: '@disable ziti-controller'

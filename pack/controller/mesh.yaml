@@ -152,7 +152,7 @@ signatures:
       - msg: {regex: 'unable to dial tls:.*connection refused'}
         hint: "unable to dial tls:"
     unless:
-      - func: {regex: 'ziti/(v2/)?router/'}
+      - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - error: '"http' # an HTTP request, such as to an identity provider
       - error: amqp
     effect: unreachable
@@ -258,7 +258,7 @@ signatures:
       - msg: {regex: 'unable to dial tls:.*(no route to host|network is unreachable)'}
         hint: "unable to dial tls:"
     unless:
-      - func: {regex: 'ziti/(v2/)?router/'}
+      - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - error: '"http' # an HTTP request, such as to an identity provider
     effect: unreachable
     capture:
@@ -291,7 +291,7 @@ signatures:
       - msg: {regex: 'unable to dial tls:.*no such host'}
         hint: "unable to dial tls:"
     unless:
-      - func: {regex: 'ziti/(v2/)?router/'}
+      - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - error: '"http' # an HTTP request, such as to an identity provider
       - error: amqp
     effect: unreachable

@@ -30,18 +30,19 @@ signatures:
         check: run `openssl storeutl -noout -text -certs FILE | grep -E "Subject:|CA:"`.
         if: {text: [not a CA]}
     steps:
-      - do: Check each CA file for a private key. If there is none, just remove the extra certificate.
+      - do: Check each CA file for a private key. An extra certificate can stay.
         command: grep -c "PRIVATE KEY" {.file}
         run-on: the controller's host
         warning: >-
-          if it is the signing certificate, replace it with a CA certificate instead of removing it. Nothing signed by
-          a non-CA certificate will be trusted.
+          if the rejected block is the signing certificate, replace it with a CA certificate. Nothing signed by a non-CA
+          certificate will be trusted.
       - do: If a key was logged, remove it from the CA file immediately and review who can read the log.
         run-on: the controller's host
         warning: >-
           if the configuration refers to that key, move it to a separate file. The controller will not start without
           it.
       - do: If it was a server or client key, issue a new key and certificate from the same CA.
+        warning: keep the SANs and the SPIFFE ID, or peers and clients will reject the controller.
       - do: If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
         warning: >-
           rotation requires new certificates for all routers and clients. Keep trusting the old CA until they have all
@@ -134,7 +135,7 @@ signatures:
     steps:
       - do: Read the `error` field, and compare the size of `body` with the queue's limit.
       - do: Raise the limit or fix the queue on the broker.
-      - do: Restart the controller to discard the stuck event.
+      - do: If the messages continue, restart the controller to discard the stuck event.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: all queued events are lost too, and authentication to this controller fails for a few seconds.
@@ -255,7 +256,7 @@ signatures:
       - cause: An earlier version or a database repair left inconsistent data.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Run a read-only integrity check.
+      - do: Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - do: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
@@ -377,7 +378,7 @@ signatures:
       - do: Check whether an earlier quickstart is using the ports.
         command: '@show-ports'
         run-on: this host
-      - do: Retry with different ports and a new `--home` directory to keep the data.
+      - do: Retry with different ports and a new `--home` directory, which starts an empty network and keeps it.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
         run-on: this host
         warning: >-

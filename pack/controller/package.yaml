@@ -118,32 +118,33 @@ signatures:
       - 'Failed to determine user credentials: No such process' # systemd
       - 'Failed at step USER spawning %s: No such process' # systemd
       - code=exited, status=217/USER # systemd
+    capture:
+      package-unit: {field: msg, regex: '(ziti-(?:controller|router))\.service'}
     meaning: systemd cannot start the process because the `ziti-controller` or `ziti-router` user is missing.
     causes:
       - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
-        check: run `getent passwd ziti-controller`.
+        check: run `getent passwd ziti-controller ziti-router`.
     steps:
-      - do: Confirm that the data is in one of these two directories. For a router, replace `controller` with `router`.
-        command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
+      - do: Confirm that the data is in one of these two directories.
+        command: sudo ls -la /var/lib/{package-unit|ziti-controller or ziti-router}/ /var/lib/private/{package-unit|ziti-controller or ziti-router}/
         run-on: the host
       - do: Stop the service.
-        command: '@stop ziti-controller'
+        command: '@stop {package-unit|ziti-controller or ziti-router}'
         run-on: the host
         warning: if it is still running, its clients lose service until you start it again.
         impact: stop
+        member: '{.another}'
       - do: Back up both directories, which hold private keys. Ignore a tar error about one of them being missing.
-        command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/ziti-controller.tgz" ziti-controller private/ziti-controller' sh {.safe-dir|a directory on another disk}
+        command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/$2.tgz" "$2" "private/$2"' sh {.safe-dir|a directory on another disk} {package-unit|ziti-controller or ziti-router}
         run-on: the host
       - do: >-
-          Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. The router
-          package is openziti-router. With dnf, use `dnf reinstall`.
-        command: sudo apt install --reinstall openziti-controller
+          Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. With dnf, use
+          `dnf reinstall`.
+        command: sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the host
-        warning: >-
-          if prompted to configure the controller, answer no and locate your data. The prompt means that `config.yml`
-          is missing.
+        warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
       - do: Start the service.
-        command: '@start ziti-controller'
+        command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
@@ -155,23 +156,24 @@ signatures:
     operation: start a controller
     texts:
       - 'ERROR: could not stop %s.service; aborting upgrade' # dist/dist-packages/linux/openziti-controller/postinstall.bash, from 2.0.2
+    capture:
+      package-unit: {field: msg, regex: '(ziti-(?:controller|router))\.service'}
     meaning: >-
       The 1.x service was still running, so the package did not create the service user or migrate the data. The service
       cannot start again until the upgrade completes.
     steps:
-      - do: Stop the service. For a router, replace `controller` with `router`.
-        command: '@stop ziti-controller'
+      - do: Stop the service.
+        command: '@stop {package-unit|ziti-controller or ziti-router}'
         run-on: the host
         warning: its clients lose service until you start it again. Back up its data directory before you continue.
         impact: stop
+        member: '{.another}'
       - do: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
-        command: sudo apt install --reinstall openziti-controller
+        command: sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the host
-        warning: >-
-          if prompted to configure the controller, answer no and locate your data. The prompt means that `config.yml`
-          is missing.
+        warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
       - do: Start the service.
-        command: '@start ziti-controller'
+        command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the host
     samples:
       match:

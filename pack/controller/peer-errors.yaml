@@ -262,7 +262,7 @@ signatures:
         check: review the peer's log at that time.
     steps:
       - do: Review the log of the controller in `channelId` at that time.
-        command: '@log ziti-controller | tail -n 100'
+        command: '@log-since ziti-controller "{.time}"'
         run-on: the host of that controller
       - do: Start the peer if it is down. If it kept logging, restore the network between the two controllers.
     see-also: >-

@@ -57,10 +57,12 @@ signatures:
         A peer considers this node's certificate untrusted or invalid, if the message repeats on the control port and
         the peer logs an x509 error.
     steps:
-      - do: Check the dates, SANs and issuer of this node's server certificate.
-        command: sudo openssl x509 -noout -issuer -dates -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
-      - do: If it has expired or lacks the advertised name, reissue it with the same CA and restart the process.
-        warning: keep all existing SANs. Restarting drops its connections.
+      - do: Check the dates, SANs and issuer of this node's server certificate, or of `identity.cert` if it was dialing.
+        command: sudo openssl x509 -noout -issuer -dates -ext subjectAltName -in "${CERT:?the path of that certificate}"
+      - do: >-
+          If it has expired or lacks the advertised name, reissue it with the same CA and restart the process. For a
+          controller, see `zlog rules show recipe-controller-certificate`.
+        warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
       - do: Otherwise, read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
@@ -104,7 +106,9 @@ signatures:
         warning: its routers and clients must fail over or wait during the restart.
         impact: stop
         member: '{.another}'
-      - do: If the CAs differ, reissue the peer's server and client certificates from the cluster's CA.
+      - do: >-
+          If the CAs differ, find the controller that does not use the cluster's CA. Add the cluster's root to its
+          `identity.ca`, and reissue its certificates from the cluster's CA instead of the old one.
         command: zlog rules show recipe-controller-certificate
         warning: do not replace the cluster's CA. Routers and clients trust no other.
     see-also: >-
@@ -249,8 +253,8 @@ signatures:
       - The certificate has a DNS name but the peer advertises an IP address, or vice versa.
       - The hostname resolves to a different node, in which case the error lists that node's names.
     remedy: >-
-      Reissue the certificate with its existing SANs plus the advertised host, or advertise one of those SANs. A member
-      whose address changes is unreachable until it is re-added: see `zlog rules show advertise-address-changed`.
+      Add the advertised host to the existing SANs (`zlog rules show recipe-controller-certificate`), or advertise one
+      of them. A member whose address changes must be re-added: see `zlog rules show advertise-address-changed`.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'
@@ -306,7 +310,7 @@ diagnoses:
         warning: restart one controller at a time.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - do: If another CA issued it, reissue it from the cluster's CA.
+      - do: If another CA issued it, reissue it from the cluster's CA and add that root to `identity.ca`.
         command: zlog rules show recipe-controller-certificate
         warning: keep the SANs and the SPIFFE ID, or peers will reject it.
         impact: stop
@@ -315,7 +319,7 @@ diagnoses:
           If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
           then restart them one at a time to load it.
         run-on: each controller's host
-        warning: do not remove the old root yet. Routers and clients still depend on it.
+        warning: keep the old root. Routers and clients reject certificates from the new root until they trust it too.
         impact: stop
         member: '{.another}'
     confirm:
