@@ -140,7 +140,7 @@ signatures:
         if: {not-text: [log not found]}
     steps:
       - do: Check the disk. Do not try to repair the file.
-      - do: Reset this controller and rejoin it.
+      - do: If the other members have a leader, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
@@ -163,16 +163,18 @@ signatures:
       address: {shared: address}
     harmless-note: This is expected during a transfer or failover, even though Raft logs it as an error.
     meaning: >-
-      The leader stops replicating and steps down. If this immediately follows `added peer, starting replication` for
-      the same peer, the added controller has its own Raft history.
+      The leader stops replicating and steps down. If this immediately follows `updating configuration` for the same
+      peer, the added controller has its own Raft history.
     causes:
       - Leadership moved normally, in which case another controller logs `election won` with the higher term.
       - The leader was paused or partitioned and missed an election, in which case its log has a gap just before.
       - >-
-        The newly added controller had bootstrapped its own cluster, if this comes within a second of `added peer,
-        starting replication`.
+        The newly added controller had bootstrapped its own cluster, if this comes within a second of `updating
+        configuration`.
     steps:
-      - do: If the peer was just added, reset the peer and rejoin it. Otherwise, no action is needed.
+      - do: >-
+          If the peer had bootstrapped its own cluster and its data is not needed, reset the peer and rejoin it. A
+          leader change needs no action.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
     references: ["https://github.com/openziti/ziti/issues/2221"]
@@ -189,8 +191,8 @@ signatures:
     when:
       - {msg: failed to heartbeat to}
     harmless-note: >-
-      Expect one or two per second while a member is down, or 10 to 20 for a planned restart. The cluster works as
-      long as it has quorum.
+      Expect about one every two seconds while a member is down or restarting. The cluster works as long as it has
+      quorum.
     meaning: >-
       The follower at `peer` is unreachable for the reason in `error`. A single down member can generate thousands of
       these messages.
@@ -299,7 +301,7 @@ signatures:
       - {msg: is not a voting member}
     unless:
       - {msg: leadership transfer to preferred leader failed}
-    meaning: The current leader remains in place. The rest of the message gives the reason.
+    meaning: The transfer was rejected or did not finish in time. The rest of the message gives the reason.
     causes:
       - cause: The target is down, behind or too slow to take over within the election timeout.
         if: {text: [leadership transfer timeout]}
@@ -341,7 +343,7 @@ signatures:
       - do: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
         command: '@cluster list'
         run-on: a member, as root
-      - do: If this controller holds unneeded data from an old installation, reset it.
+      - do: If it should join an existing cluster and holds unneeded data from an old installation, reset it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset

@@ -34,29 +34,31 @@ signatures:
     capture:
       address: {shared: address}
       error: error
-    meaning: >-
-      The follower stays behind until a transfer succeeds. An `EOF` error is not necessarily a network failure: the
-      follower may have exited after receiving the snapshot or failed to unpack it.
+    meaning: The follower stays behind until a transfer succeeds.
     causes:
       - cause: The follower is down.
         confirmed-by: [connection refused]
         stage: connect
       - cause: >-
-          The follower exited during the transfer, in which case its log ends with `restoring from snapshot` or shows
-          `failed to restore snapshot`.
+          The connection closed, which is not necessarily a network failure. The follower may have exited after
+          receiving the snapshot or failed to unpack it.
         if: {text: [EOF]}
       - cause: The follower's disk is full.
         if: {text: [no space left on device]}
-      - cause: The leader's own snapshot is corrupt or missing, so transfer leadership to another voter.
+      - cause: The leader's own snapshot is corrupt or missing.
         if: {text: [CRC mismatch, no snapshots found]}
       - cause: The snapshot is too large for the network, or the follower has stalled.
         confirmed-by: [timeout]
     steps:
+      - do: Transfer leadership to another voter, which sends its own snapshot.
+        command: '@cluster transfer-leadership'
+        run-on: the leader, as root
+        if: {text: [CRC mismatch, no snapshots found]}
       - do: Check the follower's log at the same timestamp.
-      - do: Free disk space on the follower, or fix the network.
+      - do: Depending on the error, start the follower, free its disk space or fix the network.
         warning: >-
           do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.
-      - do: If the follower keeps receiving the same snapshot, reset the follower and rejoin it.
+      - do: If the follower receives the whole snapshot but keeps failing to restore it, reset and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the follower will be lost. Do not initialize it after the reset.
     samples:

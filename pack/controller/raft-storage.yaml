@@ -18,12 +18,15 @@ signatures:
         confirmed-by: [permission denied, read-only file system]
       - cause: The database is closed, pending a restart after a snapshot install.
         if: {text: [database not open]}
-      - cause: A membership change has not been applied yet. Raft retries, and no action is needed.
+      - cause: A membership change has not been applied yet.
         if: {text: [cannot take snapshot now]}
-    remedy: >-
-      Check the data directory with `df -h` and `ls -l`, fix its space or permissions, and restart the controller
-      unless it logged `failed to restore snapshot`, after which a restart loses changes. Remove leftover `*.tmp`
-      directories under `snapshots` only while it is stopped.
+    steps:
+      - do: Wait for Raft to retry.
+        if: {text: [cannot take snapshot now]}
+      - do: Check the data directory with `df -h` and `ls -l`, and fix its space or permissions. Raft then retries.
+        if: {not-text: [database not open]}
+      - do: If the message persists, restart the controller.
+        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:

@@ -34,7 +34,7 @@ signatures:
         check: only this ID is rejected, and `ziti fabric list routers 'id="ROUTERID"'` returns nothing.
       - cause: The controller is using a restored, replaced, empty or closed database.
         check: many router IDs are rejected at the same time.
-      - cause: The router is configured for the wrong controller.
+      - cause: The router is configured for another network's controller that trusts the same CA.
         check: review `ctrl:` in the router's config file.
     steps:
       - do: >-
@@ -99,8 +99,8 @@ signatures:
     capture:
       address: [{field: msg, regex: 'error for \[([^\]]+)\]'}]
     meaning: >-
-      The controller rejects the router's connection. Automatic renewal needs that connection, so the router must be
-      re-enrolled.
+      The controller rejects the router's connection. Automatic renewal needs that connection, so an expired router
+      certificate requires re-enrollment.
     causes:
       - cause: The router was offline during the certificate's last week, when it would have renewed automatically.
         check: >-
@@ -108,12 +108,14 @@ signatures:
           host.
       - cause: The controller's clock is ahead.
         check: compare `current time` in the error with the actual time, and run `timedatectl`.
+      - cause: The signing CA's certificate has expired, which re-enrollment cannot fix.
+        check: the date in the error is the expiry date of `edge.enrollment.signingCert.cert` or its issuer.
     steps:
       - do: >-
           If `current time` in the error is wrong, correct the controller's clock. Otherwise, find the offline router
           at the address in square brackets.
         command: ziti edge list edge-routers
-      - do: Create a new enrollment JWT. The router keeps its ID and policies.
+      - do: If the router's own certificate has expired, create a new enrollment JWT. It keeps its ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's certificates, so confirm that you have the right router.
       - do: Back up the router's directory, including its certificates and key.
@@ -155,7 +157,7 @@ signatures:
     steps:
       - do: Find out who disabled the router and why.
       - do: If the router should be in service, enable it.
-        command: ziti edge update edge-router {routerId} --disabled=false
+        command: ziti fabric update router {routerId} --disabled=false
         warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in

@@ -99,7 +99,7 @@ signatures:
       - do: Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
         run-on: the router's host
-      - do: If you find that certificate, back up the current one and replace it.
+      - do: If you find that certificate, back up the current certificate and key, and restore it with its own key.
         run-on: the router's host
       - do: Restart the router to load that certificate.
         command: '@restart ziti-router'
@@ -189,7 +189,10 @@ signatures:
       message as `disabld`.
     causes:
       - An administrator disabled the router.
-    remedy: To return the router to service, run `ziti fabric update router <id> --disabled=false`.
+    steps:
+      - do: If the router should be in service, enable it.
+        command: ziti fabric update router {.router} --disabled=false
+        warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -217,9 +220,9 @@ signatures:
       - The peer is not a router, or a proxy is terminating TLS.
       - A router rejected a link for one of these reasons, if the message is in a router's log.
     remedy: >-
-      If the clock is right and the certificate has expired, run `ziti edge re-enroll edge-router <id> -o router.jwt`
-      and enroll the router with that JWT. For an unknown authority, enroll the router with this network. Add its CA to
-      `identity.ca` only if that is this network's own signing CA.
+      If the clock is right and the router's own certificate has expired, see `zlog rules show recipe-enrol-router`.
+      For an unknown authority, enroll the router with this network. Add its CA to `identity.ca` only if that is this
+      network's own signing CA.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'
@@ -311,7 +314,7 @@ signatures:
     remedy: >-
       If the messages persist, or a 1.6 controller logs them at startup, run `ziti fabric validate router-data-model
       'id="none"'`, which checks only the controller. If it finds differences, restart this controller after it has
-      caught up. Version 2.0 fixes the startup bug.
+      caught up, then resync the routers (`router-rules-not-sent`). Fixed in 2.0.
     references: ["https://github.com/openziti/ziti/issues/4439"]
     samples:
       match:

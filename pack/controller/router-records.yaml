@@ -15,7 +15,7 @@ signatures:
       - {when: {text: not found}}
     retried: {}
     meaning: >-
-      A router reported a terminator as misconfigured during a dial. The controller could not save the `failed`
+      A router reported a terminator as invalid during a dial. The controller could not save the `failed`
       precedence, so it still routes clients there.
     causes:
       - cause: The terminator had just been deleted, which is harmless.
@@ -30,8 +30,6 @@ signatures:
       - do: Check that the cluster has a leader, which all writes require.
         command: '@cluster list'
         run-on: the controller's host
-      - do: If its binding or address is wrong, replace the terminator.
-        warning: create the new terminator first, or the service may be left without one.
 
   - id: service-config-type-missing
     title: Config type name not found for a service
@@ -134,11 +132,12 @@ signatures:
         check: run `ziti edge list identities 'id="ROUTERID"'`.
     steps:
       - do: Find the tunneler-enabled router that has no identity with the same ID.
-        command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'id="{.routerid|the router ID}"'
+        command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'type="Router" limit none'
       - do: Check for another identity with the router's name, and rename it if there is one.
         command: ziti edge list identities 'name="{.routername|the router name}"'
       - do: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
+        warning: on a router that has its identity, this deletes the identity's attributes and policy references.
       - do: Restore the identity's role attributes and its direct policy references.
         command: ziti edge update identity {.routername|the router name} -a {.attributes}
       - do: Restart the router at a quiet time. It keeps serving other clients until then.

@@ -188,7 +188,7 @@ signatures:
       - do: Check whether the controller's router data model differs from its database. The filter skips all routers.
         command: ziti fabric validate router-data-model 'id="none"'
         versions: '>=1.1.8'
-      - do: Make a small edit to the entity named in the message or `configId`, so that it is published again.
+      - do: If the changed entity still exists, make a small edit to it, so that it is published again.
       - do: If the controller still differs, restart it to rebuild the router data model.
         command: '@restart ziti-controller'
         run-on: the controller's host
@@ -196,6 +196,8 @@ signatures:
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
           authentication and new connections, so restart one controller at a time.
         impact: stop
+      - do: Once the controller is correct, validate the routers and resync those that differ.
+        command: zlog rules show router-rules-not-sent
 
   - id: router-data-not-built
     title: Controller cannot build the router data model
@@ -264,7 +266,7 @@ signatures:
         command: zlog rules show router-fp-mismatch
         warning: that procedure restarts the router, and re-enrolling invalidates its earlier certificates.
     see-also: >-
-      The router logs `unable to verify link`, and dials between the two routers fail with `can't route from A -> B`.
+      The router logs `unable to verify link`, and dials with no other path fail with `can't route from A -> B`.
 
   - id: router-certificate-not-renewed
     title: Router certificate renewal failed
@@ -286,26 +288,34 @@ signatures:
     harmless-note: This is expected while the cluster has no leader.
     retried: {limit: 1h, subject: [routerId]}
     meaning: >-
-      The controller could not extend the router's enrollment. Renewal attempts start one week before expiry; if the
-      certificate expires, the router is locked out until it is re-enrolled.
+      The controller could not extend the router's enrollment. If the certificate expires, the router is locked out
+      until it is re-enrolled.
     causes:
       - cause: >-
           The controller cannot sign or store the certificate because of its signing key, its database or a missing
           leader.
         check: read `error`.
-      - cause: The router presented a certificate that the controller does not have on record.
-        check: compare `fingerprint` with the router's record, and see `zlog rules show router-fp-mismatch`.
+      - cause: The router was renewed or re-enrolled after this control channel opened with its previous certificate.
         if: {text: [not found by fingerprint]}
       - cause: The control channel closed before the new certificates were sent.
         if: {text: [failed to send enrollment certificate response]}
     steps:
+      - do: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
+        command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
+        run-on: the router's host
+        if: {text: [not found by fingerprint]}
+      - do: If they match, restart the router. Otherwise, see `zlog rules show router-fp-mismatch`.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: this drops connections through the router, and locks it out if the fingerprints differ.
+        if: {text: [not found by fingerprint]}
       - do: Check when the current certificate expires.
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
         run-on: the router's host
       - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Wait for the router to retry and log `enrollment extension done`.
+      - do: Wait for `enrollment extension done`. The router retries only in the certificate's last week.
         run-on: the router's host
         warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
     see-also: The router logs `could not extend enrollment` or `error during enrollment extension…`.
@@ -360,7 +370,7 @@ signatures:
       - do: Wait a minute for the controller to retry.
       - do: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
-    see-also: Dials between the two routers fail with `can't route from A -> B`.
+    see-also: Dials that have no other path fail with `can't route from A -> B`.
 
   - id: router-order-failed
     title: Controller could not apply a router's update request
@@ -438,6 +448,7 @@ signatures:
         if: {text: [tunneling not enabled]}
       - cause: A service has a malformed config.
         check: the `service` field identifies it.
+        if: {text: [failed to parse config data]}
     steps:
       - do: Fix the cause shown in `error`.
       - do: If the message names a service, inspect its configs.
