@@ -106,7 +106,7 @@ signatures:
       - cause: The client reports a two-part version or one with leading zeros, such as `22.04.1`.
         check: compare the logged version with `os` in `GET /edge/management/v1/identities/ID/posture-data`.
     steps:
-      - do: Find the identities that report the logged version.
+      - do: Find the identities that report the logged version. For Go SDK clients, read their posture data instead.
         command: ziti edge list identities -j 'limit none' | jq -r '.data[] | select(.envInfo.osRelease=="{.version}") | .name'
       - do: Create a separate service policy for those devices with a different posture check.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services|a role attribute of the services}' --identity-roles '#{.devices|a role attribute of only those identities}' --posture-check-roles '@{.check|the name of that posture check}'
@@ -136,7 +136,9 @@ signatures:
         command: ziti edge list posture-checks -j 'limit none'
       - do: Set the corrected OS list, in a form such as `Windows:>=10.0.19041,Linux`.
         command: ziti edge update posture-check os {.name} -o "${OS_LIST:?every allowed OS with its constraints}"
-        warning: this replaces the entire OS list. Include every allowed OS, or those devices lose access.
+        warning: >-
+          this replaces the entire OS list. Devices lose access if their OS is omitted or fails the corrected
+          constraint.
 
   - id: posture-not-enforced
     title: Controller failed to enforce posture checks
@@ -222,10 +224,11 @@ signatures:
         command: ziti edge create posture-check process-multi {.newname|a new name} {.semantic|AllOf or AnyOf} {.systems|the OS of each process, separated by commas} {.paths|their paths, separated by commas} -s {.hashes} -f {.signers} -a {.attributes}
       - do: Find the service policies that reference the old check directly, and point them to the replacement.
         command: ziti edge list service-policies 'limit none'
+        warning: "`--posture-check-roles` replaces a policy's list. Include its other checks, or they stop applying."
       - do: Delete the invalid check.
         command: ziti edge delete posture-check {.oldid|the old ID}
         warning: >-
-          create the replacement first, or the policies will admit every device. Do not PATCH only `semantic`: that
+          update the policies first, or they will admit devices that fail the check. Do not PATCH only `semantic`: that
           clears the process list, and an empty `AllOf` always passes.
 
   - id: mfa-code-malformed

@@ -73,7 +73,7 @@ signatures:
     capture: [error]
     meaning: The controller exited with status 0, so it stays down if the service restarts only on failure.
     causes:
-      - cause: The `ziti` binary was replaced or moved while the controller was running.
+      - cause: The `ziti` binary was removed or moved while the controller was running.
         check: read `error`.
     steps:
       - do: Start the controller. The previous database is preserved as `ctrl-ha.db.backup`.

@@ -18,8 +18,8 @@ signatures:
       - The peer presented a non-controller certificate, such as a router's.
     remedy: >-
       Inspect the peer's SANs with `openssl x509 -noout -ext subjectAltName -in <identity.cert>`. Reissue the
-      certificate from the same CA with its DNS and IP SANs and `--spiffe-id controller/<id>`, or the full URI if the
-      CA has no trust domain, and restart the peer.
+      certificate with `--spiffe-id controller/<id>`, or the full URI if the CA has no trust domain: see `zlog rules
+      show recipe-controller-certificate`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -49,11 +49,12 @@ signatures:
       - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
         run-on: the controller's host
-      - do: If there is none, look up this controller's ID in the cluster.
+      - recipe: recipe-keep-certificates
+      - do: If there is no such certificate, look up this controller's ID in the cluster.
         command: '@cluster list'
         run-on: another member, as root
       - do: >-
-          Reissue the certificates with that ID:
+          Reissue the certificates with that ID, giving `--spiffe-id` the full URI if the CA has no trust domain:
         warning: >-
           use the original CA and node ID. Peers and clients trust no other CA, and the cluster rejects a different
           ID.
@@ -115,7 +116,9 @@ signatures:
     causes:
       - The certificate was issued without `--spiffe-id`, so only the CA has a SPIFFE URI and the logged path is empty.
       - The `--spiffe-id` value was wrong, for example `/router/x`.
-    remedy: Reissue the controller's certificates from the same CA with `--spiffe-id controller/<id>`, then start it.
+    remedy: >-
+      Reissue the controller's certificates with `--spiffe-id controller/<id>`, and keep automatic renewal from
+      overwriting them: see `zlog rules show recipe-controller-certificate`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -144,8 +147,8 @@ signatures:
       - The `cluster` section is missing or misnamed, so a clustered controller started standalone.
     remedy: >-
       Before moving to a cluster, reissue the controller's certificates from the existing CA with `--spiffe-id
-      spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Keep their DNS and IP SANs. Append the generated domain
-      to `additionalTrustDomains`.
+      spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Follow `zlog rules show recipe-controller-certificate`.
+      Append the generated domain to `additionalTrustDomains`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -174,8 +177,8 @@ signatures:
       - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
     remedy: >-
       Use the chain files in `identity`. If the CA has no trust domain, reissue the controller's certificates from it
-      with the full URI: `--spiffe-id spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Keep their DNS and IP
-      SANs. Do not replace the CA of an existing network; routers and clients trust no other.
+      with the full URI: `--spiffe-id spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Follow `zlog rules show
+      recipe-controller-certificate`. Do not replace the CA of an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -243,8 +246,8 @@ diagnoses:
         command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
         run-on: '{node|the rejected controller}'
         warning: >-
-          back up the current certificate first. The restored one must match the private key, or the controller will
-          not start.
+          back up the current one first. The restored one must match the key, and `ZITI_AUTO_RENEW_CERTS=true`
+          overwrites it.
       - do: >-
           If there is none, reissue the certificate with `--spiffe-id controller/{node.id|ID}`, or with the full URI
           if the CA has no trust domain:
@@ -286,7 +289,7 @@ diagnoses:
         warning: >-
           an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue
           the server certificate instead.
-      - do: Point `identity.cert` to the new reissued.chain.pem.
+      - do: Point `identity.cert` to reissued.chain.pem, and renew it yearly.
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}

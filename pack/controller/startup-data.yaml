@@ -144,7 +144,7 @@ signatures:
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
-      - do: Free disk space or fix the permissions.
+      - do: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
         command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
         run-on: this controller's host
       - do: If `ctrl-ha.db` is missing, put the old database back.
@@ -278,5 +278,8 @@ signatures:
         run-on: the controller's host
         warning: do not do this on any other member. It would bootstrap a second cluster.
       - recipe: recipe-start
+      - do: If it is already a member, start the other voters and repeat the import once there is a leader.
+        command: zlog rules show recipe-restore-cluster
+        warning: this replaces the data on every member.
     samples:
       match: ['{"level":"panic","msg":"cannot sync raft to database as cluster has not settled within timeout","time":"2026-03-04T03:00:31.000Z"}']

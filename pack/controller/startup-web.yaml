@@ -80,7 +80,9 @@ signatures:
           file aside, copy its snapshot `FILE-YYYYMMDD-HHMMSS` into its place with `cp -a`, and start the controller.
         run-on: the controller's host
         if: {text: ["config type 'l2."]}
-        warning: use the snapshot from this upgrade; an older one loses every change made since.
+        warning: >-
+          use the snapshot logged just before this upgrade's `Migrated` message. Older ones lose the changes made
+          since, and newer ones are already migrated.
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
@@ -138,6 +140,7 @@ signatures:
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
         run-on: the controller's host
+        if: {not-text: [address already in use, cannot assign requested address]}
         warning: any other listeners of this controller are unavailable during the restart.
         impact: stop
     see-also: >-
@@ -145,49 +148,48 @@ signatures:
       starting server NAME: error listening: …` and keep running without that API.
 
   - id: controller-port-not-permitted
-    title: 'Controller cannot bind a privileged port: permission denied'
+    title: 'Cannot bind a privileged port: permission denied'
     category: controllers
     severity: critical
-    program: controller
+    program: common
     operation: listen on a port
     texts:
       - 'listen tcp %s: bind: permission denied' # controller/controller.go
     meaning: The service user is not allowed to listen on ports below 1024, such as 443.
     causes:
       - cause: The service lacks `CAP_NET_BIND_SERVICE`.
-        check: run `systemctl show ziti-controller -p User -p AmbientCapabilities`.
+        check: run `systemctl show UNIT -p User -p AmbientCapabilities`.
         confirmed-by: [permission denied]
     steps:
       - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
-        command: sudo systemctl edit ziti-controller
-        run-on: the controller's host
-      - do: Start the controller.
-        command: '@start ziti-controller'
-        run-on: the controller's host
+        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        run-on: '{.at|the affected host}'
+      - do: Start the service.
+        command: '@start {.unit|the name of its systemd unit}'
+        run-on: '{.at|the affected host}'
       - do: On a new installation, you can use port 1024 or higher instead.
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
 
   - id: web-protocol-twice
-    title: Two web listeners use the same port and protocol
+    title: Two listeners use the same port and protocol
     category: controllers
     severity: critical
-    program: controller
+    program: common
     operation: listen on a port
     texts:
       - handler for protocol[%s] already exists # transport/v2 tls/listener.go:207
     meaning: >-
       Listeners can share a port only with different ALPN protocols. The control channel (`ziti-ctrl`) can share with
-      one `web` entry (`h2`, `http/1.1`), but two `web` entries cannot.
+      one `web` entry (`h2`, `http/1.1`), but two `web` entries, or a router's two link or edge listeners,
+      cannot.
     causes:
-      - cause: Two `web` entries or bind points have the same `interface`.
-        check: run `grep -n "interface:"` on the config file.
+      - cause: Two `web` bind points, or two listeners of a router, have the same address.
+        check: compare `interface`, `bind` and `address` in the config file.
     steps:
-      - do: Find the duplicate `interface` values.
-        command: sudo grep -n 'interface:' {.config|the configuration file}
-        run-on: the controller's host
-      - do: >-
-          Merge both sets of APIs into one entry, or move the newer entry to another port, then restart the
-          controller.
+      - do: Find the duplicate addresses.
+        command: sudo grep -nE '(interface|bind|address):' {.config|the configuration file}
+        run-on: '{.at|the affected host}'
+      - do: Merge the two entries, or move the newer one to another port, then restart the service.
         run-on: in the configuration
         warning: do not change a port that routers and clients already use; they would lose connectivity.
     see-also: In 2.0 and later, a nil pointer panic follows (`web-port-not-opened`).
@@ -201,6 +203,8 @@ signatures:
     texts:
       - 'address not valid %s: %s' # common/bindpoints/underlay.go, from 2.0.0
       - 'identity is not valid for provided host: [%s]. is valid for: [%s]' # identity identity.go:926, from 1.4.0
+    unless:
+      - {msg: ctrl/options/advertiseAddress is invalid}
     meaning: >-
       The server certificate is not valid for `web[].bindPoints[].address`, so the controller panics at startup. The
       error lists the valid names.
@@ -218,10 +222,10 @@ signatures:
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
         run-on: the controller's host
       - do: >-
-          Set `address`, and `edge.api.address` if it has the same value, to one of those names and start the
-          controller.
+          If clients use one of those names, set `address` to it, and `edge.api.address` if it has the same value. Then
+          start the controller.
         run-on: in the configuration
-        warning: use a name that clients can reach, never `localhost`; they are sent to this address.
+        warning: enrolled clients keep dialing their current name, and stay locked out unless the certificate has it.
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
@@ -249,10 +253,10 @@ signatures:
       invalid`.
 
   - id: web-section-invalid
-    title: Controller config has an invalid web entry
+    title: Config file has an invalid web entry
     category: controllers
     severity: critical
-    program: controller
+    program: common
     operation: load the configuration
     texts:
       - 'error parsing web configuration [%s] at index [%s]: %s' # xweb/v3 instance_config.go:108
@@ -264,11 +268,11 @@ signatures:
       - 'encountered error building handler for api binding [%s]: %s' # xweb/v3 server.go:101
       - too many default handlers found, ensure that only one handler is marked as the default # xweb/v3 demux.go:145
       - '%s must be supplied in the %s options' # controller/webapis/spa.go, from 1.3.0
-    meaning: The controller exits because it cannot load an entry in the `web` section.
+    meaning: The controller or router exits because it cannot load an entry in the `web` section.
     causes:
       - cause: An entry with its own `identity` section needs `cert` and `key` as well as the server certificate.
         if: {text: ['error parsing identity: required configuration value']}
-      - cause: This version does not support the binding; `edge-oidc` and `spa` are newer than `zac`.
+      - cause: The binding is misspelled, or this version does not support it.
         check: compare with the output of this version's `ziti create config controller`.
         confirmed-by: [invalid binding]
       - cause: The `spa` or `zac` binding is missing `location` or `path`.
@@ -283,17 +287,15 @@ signatures:
           An address is not HOST:PORT, a timeout has no unit, a TLS version is invalid, or the indentation is wrong.
         check: read the end of the error.
     steps:
-      - do: >-
-          Add the key that the error names to that entry's `identity` section, or remove the section to use the
-          controller's main identity.
-        run-on: the controller's host
+      - do: Add the key that the error names to that entry's `identity` section.
+        run-on: '{.at|the affected host}'
         if: {text: ['error parsing identity: required configuration value']}
       - do: Correct the entry with the logged binding or index (counted from 0).
-        run-on: the controller's host
+        run-on: '{.at|the affected host}'
         if: {not-text: ['error parsing identity: required configuration value']}
-      - do: Start the controller.
-        command: '@start ziti-controller'
-        run-on: the controller's host
+      - do: Start the service.
+        command: '@start {.unit|the name of its systemd unit}'
+        run-on: '{.at|the affected host}'
         always: true
 
   - id: config-value-unreadable
@@ -429,8 +431,6 @@ signatures:
         run-on: the controller's host
       - do: Set absolute paths that the service user can read, then restart the controller.
         run-on: in `edge.enrollment.signingCert`
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
       - do: If the files are missing, restore them from a backup.
         warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
 

@@ -23,7 +23,7 @@ signatures:
       To join a cluster, run `ziti agent cluster add tls:<this node's advertise address>` on an existing member. To
       bootstrap a new one, run `ziti agent cluster init <user> <password> <name>` on one node only (`ziti agent
       controller init <user> <password> <name>` before 1.4). Never initialize a controller that should join an
-      existing cluster.
+      existing cluster or has lost its data.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/initialization"]
     samples:
       match:
@@ -80,10 +80,13 @@ signatures:
         if: {text: [source db not found]}
       - cause: The source database is empty or is the wrong file (2.x).
         if: {text: [source db has no default admin identity]}
-      - No leader was elected within ten seconds of the bootstrap.
+      - cause: No leader was elected within ten seconds of the bootstrap.
+        if: {text: [did not bootstrap in time]}
     steps:
-      - do: Correct `db:` and restart the controller.
-        warning: do not empty the data directory of a cluster that is in use.
+      - do: If this controller should join an existing cluster, remove `db:`. Otherwise, fix the error and restart.
+        warning: >-
+          a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a
+          cluster that is in use.
       - do: >-
           Remove `db:` once the migration succeeds. The 1.x Linux package then needs the override in
           `package-check-refuses-clustered`.

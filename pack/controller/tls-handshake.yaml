@@ -20,9 +20,9 @@ signatures:
         confirmed-by: [doesn't contain any IP SANs, not valid for any names]
       - The address resolves to a different server, whose names appear in the error.
     remedy: >-
-      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Reissue the certificate with the
-      missing name, keeping its CA, other SANs and SPIFFE ID, or change the advertise address to a listed name. A member
-      whose address changes is unreachable until it is re-added: see `zlog rules show advertise-address-changed`.
+      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Add the missing name with `zlog
+      rules show recipe-controller-certificate`, or advertise a listed name. A member whose address changes is
+      unreachable until it is re-added: see `zlog rules show advertise-address-changed`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -184,11 +184,11 @@ diagnoses:
     cause: It may be expired, issued by a different CA or missing a SAN. Only the clients' logs show which.
     remedy:
       - do: Check the certificate's SANs, validity dates and issuer.
-        command: openssl s_client -connect "localhost:${PORT:?the port that the clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName
+        command: openssl s_client -connect "${ADDRESS:?the HOST:PORT that clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName
         run-on: '{node}'
-      - do: If it is expired or missing a SAN, reissue it with the same CA and key, then restart the process.
-        run-on: '{node}'
-        warning: keep the old files, and do not change the CA; every router and client would need re-enrollment.
+      - do: If it is expired or missing a SAN, reissue it. For a router, re-enroll instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: do not change the CA; every router and client would need re-enrollment.
       - do: If the certificate is valid, read the log of a client whose address appears in `remote`.
     confirm:
       - command: ziti edge login

@@ -367,7 +367,7 @@ diagnoses:
       - do: Restart the controllers one at a time, waiting for each to rejoin.
         command: '@restart ziti-controller'
         run-on: each controller's host
-        warning: never restart two at once; a majority of voters must stay up to preserve quorum.
+        warning: never restart two at once, or quorum may be lost. With one controller, new dials pause.
         impact: stop
       - do: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
         command: systemctl list-timers 'ziti*'
