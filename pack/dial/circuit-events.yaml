@@ -35,12 +35,12 @@ signatures:
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
     harmless-note: Right after a service is deleted.
     meaning: >-
-      The controller has no service with the requested ID. It was probably deleted or recreated, and the client still
-      uses the old ID.
+      The controller has no service with the requested ID or name. A router's `proxy` or `transport` listener asked
+      for an unknown service, or it was deleted during the dial.
     steps:
       - do: Check that the service exists.
-        command: ziti edge list services
-      - do: If it was recreated, restart the client so that it reloads its services.
+        command: ziti fabric list services 'limit none'
+      - do: If the failures persist, create the service, or correct its name in the listener's config or its client.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_SERVICE"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

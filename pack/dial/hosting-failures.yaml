@@ -6,7 +6,7 @@ recipes:
     title: List a service's terminators
     steps:
       - do: List the service's terminators. An empty list means that it is not hosted.
-        command: ziti edge list terminators 'service.name="{service|the service}" or service.id="{service|the service}"'
+        command: ziti edge list terminators 'service.name="{service|the service}" or service="{service|the service}"'
 
   - id: recipe-see-access
     title: Check an identity's access to a service
@@ -35,7 +35,7 @@ diagnoses:
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
       - do: Confirm that the service has a terminator again.
-        command: ziti edge list terminators 'service.name="{dial.service|the service}" or service.id="{dial.service|the service}"'
+        command: ziti edge list terminators 'service.name="{dial.service|the service}" or service="{dial.service|the service}"'
     after-recovery:
       - do: Find out who or what stopped the tunneler.
         command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
@@ -72,7 +72,6 @@ diagnoses:
           seconds.
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: this identity will receive the service's traffic.
-      - do: Remove the identity from the Dial policy, unless it also uses the service.
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`'

@@ -21,8 +21,8 @@ diagnoses:
       - do: Check that one of the two routers advertises a link listener, in the Listeners column.
         command: ziti fabric list routers
       - do: >-
-          If one does, open that port to the other router in the firewalls or VPN between them, or correct the
-          address.
+          If one does, open that port to the other router in the firewalls or VPN, correct the address, or add
+          missing `link.dialers`.
       - do: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
         warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
     confirm:

@@ -19,11 +19,8 @@ signatures:
     retried: {subject: [service]}
     meaning: The client and the hosting application could not negotiate encryption, so the connection was closed.
     causes:
-      - cause: >-
-          The service requires encryption, but the peer sent no key because it is a `transport` terminator or still
-          has the old setting.
-        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
-        if: {text: [no peer key, did not receive peer key]}
+      - cause: The service's encryption setting has changed, and one end still has the old setting.
+        confirmed-by: [no peer key, did not receive peer key]
       - cause: One end uses a different encryption method or is too old to support this one.
         if: {text: [crypto method mismatch]}
       - cause: >-
@@ -32,22 +29,16 @@ signatures:
         check: see the router versions in `ziti edge list edge-routers -j`.
         if: {text: [crypto method mismatch]}
     steps:
-      - do: Check the service's terminators for the `transport` binding, which does not support end-to-end encryption.
-        command: ziti edge list terminators 'service.name="{service}"'
-        if: {not-text: [crypto method mismatch]}
-      - do: If there is one, host the service with a tunneler or a router's built-in tunneler instead.
-        warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
-        if: {not-text: [crypto method mismatch]}
-      - do: If the encryption setting has just changed, restart the hosting tunneler.
+      - do: If the encryption setting has just changed, restart the hosting tunneler, then the client if needed.
         command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
-        if: {not-text: [crypto method mismatch]}
       - do: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
         warning: restarting a router drops the connections through it.
         versions: '>=2.1.0-pre1 <=2.1.0-pre2'
         if: {not-text: [no peer key, did not receive peer key]}
       - do: If the error persists, run the same version and encryption method on both ends.
+        warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
     see-also: >-
       The peer logs the same marker. Related bugs: openziti/ziti-sdk-c#644 (2024) caused `crypto error` until the
       hosting tunneler reconnected, and openziti/ziti#4287 affects routers 2.1.0-pre1 and 2.1.0-pre2 but not 2.0.3 or
@@ -126,11 +117,6 @@ signatures:
       - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
     meaning: Data on an established connection was lost, duplicated or modified in transit.
-    causes:
-      - cause: The payload was modified between the two ends.
-        if: {text: [payload corruption]}
-      - cause: A message was lost or duplicated, for example during a circuit reroute.
-        if: {text: [crypto state corruption]}
     steps:
       - do: Reconnect. No config change is needed.
       - do: If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.

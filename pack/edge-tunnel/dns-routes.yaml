@@ -143,7 +143,7 @@ signatures:
     causes:
       - cause: /etc/resolv.conf links to systemd-resolved, which is not running.
         check: run `systemctl status systemd-resolved`.
-      - cause: The tunneler's container has no access to the system D-Bus socket.
+      - cause: The tunneler cannot reach the system D-Bus.
         check: run `ls -l /var/run/dbus/system_bus_socket`.
     steps:
       - do: Check that systemd-resolved is running.
@@ -152,12 +152,8 @@ signatures:
       - do: If it is stopped, enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
         run-on: the client
-      - do: >-
-          If the tunneler runs in a container, recreate it with `-v
-          /var/run/dbus/system_bus_socket:/var/run/dbus/system_bus_socket`.
-        run-on: the container host
-        warning: >-
-          if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+      - do: If it is running, install and start D-Bus, or give the tunneler access to the system bus socket.
+        run-on: the client
       - do: If you only host services, use `run-host`, which does not configure DNS.
         run-on: the client
 
@@ -204,8 +200,8 @@ signatures:
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
       - do: >-
-          To have DNS configured automatically instead, enable systemd-resolved or run the tunneler as root, and
-          restart it.
+          To have DNS configured automatically instead, make systemd-resolved the host's resolver or run the tunneler
+          as root, and restart it.
         run-on: the client
         warning: running as root gives the tunneler full privileges on the host.
     samples:
@@ -281,10 +277,11 @@ signatures:
       - do: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
         command: grep ZITI_DNS_IP_RANGE /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
-      - do: Set a larger range in the env file or with `--dns-ip-range`.
-        command: sudo sed -i 's|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=100.64.0.1/10|' /opt/openziti/etc/ziti-edge-tunnel.env
+      - do: Set RANGE to a larger, unused range, and put it in the env file or in `--dns-ip-range`.
+        command: sudo sed -i "s|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=${RANGE:?}|" /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
-        warning: do not overlap a network that this host uses; that network would become unreachable.
+        warning: >-
+          an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use the default range.
       - do: Restart the tunneler. Intercepted names get new addresses, so also restart applications that cache them.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -327,14 +324,14 @@ signatures:
       - upstream address[%s] is not IP format # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     meaning: Queries for non-Ziti names fail if the tunneler has no usable upstream server.
     causes:
-      - cause: The upstream is a hostname, which works only if it resolves when the tunneler applies the setting.
+      - cause: The upstream includes a port, or is a hostname, which must resolve when the tunneler applies it.
         if: {text: [not IP format]}
       - cause: The upstream is not an IPv4 address, and the tunneler could not open an IPv6 socket.
         if: {text: [non-IPv4]}
       - cause: The port is out of range.
         if: {text: [server port]}
     steps:
-      - do: Set `--dns-upstream` to an IPv4 address, with an optional port.
+      - do: Set `--dns-upstream` to an IPv4 address, without a port.
         run-on: the client
       - do: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
@@ -441,7 +438,7 @@ signatures:
       - cause: The `ip` command failed for another reason.
         check: read its output just before this message, such as `Invalid prefix for given prefix length`.
     steps:
-      - do: Use an IPv4 address or a hostname in the service's intercept config.
+      - do: If the address is in a service's intercept config, add an IPv4 address or a hostname for Windows clients.
         if: {text: [route spec]}
       - do: If all services work, ignore this message.
       - do: If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
