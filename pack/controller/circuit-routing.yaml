@@ -105,7 +105,7 @@ signatures:
       - do: >-
           If it mentions an `xgress factory` or `invalid address`, find the terminator with the wrong binding or
           address.
-        command: ziti fabric list terminators 'service.id="{serviceId}"'
+        command: ziti fabric list terminators 'service="{serviceId}"'
       - do: If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
       - do: If you replaced a terminator, delete the faulty one.
