@@ -239,6 +239,9 @@ signatures:
           Narrow the intercept config, or widen `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
           `allowedSourceAddresses`.
         warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
+        if: {not-text: [client didn't send …]}
+      - do: Have the application send its destination as app data, or give it a service with a fixed destination.
+        if: {text: [client didn't send …]}
     see-also: The client sees `rejected by application`.
 
   - id: host-source-address-failed
@@ -276,7 +279,7 @@ signatures:
         warning: >-
           this host can no longer reach a real machine that has that address. Removing `sourceIp` locks clients out if
           the server accepts only that source address.
-        if: {not-text: [getaddrinfo]}
+        if: {not-text: [getaddrinfo, EADDRINUSE, address already in use]}
     see-also: The client sees `rejected by application`.
 
   - id: host-config-invalid

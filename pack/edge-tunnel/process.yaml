@@ -227,15 +227,22 @@ signatures:
     harmless-note: This is expected around sleep and re-authentication.
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: >-
-      The controller has no current process, domain, MAC address or wake data for the device. Services with posture
-      checks may be denied until it does.
+      The device's current process, domain, MAC address or wake data was not delivered. Services with posture checks
+      may be denied until it is.
     causes:
       - cause: The controller did not respond, or the API session had ended.
+        if: {not-text: [failed to update posture]}
+      - cause: The edge router connection dropped before the router replied.
+        if: {text: [failed to update posture]}
     steps:
       - do: Wait for the client to authenticate and resubmit.
       - do: If the error persists, check that the controller responds.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
+        if: {not-text: [failed to update posture]}
+      - do: Check that the edge router is online.
+        command: ziti edge list edge-routers
+        if: {text: [failed to update posture]}
     see-also: Affected dials report `failed posture check`.
 
   - id: posture-data-not-collected
@@ -258,8 +265,10 @@ signatures:
         if: {text: [failed hashing]}
     steps:
       - do: Look up the path in the process posture check.
-        command: ziti edge list posture-checks -j
-      - do: If a service is denied, correct that path or give the client's user read access to the executable.
+        command: ziti edge list posture-checks 'limit none' -j
+      - do: If a service is denied, install the executable at that path or give the client's user read access to it.
+      - do: If the path is wrong for every device, correct the posture check.
+        warning: devices that pass with the old path lose access to every service that requires this check.
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-sdk:posture.c:1105 hash_sha512() failed hashing path[/opt/agent/bin/agent] op[uv_fs_open(loop, &ft, path, UV_FS_O_RDONLY, 0, NULL)]: -13'
@@ -327,8 +336,11 @@ signatures:
         check: run `docker ps -a`.
       - cause: The enrollment JWT is empty, used or expired.
         check: run `ziti edge list enrollments`.
-        confirmed-by: [failed to enroll with token]
+      - cause: Enrollment could not reach the controller or write to the volume.
+        check: read the preceding `enroll` error.
+      - cause: The volume holds only a JWT, which is ignored unless `ZITI_IDENTITY_BASENAME` names it.
     steps:
+      - do: If `enroll` logged a connection or file error, fix it and retry with the same JWT.
       - do: Check the container's volume mounts.
         command: docker inspect {.container}
         run-on: the container host
@@ -337,7 +349,7 @@ signatures:
         run-on: the container host
         warning: do not remove the old container first; it may hold the only copy of the identity.
       - do: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
-      - do: If the identity is lost, create a new enrollment JWT, which is valid for 30 minutes.
+      - do: If the identity is lost or its JWT was rejected, create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Start the container with a volume and the JWT, in addition to its usual options.
         command: docker run -v {.volume}:/ziti-edge-tunnel -e ZITI_ENROLL_TOKEN="$(cat new.jwt)" {.image}
@@ -359,7 +371,7 @@ signatures:
     meaning: The package's startup script exited because the directory is missing or the `ziti` user cannot list it.
     steps:
       - do: Restore the package's ownership and permissions. The service then starts automatically.
-        command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
+        command: sudo sh -c 'install -d -o root -g ziti -m 0770 /opt/openziti/etc/identities && cd /opt/openziti/etc/identities && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
       - do: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
     samples:
@@ -382,6 +394,8 @@ signatures:
       - DNS setting '%s' is not supported # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
     meaning: '`ziti-edge-tunnel` exited after rejecting its arguments.'
     steps:
+      - do: Set `--dns-ip-range` (`ZITI_DNS_IP_RANGE` in the Linux package) to a range such as 100.64.0.1/10.
+        if: {text: [Invalid IP range]}
       - do: Review the usage help and correct the option named in the error.
         command: '@tunneler help'
         run-on: the client

@@ -17,8 +17,8 @@ diagnoses:
         command: '@cluster list'
         run-on: the leader, as root
       - do: >-
-          Issue new client and server certificates for the other controller, with a unique common name and a matching
-          SPIFFE ID.
+          Issue new client and server certificates for the other controller, setting MY_ID in this procedure to a new,
+          unique ID.
         command: zlog rules show recipe-controller-certificate
         warning: Use the same root CA, or the other controllers will reject the certificates.
       - do: Reset that controller and add it to the cluster under its new ID.
@@ -46,9 +46,9 @@ diagnoses:
       until a restart.
     remedy:
       - do: >-
-          Issue a new CA certificate from the same root, or renew an expired root with its existing key and subject.
-          Update the chain files and CA bundles that contain it.
-        warning: Do not create a new root CA. Every router and identity would have to re-enroll.
+          Renew the CA certificate with its existing key and subject. Update the chain files and CA bundles that
+          contain it.
+        warning: Do not give the CA a new key. Every router and identity enrolled under it would have to re-enroll.
         if: {text: [role=CA]}
       - do: >-
           Renew {f.node}'s certificate through its package, image or chart. If you issued it yourself, use
@@ -163,7 +163,9 @@ diagnoses:
         run-on: "{f.verifier}"
       - do: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
         warning: restarting drops the node's connections.
-      - do: "If it is a different root, reissue the certificates under the network's root CA."
+      - do: >-
+          If it is a different root, reissue the certificates under the network's root CA. If they already are, correct
+          the identity.ca bundle of {f.verifiers} instead.
         command: zlog rules show recipe-controller-certificate
         warning: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
     confirm:
@@ -194,7 +196,7 @@ diagnoses:
     remedy:
       - do: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
         run-on: "{f.node}"
-        warning: a member whose address changes is unreachable until it is re-added to the cluster.
+        warning: a member with a new address is unreachable until re-added, and enrolled clients may keep the old one.
       - do: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.

@@ -24,7 +24,7 @@ signatures:
       - do: Find the error before `Something went wrong.` in the terminal. The `Output` file does not contain it.
       - do: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
-          `controller`.
+          `controller`. The script keeps an existing config.yml, so correct a wrong address there too.
         command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
       - do: Delete the answers file once the bootstrap succeeds.
@@ -120,7 +120,7 @@ signatures:
         run-on: the container host
       - do: If this is a new installation, set `ZITI_BOOTSTRAP_CONFIG=true`.
         warning: >-
-          do not do this if the volume is empty by mistake; a controller would generate new certificates that no
+          do not do this if the volume is empty by mistake; a controller would start as a new, empty network that no
           router or client trusts.
 
   - id: controller-ca-half-there
@@ -171,7 +171,7 @@ signatures:
       - cause: '`ZITI_BOOTSTRAP_ENROLLMENT` is not `true`.'
         check: run `grep ENROLLMENT /opt/openziti/etc/router/service.env`.
     steps:
-      - do: Enroll the router manually.
+      - do: Unless the variable is `force`, which enrolls despite this message, enroll the router manually.
         command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: this overwrites the router's certificate files, so never run it on a working router.

@@ -26,7 +26,7 @@ signatures:
       - do: Raise or remove the service's `mem_limit`, then recreate the container.
         command: docker compose up -d
         run-on: the host, in the Compose file's directory
-        warning: recreating the container drops its connections.
+        warning: recreating the container drops its connections and deletes any data that is not in a volume.
 
   - id: container-killed
     title: Container was killed with SIGKILL (exit code 137)

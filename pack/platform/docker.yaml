@@ -79,10 +79,16 @@ signatures:
       - do: Find the container or process using the port.
         command: 'docker ps; @show-port {.port}'
         run-on: the container host
+        always: true
       - do: If it is a leftover container, stop it.
         command: docker stop {.container}
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
+        if: {not-text: [address already in use]}
+      - do: If it is a leftover host process, stop and disable its service.
+        run-on: the container host
+        warning: confirm that it is unused; stopping a working controller or router causes an outage.
+        if: {text: [address already in use]}
       - do: >-
           If the port is legitimately in use, choose another with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`
           and start the container.
@@ -90,6 +96,7 @@ signatures:
         run-on: the container host
         warning: >-
           change the port only before the first startup; existing routers and clients would keep dialing the old one.
+        always: true
 
   - id: container-volume-not-writable
     title: 'Container cannot write to its volume: permission denied'
@@ -273,7 +280,7 @@ signatures:
         command: docker inspect {.name} | grep -E '"(Source|Destination)"'
         run-on: the container host
         warning: >-
-          empty output means that the data is inside the container. Save it with `docker cp` before removing anything.
+          if no mount covers the data directory, save it with `docker cp` before removing anything.
       - do: Remove the old container, then start the new one with the same volume.
         command: docker rm {.name}
         run-on: the container host
@@ -352,7 +359,7 @@ signatures:
         run-on: the container host
         warning: >-
           stopped containers lose their networks too. Start them with `docker compose up -d --force-recreate`, which
-          keeps their volumes.
+          keeps only the data in their volumes.
       - do: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
         run-on: the container host
 

@@ -84,8 +84,10 @@ signatures:
       - cause: >-
           The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.4 and
           later) can also mean that the section uses another version's name.
-        if: {not-text: [SPIFFE, interface conversion]}
-      - cause: The controller's certificate has no `spiffe://` URI.
+        if: {not-text: [SPIFFE, trust domain, interface conversion, config version]}
+      - cause: "The config file does not have `v: 3`."
+        if: {text: [config version]}
+      - cause: The controller's certificate has no valid `spiffe://` URI, or `trustDomain` is invalid.
         if: {text: [SPIFFE, trust domain]}
       - cause: A config value is empty or has the wrong type.
         if: {text: [interface conversion]}
@@ -137,9 +139,9 @@ signatures:
       - cause: Another process, possibly an old controller, is using the port.
         if: {text: [address already in use]}
       - cause: The config file has invalid YAML at the reported line.
-        if: {text: [yaml]}
+        if: {text: ['yaml: line', 'yaml: unmarshal']}
       - cause: The setting in square brackets is missing.
-        if: {not-text: [no such file or directory, permission denied, unable to load identity, address already in use, yaml]}
+        if: {text: ['] is required', 'must provide [']}
     remedy: Fix the problem in the panic message. For a port conflict, find the process with `ss -ltnp`.
     samples:
       match:
@@ -241,12 +243,12 @@ signatures:
         The corrupt file is `raft.db` if the stack trace includes `raft-boltdb`, and the controller's database
         otherwise.
     steps:
-      - do: Check the disk and preserve the files.
-      - do: If the other members are healthy, reset this controller and rejoin it.
+      - do: Check the disk, preserve the files and restart the controller.
+      - do: If the crash recurs and the other members are healthy, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-      - do: If it is the only controller, restore its latest backup.
+      - do: If the crash recurs on the only controller, restore its latest backup.
         command: zlog rules show database-corrupt
         warning: all changes since the backup will be lost.
     samples:
