@@ -19,6 +19,8 @@ signatures:
         check: run `helm -n NAMESPACE list`.
       - cause: The upgrade used `--reuse-values`, which omits the chart's new values.
         if: {text: [nil pointer … .mode]}
+      - cause: The value is not `standalone`, `cluster-init`, `cluster-join` or `cluster-migrate`.
+        if: {text: [invalid cluster mode]}
     steps:
       - do: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
@@ -35,9 +37,7 @@ signatures:
         warning: >-
           do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
           restarts the controller and removes any cert-manager and trust-manager that chart version 1 bundled.
-      - do: Restart the routers, as the chart's upgrade instructions require.
-        command: kubectl -n {.namespace} rollout restart deployment ziti-router
-        warning: this drops connections through the router until clients reconnect.
+      - do: After an upgrade to chart version 3, restart the controller and routers. See `chart-pki-notice`.
 
   - id: chart-cluster-values-missing
     title: Controller Helm chart is missing a required cluster value
@@ -75,7 +75,7 @@ signatures:
       - You must set .Values.clientApi.advertisedHost # helm-charts ziti-controller/templates/configmap.yaml:163
     meaning: The address that clients and routers use to reach the controller is not set. Helm made no changes.
     causes:
-      - cause: The upgrade was run without a values file, so Helm used the chart's defaults.
+      - cause: The upgrade set only some values, so Helm reset the others to the chart's defaults.
         check: run `helm -n NAMESPACE get values RELEASE`.
       - cause: The value has not been set yet for a new installation.
     steps:
@@ -102,12 +102,12 @@ signatures:
       - You must set an enrollmentJwtSecretName, when using enrollmentJwtFromSecret # helm-charts ziti-router/templates/deployment.yaml:67
     meaning: The new tunneler or router has nothing to enroll with. Helm made no changes.
     steps:
-      - do: If this is a tunneler, create an identity and pass its JWT to the chart, along with your other values.
+      - do: Create an identity and pass its JWT to the tunneler chart, along with your other values.
         command: ziti edge create identity {.name|a name for the identity} -o {.name|a name for the identity}.jwt && helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-edge-tunnel --set-file zitiEnrollToken={.name|a name for the identity}.jwt
-      - do: >-
-          If this is a router using `enrollmentJwtFromSecret`, create a secret with the key `enrollmentJwt` and name
-          it in `enrollmentJwtSecretName`.
+        if: {text: [zitiIdentity]}
+      - do: Store the router's JWT in a secret under the key `enrollmentJwt`, and name it in `enrollmentJwtSecretName`.
         command: kubectl -n {.namespace} create secret generic {.secret} --from-file=enrollmentJwt={.name}.jwt
+        if: {text: [enrollmentJwtSecretName]}
 
   - id: chart-listener-or-volume-not-found
     title: Helm values have a mismatched listener or certificate
@@ -227,7 +227,7 @@ signatures:
     harmless-note: This is expected for a minute or two during the first installation.
     retried: {}
     meaning: >-
-      trust-manager publishes this CA bundle once all certificates are issued. The controller and zrok cannot start
+      trust-manager publishes this CA bundle once the edge signer is issued. The controller and zrok cannot start
       without it.
     causes:
       - cause: trust-manager's trust namespace is not the controller's namespace.
@@ -241,8 +241,8 @@ signatures:
           references a different controller.
         check: run `kubectl get namespace --show-labels`.
     steps:
-      - do: Check the status of the Bundle.
-        command: kubectl describe bundles.trust.cert-manager.io ziti-controller-ctrl-plane-cas
+      - do: Check the status of the Bundle. If trust-manager is not installed, see `chart-needs-cert-manager`.
+        command: kubectl describe bundles.trust.cert-manager.io
       - do: If the trust namespace is wrong, correct it, keeping the chart version shown by `helm -n cert-manager list`.
         command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the chart version} --reuse-values --set app.trust.namespace={.namespace}
         warning: >-

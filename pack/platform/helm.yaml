@@ -57,7 +57,6 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    operation: open or upgrade the database
     texts:
       - failed, and has been rolled back due to atomic being set # helm 3.17 pkg/action/upgrade.go:538
       - failed, and has been uninstalled due to atomic being set # helm 3.17 pkg/action/install.go:512

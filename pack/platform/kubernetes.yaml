@@ -10,7 +10,9 @@ signatures:
     texts:
       - spec is immutable after creation except resources.requests # kubernetes 1.31
       - only dynamically provisioned pvc can be resized # kubernetes 1.31
-    meaning: Kubernetes rejected a change to an existing volume's size, class or type. Running workloads are unaffected.
+    meaning: >-
+      Kubernetes rejected a change to an existing volume's size, class or type. The rest of the upgrade may have been
+      applied.
     causes:
       - cause: The `persistence` values changed, or the values file was omitted.
         check: run `helm -n NAMESPACE get values RELEASE`.
@@ -100,6 +102,7 @@ signatures:
       - do: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
+    see-also: For a Docker container, see `container-killed-for-memory`.
 
   - id: pod-container-terminated
     title: Container in a pod exited
@@ -225,11 +228,12 @@ signatures:
     causes:
       - cause: A custom admin secret does not use the keys `admin-user` and `admin-password`.
         check: run `kubectl -n NAMESPACE describe secret NAME`.
+        if: {text: [admin-user, admin-password]}
       - cause: A custom router enrollment secret does not use the key `enrollmentJwt`.
         check: list the secret's keys.
-        confirmed-by: [enrollmentJwt]
+        if: {text: [enrollmentJwt]}
     steps:
-      - do: List the secret's keys.
+      - do: List the secret's keys, to compare them with the one in the error.
         command: kubectl -n {.namespace} describe secret {.name}
       - do: >-
           If it is the controller's admin secret, recreate it with the correct keys. The pod then starts automatically.
@@ -237,10 +241,10 @@ signatures:
         warning: >-
           use the controller's current password, because changing the secret does not change it. The command leaves
           the password in your shell history.
-        if: {not-text: [enrollmentJwt]}
-      - do: Add the router's JWT, base64-encoded, under the key `enrollmentJwt`.
+        if: {text: [admin-user, admin-password]}
+      - do: Add the value, base64-encoded, under the key that the error names.
         command: kubectl -n {.namespace} edit secret {.name}
-        if: {text: [enrollmentJwt]}
+        if: {not-text: [admin-user, admin-password]}
 
   - id: pod-forbidden-by-policy
     title: Pod violates the namespace's PodSecurity policy
@@ -265,7 +269,7 @@ signatures:
         warning: any pod in this namespace can then take over its node, so run nothing else there.
       - do: >-
           If you only host services, use the `ziti-host` chart, which needs no network privileges. At the `restricted`
-          level, set `secret.existingSecretName` to omit its root init container.
+          level, supply an enrolled identity with `secret.existingSecretName` to omit its root init container.
       - do: For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
 
   - id: node-port-taken
@@ -307,18 +311,17 @@ signatures:
       - do: Free resources on the node, or reserve them with `resources.requests`.
 
   - id: pod-restarted-by-health-check
-    title: Container was restarted after failing its liveness probe
+    title: Container failed its liveness probe
     category: deployment
     severity: error
     program: deployment
-    operation: run a router
     texts:
       - Container ziti-%s failed liveness probe, will be restarted # kubernetes 1.31 kuberuntime_manager.go:992
       - 'Liveness probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
       - 'Liveness probe failed: %s' # kubernetes 1.31 prober/prober.go
     meaning: >-
-      The probe (`ziti agent stats` for a router, `ziti-edge-tunnel tunnel_status` for a tunneler) failed repeatedly.
-      The restart dropped all of the container's connections.
+      The probe (`ziti agent stats` for a router, `ziti-edge-tunnel tunnel_status` for a tunneler) failed. After
+      repeated failures, Kubernetes restarts the container, which drops all of its connections.
     causes:
       - cause: The node or container was starved of CPU.
         check: run `kubectl top pod` and `kubectl top node`.
@@ -328,7 +331,7 @@ signatures:
         check: run `kubectl -n NAMESPACE logs POD --previous`.
         if: {text: [no processes found]}
     steps:
-      - do: Read the previous container's log.
+      - do: If the container was restarted, read its previous log.
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
       - do: >-
           If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
@@ -348,7 +351,7 @@ signatures:
     steps:
       - do: Check whether the pod has become ready.
         command: kubectl -n {.namespace} get pod {.pod}
-      - do: If it has not, read the log of the container's last run.
+      - do: If it has not, read the log of the container's last run. Omit `--previous` if it has never restarted.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
     samples:
       match: ['{"level":"warning","msg":"Readiness probe failed: Error: no processes found matching filter"}']
@@ -398,8 +401,8 @@ signatures:
     harmless-note: This is expected for a few minutes on first startup.
     retried: {limit: 10m}
     meaning: >-
-      The `cluster-init` container has not finished creating the admin user, so the pod receives no traffic. It runs
-      once per pod start and does not retry.
+      The `cluster-init` container has not finished creating the admin user and verifying its password. It runs once
+      per pod start and does not retry.
     causes:
       - cause: Initialization is still running.
         check: read the `cluster-init` container's log.
@@ -432,8 +435,10 @@ signatures:
       - 'not ready: mgmt API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:185
     harmless-note: This is expected for the first minute after startup.
     retried: {}
-    meaning: The controller is still starting or failed to start, so Kubernetes sends it no traffic.
+    meaning: The controller is still starting or failed to start.
     causes:
+      - cause: Its IPC agent is not listening.
+        if: {text: [connection refused]}
       - cause: The controller is migrating its database or waiting for other members.
         check: read its log.
       - cause: The controller is in a crash loop.
@@ -532,7 +537,7 @@ signatures:
       match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
 
   - id: cluster-migration-failed
-    title: Standalone-to-cluster migration job failed
+    title: Kubernetes Job failed, possibly the standalone-to-cluster migration
     category: deployment
     severity: critical
     program: deployment
@@ -547,7 +552,7 @@ signatures:
       - cause: The controller in the job exited with an error.
         check: read the job's log.
     steps:
-      - do: Read the migration job's log.
+      - do: Read the migration job's log. If a different job failed, read its log instead and stop here.
         command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
       - do: Find the last standalone revision and its chart version, if you need to restore service now.
         command: helm -n {.namespace} history {.release|the Helm release}
@@ -577,10 +582,11 @@ signatures:
       The `ziti-edge-tunnel` chart uses the socket to configure DNS on the node. It is not at the expected path, so
       the pod cannot start.
     causes:
+      - cause: The node does not run D-Bus.
       - cause: The node keeps the socket at a different path.
         check: run `ls -la /run/dbus/ /var/run/dbus/` on the node.
     steps:
-      - do: Set the correct socket path, often /run/dbus/system_bus_socket.
+      - do: If the node has the socket at a different path, such as /run/dbus/system_bus_socket, set that path.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
       - do: If the node has no D-Bus, set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
 

@@ -16,7 +16,7 @@ signatures:
       library:
         - {field: msg, regex: '([\w.+-]+): cannot open shared object file'}
         - {field: msg, regex: '(?:loading shared library|Library not loaded:) ([^\s:]+)'}
-    meaning: The program or the SDK's native library needs {library|a library}, which the dynamic loader did not find.
+    meaning: The program or the SDK's native library needs {library|a library}, which the dynamic loader could not load.
     steps:
       - do: Install the system package that provides {library|the missing library}. In a container, add it to the image.
 

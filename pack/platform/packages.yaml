@@ -40,12 +40,12 @@ signatures:
       - cause: The data is on a read-only or network file system that does not allow `chown`.
         check: run `findmnt -T /var/lib/ziti-controller`.
     steps:
-      - do: Reinstall the package to create the user if it is missing. For a router, replace `controller` with `router`.
-        command: getent passwd ziti-controller || sudo apt install --reinstall openziti-controller
+      - do: Rerun the package's setup to create the user if it is missing. With RPM, use `dnf reinstall` instead.
+        command: sudo dpkg --configure -a
         run-on: the host
         warning: >-
           decline if prompted to configure the service, and locate the existing data first; setup would create a new
-          network. This also installs any newer version, and a cluster is read-only while its versions differ.
+          network.
       - do: >-
           Once the file system allows it, make the service user the owner of the data and start the service. For a
           router, replace `controller` with `router`.
@@ -107,7 +107,7 @@ signatures:
       - do: Rerun the package configuration.
         command: sudo dpkg --configure -a
         run-on: the host
-      - do: Start the service and check its status. For a router, replace `controller` with `router`.
+      - do: Start the service and check its status. For the other packages, use `ziti-router` or `ziti-edge-tunnel`.
         command: '@start ziti-controller; @status ziti-controller'
         run-on: the host
     see-also: The same failure causes `Failed to determine user credentials` at the next startup.

@@ -201,15 +201,15 @@ signatures:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: use of closed network connection","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:286","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"info","msg":"listener closed, exiting","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: xweb-panic-fatal
-    title: Controller exited because a web server failed to start
+    title: Process exited because a web server failed to start
     category: process
     severity: critical
     when:
       - {msg: error starting xweb server for}
     meaning: The error names the `web` entry that could not be started.
     causes:
-      - That entry lists the same API binding twice, or has no API or several default ones.
-    remedy: Correct the `apis` list of the named `web` entry, then start the controller.
+      - That entry has several default APIs, which happens when it lists `edge-client` twice.
+    remedy: Correct the named `web` entry as the error describes, then start the process.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:149","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run","level":"fatal","msg":"error starting xweb server for client-management: could not listen","time":"2026-11-22T19:49:19.934Z"}'
@@ -244,7 +244,7 @@ signatures:
       - do: Check for high load, a full disk or a recent suspend.
         command: uptime; df -h
         run-on: the controller's host
-      - do: If the count keeps increasing, save a goroutine dump for a bug report.
+      - do: If the count keeps increasing, save a goroutine dump for a bug report. The third failure also logs one.
         command: '@agent stack -t controller > /var/tmp/stack.txt'
         run-on: the controller's host, as root
       - do: Restart the controller after saving the dump.
