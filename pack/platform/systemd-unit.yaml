@@ -80,7 +80,7 @@ signatures:
       - do: Remove any platform override, pull the image for this architecture and recreate the container.
         command: docker pull --platform linux/{.arch|amd64 or arm64} {.image} && docker compose up -d
         run-on: the container host
-        warning: any data that is not in a volume is lost when the container is recreated.
+        warning: data outside a volume is lost. Pin the version, because pulling `latest` can upgrade a controller.
       - do: Outside a container, or on 32-bit ARM, install the package or binary for this architecture.
         run-on: the host
 
@@ -185,9 +185,12 @@ signatures:
           "$(dpkg-query -W {.package|openziti-controller or openziti-router} | tr '\t' =)"
         run-on: the host
         warning: back up the unit's override.conf in /etc/systemd/system first; 1.x packages can overwrite it.
-      - do: Start the service.
+      - do: Restore your own settings in the file, and start the service.
         command: '@start {.unit|the name of its systemd unit}'
         run-on: the host
+    see-also: >-
+      A 1.x controller renews its generated certificates at startup only with `ZITI_BOOTSTRAP=true`, which the default
+      file does not set.
 
   - id: service-in-restricted-container
     title: systemd cannot set up the service's namespace (226/NAMESPACE)

@@ -236,12 +236,12 @@ signatures:
       - do: Restore the default labels on the package's files.
         command: sudo restorecon -Riv /var/lib/ziti-controller /var/lib/ziti-router /opt/openziti /usr/bin/ziti
         run-on: the host
-      - do: If the files are in a home directory, move them under /opt, run that command again and update their paths.
+      - do: If the files are in a home directory, move them to /opt/openziti, rerun that command and update their paths.
         if: {text: [user_home, admin_home]}
-      - do: If the process runs in a container, add `:Z` to the volume and recreate the container.
+      - do: If the process runs in a container, add `:Z` to the volume (`:z` if containers share it) and recreate it.
         command: docker compose up -d
         run-on: the container host
-        warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
+        warning: never relabel a home or system directory. `:Z` locks every other container out of the directory.
     see-also: Do not disable SELinux as a workaround.
 
   - id: security-module-denied-apparmor

@@ -166,14 +166,14 @@ signatures:
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.cert|the certificate}
         run-on: the router's host
       - do: Compare it with the controller's `fingerprint` for the router, ignoring colons.
-        command: ziti edge list edge-routers 'name="{.router}"' -j
-      - do: If they match, restart the router.
+        command: ziti fabric list routers 'name="{.router}"' -j
+      - do: If they match and `identity.server_cert` holds a complete certificate, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
       - do: >-
-          If they differ or the file is empty, create a re-enrollment JWT while the router is still connected. It is
-          valid for 3 hours and preserves the ID and policies.
+          If they differ or a file is truncated, create a re-enrollment JWT while the router is still connected. It
+          is valid for 3 hours and preserves the ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: this invalidates all of the router's earlier certificates.
       - do: Enroll the router with the new JWT.

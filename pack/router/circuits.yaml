@@ -89,7 +89,7 @@ signatures:
     steps:
       - do: Check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
-      - do: Check that controller, and start it if it is down. Established circuits are unaffected.
+      - do: Check that controller, and start it if it is down and has not been removed from the cluster.
         command: '@status ziti-controller'
         run-on: that controller's host
 

@@ -40,7 +40,7 @@ diagnoses:
       - do: If it is not your CA, exempt the router's traffic from TLS inspection.
         if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
       - do: Check whether the router exists. Add `-j` to see fingerprints.
-        command: ziti edge list edge-routers 'limit none'
+        command: ziti fabric list routers 'limit none'
         if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
       - do: If it was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its policies.
         command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
@@ -54,7 +54,7 @@ diagnoses:
         run-on: the router's host
         warning: this drops all connections through the router.
     confirm:
-      - command: ziti edge list edge-routers 'limit none'
+      - command: ziti fabric list routers 'limit none'
         expect: the router's ID is missing, or `-j` shows a different fingerprint
     alternatives:
       - cause: The router's certificate has expired.
@@ -170,7 +170,7 @@ diagnoses:
         command: '@log-recent ziti-controller 1h'
         run-on: the host of the controller
     confirm:
-      - command: ziti edge list edge-routers 'limit none'
+      - command: ziti fabric list routers 'limit none'
         expect: the router alternates between online and offline
     alternatives:
       - cause: The controller is in a restart loop.
@@ -204,7 +204,7 @@ diagnoses:
         run-on: the clone's host
         warning: this drops all connections through that router.
     confirm:
-      - command: ziti edge list edge-routers 'limit none'
+      - command: ziti fabric list routers 'limit none'
         expect: routers alternate between online and offline
     alternatives:
       - cause: The controller restarted.

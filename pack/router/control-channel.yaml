@@ -94,9 +94,17 @@ signatures:
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     steps:
       - do: Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle.
+      - do: If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA and all existing SANs, or routers and clients will reject the controller.
+        if: {text: [has expired or is not yet valid, is valid for, cannot validate certificate, valid for any names]}
       - do: If the router's certificate was rejected, re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
+        if: {not-text: [x509]}
+      - do: If no proxy is inspecting TLS, add the controllers' root CA to `identity.ca` and restart the router.
+        warning: restarting drops all connections through this router.
+        if: {text: [unknown authority]}
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:33:06.328Z"}'
@@ -270,7 +278,7 @@ signatures:
         - '{"func":"github.com/openziti/ziti/router/link.(*linkRegistryImpl).run","level":"info","msg":"resending link states after reconnect","time":"2026-11-22T19:38:02.484Z"}'
 
   - id: router-side-heartbeat-send-failed
-    title: Router failed to send a heartbeat
+    title: Router or controller failed to send a heartbeat
     category: routers
     severity: error
     when:
@@ -281,7 +289,7 @@ signatures:
     causes:
       - The peer is restarting, if `reconnection attempt` messages appear nearby.
       - The connection is hung, if this repeats every few seconds with no reconnect attempts.
-    remedy: Wait for the router to reconnect automatically.
+    remedy: Wait for the connection to be re-established automatically.
     samples:
       match:
         - '{"channelId":"ch{ctrl}-\u003eu{reconnecting}-\u003ei{lR7Y}","error":"timeout waiting for message to be written to wire: context deadline exceeded","file":"github.com/openziti/channel/v3@v3.0.5/heartbeater.go:180","func":"github.com/openziti/channel/v3.(*heartbeater).sendHeartbeat","level":"error","msg":"pulse failed to send heartbeat","time":"2026-11-22T19:38:02.484Z"}'
@@ -369,7 +377,7 @@ signatures:
       - cause: Typical YAML mistakes are a tab, bad indentation and a missing quote.
         confirmed-by: ['yaml: line']
       - cause: The router has not been enrolled, so its certificate files are missing.
-        if: {text: [unable to load identity]}
+        if: {text: [unable to load identity … no such file or directory]}
       - cause: A setting is missing or has an invalid value.
         check: '`error` names the setting.'
       - cause: A setting has the wrong type, such as a quoted number.

@@ -70,7 +70,7 @@ signatures:
         run-on: the controller's host
         if: {text: [connection refused, i/o timeout, no route to host], not-text: [lookup]}
         stage: connect
-      - do: If it is running, open its control port in the firewall, or correct the router's `ctrl.endpoint`.
+      - do: If it is running, open its control port, or correct `ctrl.endpoint` and the router's saved endpoints file.
         if: {text: [connection refused, i/o timeout, no route to host], not-text: [lookup]}
         stage: connect
       - do: Check that the controller's port is reachable.

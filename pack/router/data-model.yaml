@@ -117,12 +117,15 @@ signatures:
       - do: Check the clocks for skew.
         command: '@show-clock'
         run-on: the router's host and the controllers' hosts
-      - do: If the clocks agree, check whether the router data model is missing a controller's signing key.
+        if: {not-text: [public key not found, invalid audience, invalid type]}
+      - do: Check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
+        if: {text: [public key not found]}
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
+        if: {text: [public key not found]}
       - do: If one client keeps failing instead of re-authenticating, restart it.
         run-on: the client's host
     see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'
@@ -232,7 +235,7 @@ signatures:
         confirmed-by: [negative serial number]
     steps:
       - do: Find the CA whose `fingerprint` matches the logged `kid`.
-        command: ziti edge list cas -j
+        command: ziti edge list cas 'limit none' -j
       - do: >-
           If no CA matches, look for that SHA-1 fingerprint among the controllers' certificates and CA bundles, and
           reissue the certificate with the same subject, key and SANs.

@@ -158,16 +158,16 @@ signatures:
         check: the application's log has a gap followed by a reconnect.
       - cause: The hosting application is hung or overloaded.
         check: review its CPU usage and log.
-      - cause: A Go tunneler's backend connect timeout is longer than the router's dial timeout.
-        check: '`listenOptions.connectTimeout` in host.v1 exceeds 5s.'
+      - cause: The tunneler is still waiting for the backend server, which is offline or behind a firewall.
+        check: run `nc -vz -w 5 HOST PORT` on the hosting tunneler's host.
     steps:
       - do: Check that the hosting application is running and that its host is awake and online.
         run-on: the hosting tunneler's host
       - do: If the application is hung, restart it.
         run-on: the hosting tunneler's host
       - do: >-
-          If the backend server is slow, fix it. Set `listenOptions.connectTimeout` in host.v1 below 5s so that the
-          tunneler reports the real error in time.
+          If the backend server does not respond, fix it. A Go tunneler reports that error in time only if
+          `listenOptions.connectTimeout` in host.v1 is below 5s.
     see-also: >-
       The router first logs `sending dial request to sdk` at info level with the `circuitId`, and no result. The
       circuit event's failure cause is `ROUTER_ERR_DIAL_TIMED_OUT`.
@@ -215,7 +215,7 @@ signatures:
         always: true
         stage: connect
         if: {not-text: too many open files}
-      - do: If the address is wrong, correct it in host.v1, where 127.0.0.1 refers to the router itself.
+      - do: If the address is wrong, correct it in host.v1 or the static terminator. 127.0.0.1 is the router itself.
         command: ziti edge list service configs {.service}
         if: {not-text: too many open files}
     see-also: >-
@@ -258,9 +258,8 @@ signatures:
         check: host.v1 sets `forwardAddress` or `forwardPort`.
         if: {text: [required but not provided]}
     steps:
-      - do: >-
-          Set a fixed `address`, `port` and `protocol` in host.v1 instead of forwarding them, or dial through an
-          intercept.
+      - do: Dial through an intercept, or set a fixed `address`, `port` and `protocol` in host.v1.
+        warning: fixed values send every client of this config to that one destination.
         if: {text: [required but not provided]}
       - do: Find the service's intercept.v1 and host.v1 configs.
         command: ziti edge list service configs {.service}
@@ -305,8 +304,8 @@ signatures:
         warning: restarting drops all connections through this router.
         if: {text: [unable to create dialer]}
       - do: Find the terminator with the wrong Binding or Address.
-        command: ziti fabric list terminators 'service.id="{serviceId}"'
-      - do: Create a replacement terminator, with the old one's `--cost`, `--precedence` and `--instance-id`, if any.
+        command: ziti fabric list terminators 'service="{serviceId}"'
+      - do: Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
       - do: Delete the incorrect terminator by ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
