@@ -124,7 +124,9 @@ signatures:
           true.
         confirmed-by: [INVALID_ENROLLMENT_TOKEN]
       - cause: An existing private key does not match the requested key type.
-        if: {text: [detected existing key]}
+        if: {text: [wrong type, wrong bit size, wrong curve type]}
+      - cause: The existing key file is corrupt or is not a private key.
+        if: {text: [failed to load it], not-text: [permission denied]}
       - cause: The controller cannot sign or store the certificate, for example because the cluster has no leader.
         check: read the controller's log.
         confirmed-by: ['HTTP status [500', 'HTTP status [503']
@@ -142,15 +144,15 @@ signatures:
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {text: [detected existing key … wrong type]}
-      - do: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the router's host
-        if: {text: [detected existing key … wrong type]}
       - do: Move the key file aside, then enroll again to generate a new key.
         command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
         run-on: the router's host
         warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
-        if: {text: [wrong bit size, wrong curve type]}
+        if: {text: [wrong bit size, wrong curve type, failed to load it], not-text: [permission denied]}
+      - do: After enrolling as root, give the files to the service account.
+        command: '@restore-owner ziti-router'
+        run-on: the router's host
+        if: {text: [detected existing key], not-text: [permission denied]}
       - do: Give that user write access to the key's directory, and enroll again with the same token.
         run-on: the router's host
         if: {text: [permission denied]}

@@ -84,7 +84,7 @@ signatures:
         check: compare `ctrlId` in nearby messages.
     steps:
       - do: Check the Online column for this router.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'limit none'
       - do: If the command fails or the router is offline, start the controller or restore the path to its control port.
       - do: If the router is online but new clients still fail, restart it.
         command: '@restart ziti-router'
@@ -126,7 +126,7 @@ signatures:
       - cause: The client fails the posture check named in the message.
         check: compare `ziti edge list posture-checks` with the client's MFA and process state.
         if: {text: [policy … failed due to … posture check …]}
-      - cause: The router data model is stale or empty.
+      - cause: The identity or service was deleted, or the router data model is stale or empty.
         check: the same identity and service work through other routers.
         if: {text: [identity not found by id, service not found by id]}
     steps:
@@ -242,7 +242,7 @@ signatures:
       - do: If one client is still rejected after a minute, restart it so that it re-authenticates.
         run-on: the client's host
       - do: If all clients are rejected, check the Online column for this router.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'limit none'
       - do: If the router is online and still rejects all clients, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -355,6 +355,8 @@ signatures:
     operation: dial a service
     texts:
       - error creating circuit (%s) # router/xgress_proxy/listener.go
+      - error creating circuit (service with id %s not found) # router/xgress_proxy/listener.go
+      - error creating session (service with id %s not found) # router/xgress_proxy_udp/listener.go
       - error creating session (%s) # router/xgress_proxy_udp/listener.go
       - failure creating circuit # router/xgress_router/request.go
       - failed to send CircuitRequest message (%s) # router/xgress_router/request.go
@@ -371,12 +373,14 @@ signatures:
         if: {text: [ctrl not ready, failed to send CircuitRequest]}
       - cause: The listener is configured with the wrong service name.
         check: review the listener's `service:` option.
+        confirmed-by: [service with id]
     steps:
       - do: Restore the router's connection to a controller.
         if: {text: [ctrl not ready, failed to send CircuitRequest]}
       - do: Troubleshoot the reason shown in `error creating circuit (…)` or `error creating session (…)`.
+        if: {not-text: [service with id]}
       - do: Check that the service in the listener's `service:` option exists.
-        command: ziti edge list services 'name="{.service}"'
+        command: ziti fabric list services 'name="{.service}" or id="{.service}"'
       - do: If the name is wrong, correct it and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host

@@ -51,6 +51,8 @@ signatures:
     causes:
       - cause: The peer advertises a malformed link address.
         if: {text: [error parsing link address]}
+      - cause: The interface or address in this router's `link.dialers.bind` no longer exists.
+        if: {text: [no network interface found]}
       - cause: The peer router is down or restarting.
         check: review the Online column of `ziti fabric list routers`.
         stage: connect
@@ -75,6 +77,9 @@ signatures:
       - cause: The routers share a link group but are not meant to link.
         check: compare `groups` under `link.dialers` and `link.listeners` on both routers.
     steps:
+      - do: Restore the interface or address named in the error; the router redials automatically.
+        run-on: the router's host
+        if: {text: [no network interface found]}
       - do: Find the peer router's name and address.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
         if: {text: [is after]}
@@ -92,7 +97,7 @@ signatures:
       - do: >-
           Check in the Listeners column that the address of {target|the peer router} is its own and leads to that
           router.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'limit none'
         if: {text: [EOF, connection reset by peer]}
       - do: >-
           If it does not, correct the DNS record, the port forwarding or `link.listeners.advertise`, which needs a
@@ -125,7 +130,7 @@ signatures:
         if: {not-text: [is after, EOF, connection reset by peer]}
       - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
-        warning: a router that shares no group with another router loses all of its links.
+        warning: each router also loses its links to every other router that shares no group with it.
     see-also: >-
       Retries back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
       `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER, and `iteration` counts the retries.
@@ -156,7 +161,6 @@ signatures:
       - cause: The peer's host is down or suspended, or the network path has failed.
         check: find the link from `channelId` in `ziti fabric list links`.
       - cause: A firewall or NAT device silently dropped the connection.
-        check: the link always drops after the same idle period.
       - cause: The link is too congested to deliver heartbeats.
         check: both routers are up, and `link.LINKID.queue_time` is high in `ziti fabric inspect metrics`.
     steps:
@@ -217,7 +221,7 @@ signatures:
         check: '`ziti fabric list routers` shows the old router as offline.'
     steps:
       - do: Look for duplicate addresses in the Listeners column.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'limit none'
       - do: Set `link.listeners.advertise` to an address and port that reach only that router, then restart it.
         command: '@restart ziti-router'
         run-on: one of the two routers

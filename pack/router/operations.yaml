@@ -69,7 +69,7 @@ signatures:
     program: router
     operation: start a router
     texts:
-      - error creating listener # router/xgress_edge_tunnel/factory_wrapper.go, older releases
+      - {text: error creating listener, file: router/xgress_edge_tunnel/factory_wrapper.go} # older releases
     capture: [error]
     meaning: The router could not load the options of its built-in tunneler, and exited.
     steps:

@@ -13,6 +13,8 @@ signatures:
       - 'unable to load identity: %s' # router/env/config.go
       - identity section not found # router/env/config.go
       - no key specified for identity cert # identity identity.go:674
+    unless:
+      - {msg: error starting ziti-controller} # controller/config/config.go has the same text
     capture: [error]
     meaning: >-
       The configuration's `identity` section is missing or names a file that cannot be loaded, so the router exited.
@@ -70,6 +72,9 @@ signatures:
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
       detected here: the router starts, and the controller rejects it.
+    samples:
+      no-match:
+        - '{"error":"unable to load identity (open server.pem: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-config-without-csr
     title: Router configuration has a missing or invalid csr section
@@ -215,7 +220,11 @@ signatures:
       - do: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the affected host
-        if: {not-text: [ctrl/bind]}
+        if: {not-text: [ctrl/bind, ctrl/endpoints]}
+      - do: Make `ctrl.endpoints` a list with one `tls:HOST:PORT` entry for each controller's control plane port.
+        command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
+        run-on: the affected host
+        if: {text: [ctrl/endpoints]}
       - do: Set `ctrl.bind` to one of the host's interfaces, or remove it.
         command: ip addr
         run-on: the affected host
@@ -254,7 +263,7 @@ signatures:
       - failed to parse link dialer options # router/xlink_transport/config.go
       - failed to parse healthyDialBackoff config # router/xlink_transport/config.go
       - failed to parse unhealthyDialBackoff config # router/xlink_transport/config.go
-      - no network interface found for %s # transport address.go:384
+      - {text: no network interface found for %s, level: fatal} # transport address.go:384
       - error creating Xlink dialer (%s) # router/router.go, until 2.1.0-pre1
       - error creating Xlink listener (%s) # router/router.go, until 2.1.0-pre1
     capture: [error]
@@ -298,11 +307,11 @@ signatures:
     meaning: The router exited during startup.
     causes:
       - cause: A link or control channel listener's port is in use, or its address does not exist on this host.
-        confirmed-by: [apply local link config, error starting ctrl channel listener]
+        if: {text: [apply local link config, error starting ctrl channel listener]}
       - cause: An entry in `plugins` failed to load. Plugins must be built for this exact router version.
         if: {text: [plugin]}
       - cause: The `web` section, used for health checks, is invalid.
-        confirmed-by: [web, bindPoint]
+        if: {text: [web, bindPoint]}
       - cause: The configuration file is unreadable or invalid.
         if: {text: [error loading]}
     steps:
@@ -319,7 +328,7 @@ signatures:
     program: router
     operation: enroll a router
     texts:
-      - 'could not load config: %s' # ziti-router/subcmd/enrollgw.go, older releases
+      - {text: 'could not load config: %s', file: enrollgw.go} # older releases
     meaning: >-
       `ziti router enroll` exited before contacting the controller, so the enrollment token has not been used.
     steps:

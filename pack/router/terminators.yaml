@@ -17,8 +17,8 @@ signatures:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
     meaning: >-
-      The control channel is down or, with `channel too busy`, congested. The router retries automatically; until
-      then, the bind does not take effect.
+      The control channel is down or, with `channel too busy`, congested. The bind is retried automatically and
+      has no effect until then.
     causes:
       - cause: The router has lost its control channel.
         check: >-

@@ -37,11 +37,13 @@ signatures:
           If its certificate has expired or is not on record, issue a new enrollment token, valid for 30 minutes. If
           many identities failed at once, first rule out a database rollback.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {not-text: [ext-jwt]}
       - do: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+        if: {not-text: [ext-jwt]}
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
     see-also: >-
@@ -376,6 +378,7 @@ signatures:
           The controller rejected the token because no identity has the user's external ID, or the issuer or audience
           does not match the signer.
         check: run `ziti edge list ext-jwt-signers`.
+        if: {not-text: [redirect_uri was not called, no code parameter, failed to get external authentication token]}
     steps:
       - do: Restore the client's connection to the controller, then log in again.
         if: {text: [controller did not respond]}
@@ -387,12 +390,14 @@ signatures:
       - do: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: Make the signer's issuer, audience and claims property, and the identity's external ID, match the token.
-        warning: a change to the signer affects all of its users.
       - do: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
       - do: Compare the identity's external ID with the token's user claim.
         command: ziti edge list identities 'name="{.identity}"' -j
+      - do: Correct the identity's external ID or the provider's settings. Change the signer only if all its users fail.
+        warning: >-
+          a new issuer, audience or claims property locks out users who can log in now. Never use another
+          application's audience; its tokens would be accepted too.
 
   - id: client-signer-unusable
     title: External JWT signer is misconfigured for OIDC login
