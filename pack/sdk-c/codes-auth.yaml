@@ -104,13 +104,13 @@ signatures:
       - the token provided was invalid # ziti-sdk-c/library/errors.c, from 0.22.0
     meaning: The submitted TOTP code is wrong or has expired (error -27).
     causes:
-      - cause: The code was mistyped, or the authenticator device's clock is wrong.
+      - cause: The code was mistyped, or the clock of the authenticator device or the controller is wrong.
     steps:
       - do: Wait for the next code and submit it.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - do: If every code is rejected, enable automatic time synchronization.
-        run-on: the device with the authenticator app
+        run-on: the authenticator device and the controller's host
 
   - id: sdk-code-mfa-not-enrolled
     title: MFA enrollment is incomplete (ZITI_MFA_NOT_ENROLLED)
@@ -122,7 +122,7 @@ signatures:
       - the current identity has not completed MFA enrollment # ziti-sdk-c/library/errors.c, from 0.22.0
     meaning: The identity cannot use MFA until its enrollment is verified (error -28).
     causes:
-      - cause: The user ran `enable_mfa` but not `verify_mfa`.
+      - cause: The auth policy requires MFA, or the user ran `enable_mfa` but not `verify_mfa`.
       - cause: The controller did not respond, as shown by a preceding `TOTP enroll request failed`.
     steps:
       - do: Start MFA enrollment and add the secret to an authenticator app.
@@ -283,6 +283,7 @@ signatures:
         check: run `ziti edge list cas`.
       - cause: A load balancer or proxy terminates TLS, so the controller never sees the certificate.
         check: the controller logs `no client certificates presented`.
+      - cause: The certificate has expired, is not for client authentication or is missing its intermediate CA.
     steps:
       - do: Check that the CA is registered, verified and enabled for enrollment.
         command: ziti edge list cas
@@ -291,7 +292,9 @@ signatures:
         run-on: the host that holds that CA's key
         warning: do not copy the CA's private key to another host to do this.
       - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
-      - do: If the CA is not listed or lacks the `A` flag, register it or enable its automatic enrollment.
+      - do: >-
+          If you enroll without a one-time token and the CA is not listed or lacks the `A` flag, register it or enable
+          its automatic enrollment.
         warning: anyone with a certificate from that CA can then create an identity.
 
   - id: sdk-code-missing-cert-claim
@@ -307,12 +310,14 @@ signatures:
       (ZITI_MISSING_CERT_CLAIM, error -37).
     causes:
       - cause: The CA's external ID claim setting does not match the certificates that it issues.
-        check: run `ziti edge list cas`.
+      - cause: In 1.6.17 and earlier, 1.7 and 2.0.0, `ziti edge update ca` added a claim with an empty `location`.
     steps:
       - do: Find the claim that the CA is configured to use.
-        command: ziti edge list cas
+        command: ziti edge list cas -j
       - do: Reissue the certificate with that claim, or correct the CA's setting.
-        warning: the setting applies to every identity from this CA, so changing it can lock out those that work.
+        warning: >-
+          a new claim locks out every device of this CA whose identity lacks the matching `externalId`, including
+          those enrolled by fingerprint.
 
   - id: sdk-code-external-login-required
     title: External login required (ZITI_EXTERNAL_LOGIN_REQUIRED)

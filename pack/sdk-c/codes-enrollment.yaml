@@ -62,6 +62,7 @@ signatures:
       - cause: The token was already used or replaced, or the identity was deleted.
         check: run `ziti edge list enrollments`.
       - cause: The file is truncated or not a JWT, as shown by a preceding `jwt input lacks a dot`.
+      - cause: The controller rejected an identity provider's token; its log gives the reason.
     steps:
       - do: Look for an identity file from an earlier attempt, and use it if it exists.
         command: sudo ls -l /opt/openziti/etc/identities
@@ -107,12 +108,12 @@ signatures:
     meaning: >-
       The certificates returned during enrollment are not valid PKCS #7 (ZITI_PKCS7_ASN1_PARSING_FAILED, error -5).
     causes:
-      - cause: A different server responded at the controller's address.
+      - cause: A proxy that holds the controller's key returned something other than the CA bundle.
     steps:
       - do: Check that the controller returns a long base64 string rather than a web page.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the client
-      - do: If another server responds, route the address directly to the controller and enroll again.
+      - do: If a proxy responds, route the address directly to the controller and enroll again.
 
   - id: sdk-code-jwt-verification-failed
     title: Enrollment JWT verification failed

@@ -39,8 +39,8 @@ signatures:
         run-on: the client
         stage: tls
       - do: >-
-          If it has expired, renew it. If a proxy or antivirus product issued it, exempt the address from TLS
-          inspection.
+          If it has expired, see `zlog rules show recipe-controller-certificate`. If a proxy or antivirus product
+          issued it, exempt the address from TLS inspection.
         stage: tls
       - do: If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
         run-on: the client
@@ -165,7 +165,7 @@ signatures:
       - do: If it is not, restore the network or start the controller; the client retries automatically.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: If the controller has moved, point its old DNS name at the new address.
+      - do: If the controller has moved, point its old DNS name at the new address and keep that name in its SANs.
       - do: If you cannot keep the old name, stop the tunneler to edit the identity file.
         command: '@stop ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -298,12 +298,14 @@ signatures:
       The controller rejected a request with a code that the SDK does not recognize. Later messages misleadingly
       report it as `WTF: programming error`.
     causes:
-      - cause: The controller could not parse or sign the CSR; its signing certificate may have expired.
+      - cause: The controller could not parse or sign the CSR.
         if: {text: [COULD_NOT_PROCESS_CSR, MISSING_OR_INVALID_CSR]}
       - cause: The enrollment token has already been used.
         if: {text: [INVALID_ENROLLMENT_ALREADY_ENROLLED]}
-      - cause: The token's CA was deleted or is not enabled for enrollment.
+      - cause: No third-party CA is registered, or the token's CA is not enabled for enrollment.
         if: {text: [ENROLLMENT_CA_NOT_VALID, ENROLLMENT_NO_VALID_CAS]}
+      - cause: The client's certificate did not reach the controller, has expired or is not from the token's CA.
+        if: {text: [CERTIFICATE_FAILED_VALIDATION]}
       - cause: The controller does not support the requested enrollment method.
         if: {text: [INVALID_ENROLL_METHOD]}
       - cause: The controller does not support the authentication method, usually because it is older than the client.

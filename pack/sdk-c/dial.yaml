@@ -183,7 +183,7 @@ signatures:
         if: {not-text: [timeout creating routes]}
       - do: Test that address and port.
         command: '@test-port {.address} {.port}'
-        run-on: the hosting tunneler's host
+        run-on: the host of the hosting tunneler or router
         if: {not-text: [timeout creating routes]}
     see-also: >-
       `[c/…]` and `[s/…]` hold the `circuitId`, and `[r/…]` the `routerId`, used in controller and router logs. The
@@ -321,7 +321,7 @@ signatures:
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
       - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-      - do: If they do, look up that router's advertised address.
+      - do: Look up the common router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Test that address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
@@ -450,7 +450,7 @@ signatures:
     meaning: The controller issued no session for the service, so the client cannot dial it.
     resolved-meaning: The controller issued no session for the service, so the client could not dial it.
     causes:
-      - cause: The identity and the service have no online edge router in common.
+      - cause: The policies give the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - cause: The device fails one of the policy's posture checks.
@@ -474,8 +474,6 @@ signatures:
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - do: Start the controller, or restore the client's connection to it.
         if: {text: [CONTROLLER_UNAVAILABLE]}
-      - do: If an allowed edge router is offline, start it.
-        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - do: Allow the identity to use an online router.

@@ -52,7 +52,7 @@ signatures:
           If it is offline, start it. If it is online, open that port or correct `advertise` in its edge listener and
           restart it.
         run-on: '{router|the router''s host}'
-        warning: restarting drops all connections through this router.
+        warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         stage: connect
       - do: If the router was replaced and the client keeps dialing the old one, restart the tunneler.
         command: '@restart ziti-edge-tunnel'

@@ -18,7 +18,7 @@ signatures:
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
       - cause: The controller serves a public certificate from `alt_server_certs` under the name in the token.
         check: the issuer is a public CA.
-      - cause: The controller's server certificate was replaced after the token was issued.
+      - cause: The key of the controller's server certificate was replaced after the token was issued.
         check: run `ziti edge list enrollments`.
       - cause: An old client reached a different member of an HA cluster.
     steps:
@@ -83,14 +83,23 @@ signatures:
         if: {text: [INVALID_ENROLLMENT_TOKEN, JWT not accepted by controller]}
       - cause: The enrollment token has expired.
         check: run `ziti edge list enrollments`.
-        if: {text: [ENROLLMENT_EXPIRED, 'WTF: programming error']}
+        if: {text: [ENROLLMENT_EXPIRED]}
       - cause: Another identity already uses this key and certificate.
         check: run `ziti edge list authenticators`.
         if: {text: [CERT_IN_USE]}
       - cause: The certificate's CA is not registered with the controller or is not verified.
         check: run `ziti edge list cas`.
         if: {text: [CERT_FAILED_VALIDATION]}
+      - cause: The client's certificate did not reach the controller, has expired or is not from the token's CA.
+        if: {text: [CERTIFICATE_FAILED_VALIDATION]}
+      - cause: The certificate does not match its CA's `externalIdClaim`.
+        if: {text: [MISSING_CERT_CLAIM]}
     steps:
+      - do: Enroll with a valid certificate from the token's CA, and pass TLS through any proxy to the controller.
+        if: {text: [CERTIFICATE_FAILED_VALIDATION]}
+      - do: Compare the certificate with the CA's claim.
+        command: zlog rules show sdk-code-missing-cert-claim
+        if: {text: [MISSING_CERT_CLAIM]}
       - do: Look for an identity file from an earlier attempt that consumed the token, and use it.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
@@ -105,7 +114,7 @@ signatures:
         if: {text: [CERT_IN_USE]}
       - do: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {not-text: [CERT_IN_USE, CERT_FAILED_VALIDATION]}
+        if: {not-text: [CERT_IN_USE, FAILED_VALIDATION, MISSING_CERT_CLAIM]}
         always: true
       - do: >-
           If that returns `ENROLLMENT_EXISTS`, delete the old enrollment, using its ID from `ziti edge list
@@ -113,7 +122,7 @@ signatures:
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        if: {not-text: [CERT_IN_USE, CERT_FAILED_VALIDATION]}
+        if: {not-text: [CERT_IN_USE, FAILED_VALIDATION, MISSING_CERT_CLAIM]}
         always: true
 
   - id: enroll-input-unusable
@@ -216,7 +225,7 @@ signatures:
         command: sudo ls -ld /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
         run-on: the client (Linux package)
       - do: Free disk space, or make the directory writable by the tunneler.
-      - do: Issue a new token, valid for 30 minutes, and enroll with it.
+      - do: Issue a new token, valid for 30 minutes, and enroll with it under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
     samples:
       match:

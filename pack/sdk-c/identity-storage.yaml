@@ -72,7 +72,7 @@ signatures:
     capture: [error]
     meaning: >-
       A renewed certificate or updated controller list is held only in memory. After a restart, the client reverts to
-      the old file, whose certificate may have expired.
+      the old file, whose certificate may no longer be valid.
     causes:
       - cause: The file or directory is mounted read-only, as Kubernetes secrets are.
       - cause: Another user owns the file.
@@ -141,10 +141,11 @@ signatures:
       - cause: The key was deleted, or is neither an RSA nor an EC key.
     steps:
       - do: Check that the token is connected and contains the key.
-        command: pkcs11-tool --module {.driver|the PKCS11 driver library} --list-objects
+        command: pkcs11-tool --module {.driver|the PKCS11 driver library} --login --list-objects
         run-on: the client
-      - do: Correct the `pkcs11://` URI in the identity file or the `--key` option.
         warning: repeated attempts with a wrong PIN can lock the token.
+      - do: Correct the `pkcs11://` URI in the identity file or the `--key` option.
+        warning: a wrong PIN in the URI can lock the token, because every start retries it.
       - do: If the key is lost, re-enroll the device with a new enrollment token.
         run-on: the client
 
@@ -181,7 +182,7 @@ signatures:
     texts:
       - Diverter binary not found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
       - No valid diverter interfaces found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
-    meaning: The `--diverter` option requires zfw to be installed and a valid network interface name.
+    meaning: The `--diverter` and `--diverter-fw` options require zfw and a valid network interface name.
     steps:
       - do: Check that zfw is installed, and list the interfaces.
         command: ls /opt/openziti/bin/zfw; ip -br link
@@ -253,9 +254,9 @@ signatures:
       - cause: The router has no current record of an MFA code, as happens after a timeout or a router restart.
         if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
       - cause: The required process is not running, or runs from a different path.
-        if: {text: [process]}
+        if: {text: [no matching process, reported as not running, the process path, paths do not match]}
       - cause: The required executable was updated, so its hash or signer no longer matches.
-        if: {text: [hash, signer]}
+        if: {text: [hash is not valid, valid signer not found]}
       - cause: The device's MAC address, operating system or OS version is not on the allowed list.
         if: {text: [none of the given values]}
       - cause: The device's domain is not on the allowed list.
@@ -439,7 +440,7 @@ signatures:
       - do: List the network interfaces.
         command: ip -br link
         run-on: the client (Linux)
-      - do: Correct the interface name, or run the tunneler as root or with CAP_NET_RAW.
+      - do: Correct the interface name with `--pcap-iface`, or run the tunneler as root or with CAP_NET_RAW.
 
   - id: client-layer-two-address-unknown
     title: Tunneler cannot read the MAC address of its layer 2 interface
