@@ -189,8 +189,8 @@ signatures:
       - do: Free disk space if needed, and restore the tunneler's ownership of the identity files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-      - do: If `successfully verified extended cert` precedes the error, find the ID of the identity's authenticator.
-        command: ziti edge list authenticators
+      - do: Find the ID of the identity's authenticator.
+        command: ziti edge list authenticators 'identity.name="{.identity}"'
       - do: Request another certificate renewal (controller and CLI 1.6.2 and later).
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
       - do: Turn the identity off and on so that it renews and saves the certificate.
@@ -199,8 +199,8 @@ signatures:
         warning: >-
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
-      - do: Confirm that the log shows `updated config file` before any restart.
-        command: "@log ziti-edge-tunnel | @search 'updated config file'"
+      - do: Before any restart, confirm that the identity file has a new modification time.
+        command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
       - do: If a restart has already locked the identity out, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -344,14 +344,13 @@ signatures:
       - failed to generate CSR for enrollToCert # ziti-sdk-c/library/external_auth.c
       - failed to generate private key for enrollToCert # ziti-sdk-c/library/external_auth.c
       - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
+    harmless-note: '`already exists` is expected when an identity is re-enrolled; the client reuses its key.'
+    harmless:
+      - {when: {msg: already exists}}
     meaning: The client could not generate a key, or a CSR for it, so enrollment stopped.
     causes:
       - cause: The keychain, TPM or PKCS#11 token is locked or unavailable, or does not support the key type.
-      - cause: The keychain already holds a key with this name.
-        if: {text: [already exists]}
     steps:
-      - do: Enroll under a different identity name.
-        if: {text: [already exists]}
       - do: Unlock the keychain or token for the user that runs the client, and enroll again.
         run-on: the client
       - do: If that fails, enroll without the keychain or token.

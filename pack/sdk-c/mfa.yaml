@@ -26,6 +26,7 @@ signatures:
         if: {text: [UNAUTHORIZED]}
       - cause: The client had no API session, or the controller rejected the request or did not respond.
         check: read the client's other messages at that time.
+        confirmed-by: [no api session token set]
     steps:
       - do: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
@@ -43,9 +44,7 @@ signatures:
       - do: Check that the identity is connected to the controller.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-        if: {not-text: [UNAUTHORIZED]}
       - do: Once it is connected, retry the MFA enrollment.
-        if: {not-text: [UNAUTHORIZED]}
     see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed
@@ -69,9 +68,10 @@ signatures:
     resolved-meaning: The identity had no services until the user submitted a code.
     causes:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.
-        confirmed-by: [requesting MFA code, Mfa auth event]
+        confirmed-by: [Mfa auth event]
       - cause: MFA is required, but the identity has not enrolled.
-        if: {text: [enroll event]}
+        if: {not-text: [Mfa auth event]}
+        confirmed-by: [enroll event]
     steps:
       - do: Start MFA enrollment, and add the secret to an authenticator app.
         command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
@@ -86,7 +86,7 @@ signatures:
         run-on: the client (with sudo on Linux)
         if: {not-text: [enroll event]}
       - do: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
-        if: {not-text: [enroll event, requesting MFA code]}
+        if: {not-text: [enroll event]}
       - do: If the host is unattended, assign an auth policy without MFA and remove the identity's MFA enrollment.
         warning: anyone who copies the identity file can then authenticate without a code.
     samples:

@@ -39,7 +39,7 @@ signatures:
         check: run `timedatectl`.
     steps:
       - do: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
+        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
         run-on: the affected host
         stage: connect
         if: {not-text: [INVALID_AUTH, '401']}
@@ -80,26 +80,33 @@ signatures:
       - cause: A proxy in front of the controller does not forward `/oidc`.
         check: the discovery URL returns 200 when requested directly on the controller's host.
         if: {text: [404]}
+      - cause: The controller does not serve OIDC for the hostname or port that the client uses.
+        check: the discovery URL returns 200 at the listener's `address` in the `web` section.
+        if: {text: [404]}
       - cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
         check: review the controller's `web` section.
-        if: {not-text: [404, dial tcp, x509]}
+        if: {text: [status 400]}
     steps:
       - do: Request the OIDC discovery document, which should return 200.
-        command: '@curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1'
+        command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
+      - do: If it returns 404 only for this hostname or port, point the client at the listener's `address`.
+        if: {text: ['404']}
       - do: >-
           If it returns 404, make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis`
           under `web`, and restart the controllers one at a time.
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
       - do: >-
-          If it succeeds, add the logged redirect URL to `redirectURIs` of `edge-oidc`, and restart the controllers
+          If `redirectURIs` of `edge-oidc` does not allow the logged redirect URL, add it, and restart the controllers
           one at a time.
         run-on: each controller's host
         warning: >-
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`. Restarting a standalone controller interrupts authentication.
+        if: {text: [status 400]}
+      - do: If it returns a server error, find the reason in the log of the controller or its proxy.
         if: {not-text: ['404', dial tcp, x509]}
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
@@ -135,7 +142,7 @@ signatures:
         if: {text: [failed to refresh session for …]}
     steps:
       - do: If the errors last more than a few minutes, check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname}/edge/client/v1/version'
+        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
         run-on: the affected host
         stage: connect
       - do: If the controller responds and the errors persist, restart the application.

@@ -13,6 +13,8 @@ signatures:
       - service '%s' not found # sdk-golang/ziti/ziti.go, until 1.9.0
       - service '%s' not found in ziti network # sdk-golang/ziti/ziti.go, from 0.21.2
       - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
+    unless:
+      - {text: service with id} # the controller's error for a service that does not exist
     capture: [error]
     harmless-note: >-
       This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new
@@ -192,7 +194,9 @@ signatures:
       - do: If it does not, add or correct a `tls` edge listener and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
-        warning: restarting drops all connections through this router.
+        warning: >-
+          the router will not start unless its certificate includes the advertised name. Add a new name to
+          `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
     samples:
       match:
         - '{"error":"address (wss:er1.example.com:3023) not parsed","file":"github.com/openziti/sdk-golang/ziti/ziti.go:1412","level":"error","msg":"failed to parse url[wss:er1.example.com:3023]","router":"er1","time":"2026-11-22T20:02:53.424Z"}'
@@ -226,7 +230,9 @@ signatures:
         stage: connect
       - do: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
         run-on: the router's host
-        warning: restarting drops all connections through this router.
+        warning: >-
+          the router will not start unless its certificate includes the advertised name. Add a new name to
+          `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
       - do: If the address is reachable, find out why the router rejected the connection.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host

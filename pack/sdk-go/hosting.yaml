@@ -178,24 +178,25 @@ signatures:
       - unable to setup encryption for service[%s] %s # sdk-golang/ziti/edge/network/factory.go, from 2.0.0-pre1
     capture: [connId, serviceId, circuitId, marker, error]
     meaning: >-
-      The service requires end-to-end encryption, but one side sent no key. The connection still works and TLS
+      The application expected end-to-end encryption, but one side sent no key. If the connection is established, TLS
       protects it in transit, but routers can read the data.
     causes:
-      - cause: The peer uses an old SDK, or is a static terminator that connects a router directly to the server.
-        check: '`ziti edge list service terminators SERVICE` shows `transport` in the Binding column.'
-      - cause: The dialing client loaded the service before encryption was turned on.
-        if: {text: [client did not send its key]}
+      - cause: Encryption was turned off for the service after the application loaded it.
+        if: {not-text: [unable to setup encryption]}
+      - cause: The dial came from a router's `proxy` or `transport` listener, which sends no key.
+        if: {not-text: [end-to-end-encrypted, unable to setup encryption]}
       - cause: The application could not generate a key.
         if: {text: [unable to setup encryption]}
     steps:
-      - do: Restart the dialing client to reload the service, and upgrade it if the warning continues.
-        if: {text: [client did not send its key]}
-      - do: List the service's terminators. A `transport` binding means that a router terminates the connection.
-        command: ziti edge list service terminators {.service}
-      - do: If a router terminates it, host the service with a tunneler or an SDK application instead.
-      - do: If routers are allowed to read the data, turn off the encryption requirement.
-        command: ziti edge update service {.service} --encryption OFF
-        warning: routers can then read the traffic of all of this service's clients.
+      - do: Check whether the service still requires encryption.
+        command: ziti edge list services 'name="{.service}"'
+      - do: If encryption was turned off on purpose, or no key could be generated, restart the application.
+        warning: restarting drops the application's connections.
+      - do: If clients connect through a router's listener, have them use a tunneler or an SDK instead.
+        if: {not-text: [end-to-end-encrypted, unable to setup encryption]}
+    see-also: >-
+      While a service requires encryption, the controller rejects an SDK's or tunneler's dial if either side sends no
+      key, with `encryption required on service`.
 
   - id: go-encryption-failed
     title: End-to-end encryption failed on a connection

@@ -16,14 +16,19 @@ signatures:
     causes:
       - cause: The enrollment token has expired or was already used.
         check: run `ziti edge list enrollments`.
+        if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
     steps:
       - do: >-
           If the token has expired, delete its enrollment, which blocks a new one. `ziti edge list enrollments` has the
           ID.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: this invalidates its token, so confirm that the enrollment belongs to this identity.
+        if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
       - do: If the token has expired or was used, issue a new one. Replace `ott` if its method was `ottca` or `updb`.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
+      - do: Fix the error in the message, and enroll again.
+        if: {not-text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
 
   - id: go-enrolment-file-unusable
     title: Enrollment token or key cannot be used

@@ -201,7 +201,9 @@ reasons:
       - do: If one of them resolves to this server, configure the client to dial that name.
         run-on: '{.at|the affected host}'
         stage: tls
-      - do: If none does, reissue the server's certificate with the dialed name and restart the server.
+      - do: >-
+          If none does, reissue the server's certificate with the dialed name. For a controller, see
+          `zlog rules show recipe-controller-certificate`. For a router, add the name to `edge.csr.sans` and re-enroll.
         run-on: the server
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting
@@ -225,7 +227,9 @@ reasons:
         run-on: '{.at|the affected host}'
       - do: If the configured address is wrong, correct it and start the process.
         run-on: '{.at|the affected host}'
-      - do: If the address is correct, reissue the certificate to include it.
+      - do: >-
+          If the address is correct, reissue the certificate to include it. For a controller, see
+          `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
         run-on: '{.at|the affected host}'
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
 
@@ -342,7 +346,7 @@ reasons:
         stage: tls
       - cause: The peer's clock is ahead.
         check: run `timedatectl` on the peer.
-        if: {text: [expired]}
+        if: {not-text: [revoked]}
     steps:
       - do: Check the expiry date of this node's certificate.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
@@ -351,28 +355,19 @@ reasons:
       - do: If it is still valid, check the peer's clock.
         command: '@show-clock'
         run-on: "{.peer|the peer's host}"
-        if: {text: [expired]}
+        if: {not-text: [revoked]}
       - do: Find out who revoked the certificate and why.
         warning: do not re-enroll until you know the reason; the device may have been stolen.
         if: {text: [revoked]}
-      - do: If a router's certificate has expired and it cannot connect to renew it, issue a new enrollment token.
-        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
-        warning: >-
-          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
-          out until you enroll it with the new token, valid for 3 hours.
-      - do: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: the router's host
-      - do: Enroll the router with the new token.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
+      - do: If the controller's certificate has expired, renew it.
+        command: zlog rules show recipe-renew-certificates
+        if: {program: controller, not-text: [revoked]}
+      - do: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {program: router}
+      - do: If the client's certificate has expired, re-enroll its identity.
+        if: {program: client}
 
   - id: client-certificate-missing
     summary: client did not provide a certificate
@@ -426,3 +421,8 @@ reasons:
           and `serverAuth` usage.
         run-on: the controller's host
         stage: tls
+        if: {not-text: [certificate is not trusted]}
+      - do: If the issuer is your network's CA, give the client that CA certificate, copied from the controller's files.
+        run-on: the Mac
+        stage: tls
+        if: {text: [certificate is not trusted]}
