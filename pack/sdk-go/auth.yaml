@@ -91,7 +91,6 @@ signatures:
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
       - do: If it returns 404 only for this hostname or port, point the client at the listener's `address`.
-        if: {text: ['404']}
       - do: >-
           If it returns 404, make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis`
           under `web`, and restart the controllers one at a time.
