@@ -51,21 +51,25 @@ reasons:
         run-on: the controller's host
         warning: do not delete or replace anything in the data directory yet; it may be the only copy.
         impact: stop
+        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
       - do: Back up the entire data directory.
         command: sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
         run-on: the controller's host
         warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
-      - do: For a standalone controller, restore the latest snapshot and start it.
+        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
+      - do: If the path is correct and the controller is standalone, restore the latest snapshot and start it.
         command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the directory of the database} {.database|the database file} && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
           have newer data.
-      - do: For a cluster member, reset it and rejoin it.
+        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
+      - do: If the file is a cluster member's ctrl-ha.db, reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: >-
           any change that exists only on that member will be lost. Do not reset it unless the remaining members have a
           leader.
+        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
 
   - id: database-closed
     summary: database not open
@@ -247,11 +251,14 @@ reasons:
     meaning: The request refers to a service, identity, router or other entity that does not exist.
     causes:
       - cause: The entity was deleted.
-        check: list it by ID, for example with `ziti edge list services 'id="ID"'`.
       - cause: The ID or name is mistyped.
     steps:
-      - do: Check whether the entity exists, replacing `services` with the type named in the error.
-        command: ziti edge list services 'id="{.id}"'
+      - do: Check whether the router exists.
+        command: ziti fabric list routers 'limit none'
+        if: {text: [router with]}
+      - do: Check whether the entity exists.
+        command: ziti edge list {.type|its type, such as services or identities} 'limit none'
+        if: {not-text: [router with]}
       - do: If it was deleted, remove any remaining references to it.
 
   - id: value-refused

@@ -75,7 +75,7 @@ reasons:
         check: the peer logs nothing at that time.
         if: {text: [read, write]}
       - cause: An MTU problem is dropping large packets.
-        check: small requests work but TLS handshakes hang; test with `ping -M do -s 1400 HOST`.
+        check: small requests work but TLS handshakes hang; test with `ping -M do -s 1472 HOST`.
     steps:
       - do: Test the connection to the port.
         command: '@test-port {.host} {.port}'
@@ -135,7 +135,7 @@ reasons:
       - cause: The server is overloaded, for example by many clients reconnecting at once.
         check: review its load at that time.
       - cause: An MTU problem, common with VPNs and PPPoE, is dropping large packets.
-        check: run `ping -M do -s 1400 HOST`.
+        check: run `ping -M do -s 1472 HOST`.
       - cause: The port belongs to a process that expects a different protocol.
         check: run `openssl s_client -connect HOST:PORT`.
     steps:
@@ -144,9 +144,9 @@ reasons:
         run-on: the server
         warning: do not restart the server; that triggers another reconnect storm.
       - do: Test whether large packets get through.
-        command: ping -M do -s 1400 {.host}
+        command: ping -c 3 {.host}; ping -c 3 -M do -s 1472 {.host}
         run-on: '{.at|the affected host}'
-      - do: If large packets are lost, lower the interface's MTU.
+      - do: If only the large packets are lost, lower the interface's MTU.
         command: sudo ip link set dev {.interface} mtu 1300
         run-on: '{.at|the affected host}'
         warning: >-
@@ -485,8 +485,8 @@ reasons:
         warning: >-
           stopping the live instance drops its connections, so identify it first. Never run two controllers on the
           same data.
-      - do: If another application needs the port, configure a different one.
-        warning: update the advertised address and the firewall too, or peers will be unable to connect.
+      - do: If another application needs the port, move one of the two, and update its advertised address and firewall.
+        warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
 
   - id: address-not-on-this-host
     summary: cannot assign requested address
@@ -546,7 +546,7 @@ reasons:
       - do: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
         run-on: '{.at|the affected host}'
-      - do: If it is reserved, choose a port outside those ranges.
-        warning: update the advertised address too, or peers will be unable to connect.
+      - do: If it is reserved, choose a port outside those ranges, and update the advertised address.
+        warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
       - do: If it is not reserved, add an antivirus or firewall exception for this executable.
         warning: do not disable the protection; exempt only this executable.

@@ -27,7 +27,7 @@ reasons:
     meaning: The process runs under a user ID that has no entry in /etc/passwd, as is common in containers.
     steps:
       - do: Check whether the user ID has an account on the host or in the container.
-        command: getent passwd "$(id -u)"
+        command: getent passwd {.uid|the numeric user ID of the process}
       - do: Run the process as a user that exists there.
 
   - id: config-key-missing

@@ -64,9 +64,9 @@ reasons:
     causes:
       - cause: The address does not have the form `tls:HOST:PORT`.
         confirmed-by: [not parsed]
-      - cause: The port is missing, or the address uses `https://` instead of `tls:`.
+      - cause: The port is missing.
         confirmed-by: [missing port in address]
-      - cause: An IPv6 address is missing its brackets, as in `[2001:db8::1]:443`.
+      - cause: A `HOST:PORT` value has a prefix such as `tls:`, or an IPv6 address is missing its brackets.
         confirmed-by: [too many colons in address]
       - cause: The port is not a number from 1 to 65535.
         if: {text: [unknown port, invalid port]}
@@ -83,7 +83,8 @@ reasons:
         run-on: '{.at|the affected host}'
         if: {not-text: [raft peer, appendEntries]}
       - do: >-
-          Use `tls:HOST:PORT` for routers and controllers or `https://HOST:PORT` for the API, then start the process.
+          Use `tls:HOST:PORT` for control channels and links, `https://HOST:PORT` for a URL, and `HOST:PORT` for an
+          advertised API or edge address. Then start the process.
         run-on: '{.at|the affected host}'
         if: {not-text: [raft peer, appendEntries]}
 
@@ -223,12 +224,14 @@ reasons:
         check: identify the sender from the logged address or identity.
         if: {text: [malformed]}
       - cause: The external JWT signer's issuer or audience does not match the identity provider's.
-        check: run `ziti edge list ext-jwt-signers`.
+        check: run `ziti edge list ext-jwt-signers -j`.
         if: {text: [issuer, audience]}
     steps:
       - do: Re-authenticate to get a token signed with the current key.
-      - do: If the error persists, make the external JWT signer's issuer and audience match the identity provider's.
-        command: ziti edge list ext-jwt-signers
+      - do: If every token from the identity provider fails, correct the external JWT signer's issuer or audience.
+        command: ziti edge list ext-jwt-signers -j
+        warning: if others authenticate through this signer, changing its issuer or audience locks them out.
+        if: {not-text: [token is unverifiable, token is malformed]}
 
   - id: token-signed-with-another-key
     summary: token signature is invalid

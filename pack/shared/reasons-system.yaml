@@ -30,12 +30,12 @@ reasons:
         command: sudo namei -l {.path}; systemctl show {.unit|the name of its systemd unit} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
         if: {not-text: [listen tcp, listen udp]}
-      - do: If a file has the wrong owner, transfer it to the service account.
-        command: 'sudo chown {.user|the username}: {.path}'
+      - do: If a file has the wrong owner, give it the owner of the service's data directory.
+        command: sudo chown --reference={.datadir|the data directory}/ {.path}
         run-on: '{.at|the affected host}'
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
-        if: {not-text: [listen tcp, listen udp, dial tcp]}
+        if: {not-text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
@@ -63,7 +63,7 @@ reasons:
         check: run `docker inspect CONTAINER`.
     steps:
       - do: List the directory, and check the service's working directory.
-        command: sudo ls -la {.dir|the directory}; systemctl show {.unit|the name of its systemd unit} -p WorkingDirectory
+        command: sudo ls -laH {.dir|the directory}; systemctl show {.unit|the name of its systemd unit} -p WorkingDirectory
         run-on: '{.at|the affected host}'
       - do: If the file is elsewhere, put its absolute path in the configuration.
         run-on: '{.at|the affected host}'
@@ -116,7 +116,7 @@ reasons:
       - do: Check for a second instance.
         command: pgrep -af ziti
         run-on: '{.at|the affected host}'
-      - do: If the file is an identity file and is not empty, use it; enrollment has already succeeded.
+      - do: If it is a nonempty identity file from an earlier enrollment of the same identity, use it.
       - do: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
         run-on: '{.at|the affected host}'
@@ -185,7 +185,7 @@ reasons:
         check: run `df -i PATH`.
     steps:
       - do: Find the full file system and its largest directories.
-        command: df -h {.path}; df -i {.path}; sudo du -xh --max-depth=2 {.dir|the directory} | sort -h | tail -15
+        command: df -h {.path}; df -i {.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
         run-on: '{.at|the affected host}'
       - do: Free space by trimming old logs and moving old database snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
@@ -252,7 +252,7 @@ reasons:
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
       - do: Copy its data to a healthy disk.
-        command: sudo cp -a {.datadir|the data directory} {.other-disk}/
+        command: sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: do not repair the file system before making this copy; a repair can delete corrupt files.
       - do: >-
@@ -298,7 +298,7 @@ reasons:
       - could not enable file watching%sno space left on device
     meaning: The kernel limits the inotify instances and watches of each user.
     steps:
-      - do: Confirm that the inotify limits have been raised.
+      - do: Check the inotify limits, and raise them with `sysctl -w`.
         command: sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches
         run-on: '{.at|the affected host}'
 
@@ -343,11 +343,11 @@ reasons:
     meaning: A datagram exceeded the maximum size and was dropped. The connection is still open.
     causes:
       - cause: A VPN has reduced the path MTU.
-        check: run `ping -M do -s 1400 HOST`.
+        check: run `ping -M do -s 1472 HOST`.
       - cause: An application is sending oversized datagrams.
         check: only one service is affected.
     steps:
-      - do: Find the largest packet that gets through, working down from 1400 bytes.
-        command: ping -M do -s 1400 {.host}
+      - do: Find the largest packet that gets through, working down from 1472 bytes.
+        command: ping -M do -s 1472 {.host}
         run-on: '{.at|the affected host}'
       - do: Configure the application to send smaller datagrams.

@@ -21,8 +21,8 @@ reasons:
       - cause: The chain file starts with a different certificate, such as the CA.
         check: the leaf certificate must come first.
     steps:
-      - do: Compare the public key hashes, which must be identical.
-        command: openssl x509 -noout -pubkey -in {.cert|the certificate} | sha256sum; openssl pkey -pubout -in {.key} | sha256sum
+      - do: Compare the public keys, which must be identical.
+        command: sudo openssl x509 -noout -pubkey -in {.cert|the certificate}; sudo openssl pkey -pubout -in {.key}
         run-on: the host that owns the key pair
       - do: If they differ, restore the matching file from a backup or the last renewal, and restart the process.
         run-on: the host that owns the key pair
@@ -203,7 +203,7 @@ reasons:
         check: '`head -1 KEY` must not show `ENCRYPTED`.'
       - cause: The certificate and key paths are swapped.
         check: run `head -1` on both files.
-      - cause: The path has a scheme other than `file:`, `pem:` or a built-in engine.
+      - cause: The certificate setting is not a file path or a `file:` URL.
         if: {text: [location scheme not supported]}
       - cause: The `identity` section names a certificate but no key.
         if: {text: [key specified for identity]}

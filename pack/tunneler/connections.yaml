@@ -181,8 +181,10 @@ signatures:
         command: ziti edge list config services {.config|the config name}
       - do: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
         command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config. Back it up first with `ziti edge show config CONFIG > CONFIG.json`.
-      - do: If names stopped resolving after one of the services was removed, restart the tunneler.
+        warning: >-
+          the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config,
+          so back it up first with `ziti edge show config CONFIG > CONFIG.json`.
+      - do: Restart every tunneler that logged this message to register the wildcard again.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -231,7 +233,7 @@ signatures:
       One of the service's configs, such as `intercept.v1` or `host.v1`, contains a value that this tunneler cannot
       parse.
     causes:
-      - cause: The field named in the message has the wrong type, such as a string for a port.
+      - cause: The field named in the message has a value that the schema allows, such as the invalid duration `1d12h`.
         check: run `ziti edge list service configs SERVICE -j`.
       - cause: The config was written for a newer tunneler version.
     steps:
