@@ -15,6 +15,7 @@ signatures:
       - invalid resolver configuration '%s'. must be 'file://' or 'udp://' URL # tunnel/dns/server.go
       - dns server stopped prematurely # tunnel/dns/dns_linux.go
       - 'failed to parse resolver configuration ''%s'': %s' # tunnel/dns/server.go
+    unless: [{msg: failed to start DNS resolver, level: fatal}] # ziti tunnel; see tunnel-cannot-start
     capture: [error]
     harmless:
       - {after: [router-hosts-only], within: 1m}
@@ -182,7 +183,15 @@ signatures:
     steps:
       - do: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
         run-on: the tunneler's host
+        if: {not-text: [read-only file system]}
+      - do: >-
+          Make the file writable by the tunneler's user only, and add it to `ReadWritePaths=` under `[Service]`. In a
+          container, mount it read-write.
+        command: sudo systemctl edit ziti-router
+        run-on: the tunneler's host (paths are for a packaged router)
+        if: {text: [read-only file system]}
       - do: Restart the tunneler.
+        always: true
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

@@ -95,7 +95,7 @@ signatures:
       - cause: The config sets `forwardAddress`, `forwardPort` or `forwardProtocol` with an empty allow list.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [zero-lengh, zero-length]}
-      - cause: A value has the wrong type, such as a string for a port.
+      - cause: The value that `error` names is malformed, such as the duration `1m30` instead of `1m30s`.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [unable to decode]}
       - cause: A `from` or `to` value in `forwardAddressTranslations` is not an IP address.
@@ -209,15 +209,17 @@ signatures:
     causes:
       - cause: >-
           A health check action is not one of `mark healthy`, `mark unhealthy`, `send event`, `increase cost N` or
-          `decrease cost N`.
+          `decrease cost N`, with N from 1 to 65535.
         check: run `ziti edge list service configs SERVICE -j`.
-        confirmed-by: [invalid health check action]
+        if: {text: [invalid health check action, invalid action]}
+      - cause: A health check has an invalid value, such as a malformed `url`.
+        if: {not-text: [invalid health check action, invalid action]}
     steps:
       - do: Inspect `portChecks` and `httpChecks` in the service's host config.
         command: ziti edge list service configs '{service}' -j
       - do: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the action and apply the file; the tunneler picks up the change automatically.
+      - do: Correct the check and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
     see-also: >-

@@ -183,12 +183,13 @@ signatures:
       - do: Compare the size of the range with the number of hostnames in use.
         command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: 'Enlarge `dnsSvcIpRange`, or use `resolver: udp://ADDRESS:53` for wildcards, then restart the tunneler.'
+      - do: If the range is full, enlarge `dnsSvcIpRange`. For a `file://` resolver, replace wildcards with hostnames.
+        run-on: the tunneler's host
+        warning: choose an unused range; real hosts inside it become unreachable.
+      - do: If you changed the range, restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
-        warning: >-
-          restarting drops every connection through the tunneler and, on a router, those of its other clients. Choose
-          an unused range; real hosts inside it become unreachable.
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: >-
       This error is wrapped in `failed to intercept service`. Wildcard names get an address on their first query; if
       none is left, the query is REFUSED and nothing is logged.
@@ -270,6 +271,7 @@ signatures:
       - do: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
         if: {text: [permission denied]}
       - do: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
+        warning: anyone who can reach that address can use the service without an identity.
         if: {text: [unable to resolve binding]}
       - do: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
         if: {text: [unexpected proxy protocol]}
@@ -281,7 +283,7 @@ signatures:
         warning: >-
           applications that use the old port will fail until they are updated. Do not stop another process until you
           know what depends on it.
-      - do: If you did not change the service's config, restart the tunneler to retry.
+      - do: Restart the tunneler, unless you changed the service's config. `ziti tunnel proxy` always needs a restart.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

@@ -10,6 +10,7 @@ signatures:
     operation: start a tunneler
     texts:
       - {text: failed to start DNS resolver, file: ziti/tunnel/root.go, level: fatal} # from 0.31.1
+      - {text: 'dns server failed to start: %s', file: ziti/tunnel/root.go, level: fatal} # tunnel/dns/dns_linux.go
     capture: [error]
     meaning: The tunneler exited because it could not start its DNS resolver.
     causes:
@@ -20,6 +21,8 @@ signatures:
         check: run `id`.
         if: {text: [permission denied, operation not permitted]}
     steps:
+      - do: Correct the option that the error names. `--resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
+        if: {text: [resolver configuration, upstream, unanswerable]}
       - do: Find the process that is using port 53.
         command: '@show-port 53'
         run-on: the tunneler's host
@@ -46,7 +49,10 @@ signatures:
         command: ziti tunnel host -i {.identity}.json
         run-on: the tunneler's host
         warning: '`proxy` listens on all interfaces, so anyone who can reach its ports can use those services.'
-    see-also: For other resolver failures, see `tunnel-dns-server-not-started`.
+    see-also: For a router's built-in tunneler, see `tunnel-dns-server-not-started`.
+    samples:
+      match:
+        - '{"error":"dns server failed to start: listen udp 127.0.0.1:53: bind: address already in use","file":"github.com/openziti/ziti/ziti/tunnel/root.go:161","level":"fatal","msg":"failed to start DNS resolver"}'
 
   - id: tunnel-without-interception
     title: Tunneler failed to initialize an interceptor
@@ -86,6 +92,7 @@ signatures:
         if: {text: ['netlink receive: operation not permitted']}
       - cause: In a container, the process is not root or is missing NET_ADMIN.
         check: run `docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' CONTAINER`.
+        if: {not-text: [lanIf, fork/exec, executable file not found]}
       - cause: The range was added, but iptables or `lanIf` setup failed.
         check: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.
         if: {text: [iptables, lanIf]}

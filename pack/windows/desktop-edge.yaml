@@ -149,7 +149,7 @@ signatures:
     meaning: The Service Control Manager returned the Windows error code shown.
     causes:
       - cause: The console is not running as administrator.
-        if: {text: [5]}
+        if: {text: ['failed (5)']}
       - cause: The service already exists.
         if: {text: [1073]}
       - cause: The service is marked for deletion; close any open Services windows.
@@ -174,8 +174,8 @@ signatures:
       - Timeout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error when closing the %s! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
     meaning: >-
-      The monitor could not stop the tunneler within 30 seconds, or failed to kill it or the UI. This blocks updates,
-      which Desktop Edge 2.1 and earlier retry repeatedly.
+      The monitor could not stop the tunneler within 30 seconds, or failed to kill it or the UI. In Desktop Edge 2.1
+      and earlier, this blocks the update, which is retried repeatedly.
     causes:
       - cause: The tunneler is hung.
         check: its log has stopped.
@@ -283,8 +283,8 @@ signatures:
     steps:
       - do: Open Ziti Desktop Edge from the Start menu.
         run-on: the client
-      - do: Find the directory that contains ZitiDesktopEdge.exe.
-        command: Get-ChildItem 'C:\Program Files (x86)\NetFoundry*' -Recurse -Filter ZitiDesktopEdge.exe
+      - do: Find the directory that is in use.
+        command: sc.exe qc ziti
         run-on: the client (PowerShell)
       - do: If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
         run-on: the client
@@ -323,12 +323,13 @@ signatures:
         if: {text: [JWT is invalid]}
       - cause: The token has expired or was already used.
         check: read the tunneler service's log at that time.
+        if: {not-text: [JWT is invalid]}
     steps:
       - do: Get a one-time token (OTT) enrollment JWT for the identity, and select that file.
         if: {text: [JWT is invalid]}
       - do: Find the controller's response in the tunneler's log.
         run-on: the client
-      - do: Ask the network administrator for a new enrollment token.
+      - do: If the token has expired or was used, ask the network administrator for a new one.
 
   - id: windows-address-not-reached
     title: Ziti Desktop Edge cannot reach the controller URL

@@ -132,6 +132,7 @@ signatures:
       - do: If you run the instance, set `ZROK2_ADMIN_TOKEN` and create the account directly.
         command: zrok2 admin create account {.email} {.password}
         run-on: the zrok controller's host
+        warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
 
   - id: zrok-target-not-readable
     title: zrok share target is missing or invalid
@@ -376,7 +377,6 @@ signatures:
         command: zrok2 agent status
         run-on: the zrok host
       - do: >-
-          If it is not, release it with `zrok2 agent release share` or `zrok2 agent release access`, then recreate it.
-          Otherwise, the agent keeps retrying and can start a duplicate.
+          If it is not, fix the logged error. To stop the retries, pass the ID in the status's token column to `zrok2
+          agent release share` or `zrok2 agent release access`.
         run-on: the zrok host
-        warning: unless its name is reserved, the share gets a new address and existing links stop working.

@@ -132,8 +132,7 @@ signatures:
     operation: start a controller
     texts:
       - expected 1 zrok proxy config type, found '%s' # zrok/controller/startup.go
-    meaning: >-
-      The zrok controller requires exactly one `zrok.proxy.v1` config type, and cannot start with none or several.
+    meaning: The zrok controller cannot start without the `zrok.proxy.v1` config type.
     causes:
       - cause: '`zrok admin bootstrap` has never been run against this network.'
       - cause: The OpenZiti network was rebuilt, but zrok still has its old data.
@@ -141,9 +140,12 @@ signatures:
     steps:
       - do: Confirm that this is the intended network and check for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
-      - do: If it is missing, bootstrap zrok (use `zrok2` in 2.0 and later). This does not recover earlier shares.
+      - do: If it is missing, bootstrap zrok as the user who runs it (use `zrok2` in 2.0 and later).
         command: zrok admin bootstrap {.ctrl|the zrok controller configuration}
         run-on: the zrok controller's host
+      - do: >-
+          If the network was rebuilt, recreate the public frontend with the newly logged ID, and enable each environment
+          again. Earlier shares are not recovered.
 
   - id: zrok-public-frontend-missing
     title: zrok has no public frontend configured
@@ -157,9 +159,12 @@ signatures:
     harmless-note: This is expected on the first `zrok admin bootstrap`.
     meaning: Public shares have no URL until a frontend is defined. Private shares work.
     steps:
-      - do: Create the frontend with `zrok admin create frontend`, using the logged ID and your own domain.
+      - do: >-
+          Run `zrok admin create frontend` with the logged ID and your own domain, or `zrok admin update frontend` if
+          an entry was found.
         run-on: the zrok controller's host
-      - do: In 2.x, also create a namespace for the domain and map it to the frontend.
+        warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
+      - do: In 2.x, add `--dynamic` for a `dynamicProxy` frontend, then create a namespace and map it to the frontend.
 
   - id: zrok-cannot-use-openziti
     title: zrok controller's OpenZiti management API request failed
@@ -199,7 +204,7 @@ signatures:
       - do: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
         run-on: the zrok controller's host
-      - do: Correct `api_endpoint`, `username` or `password` in the `ziti` section, and restart the zrok controller.
+      - do: If the login fails, correct the `ziti` section, and restart the zrok controller.
         if: {not-text: [NOT_FOUND]}
       - do: If the network was rebuilt, bootstrap zrok again (`zrok-not-bootstrapped`) and re-enable each environment.
         if: {text: [NOT_FOUND]}
@@ -263,6 +268,7 @@ signatures:
       - do: Create accounts manually until email works, with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
         command: zrok admin create account {.email|the email address} {.password|a password}
         run-on: the zrok controller's host
+        warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
 
   - id: zrok-login-refused
     title: 'zrok console login failed: password mismatch'
@@ -295,10 +301,16 @@ signatures:
       An account has reached a limit. For `cannot access limited share`, that is the share's owner, not the logged user.
     steps:
       - do: List the account's shares and environments.
+        always: true
         command: zrok overview
         run-on: the account owner's host
-      - do: Delete the unused ones, or wait for the limit's period to end.
-      - do: If the limit is too low, raise it in the `limits` section and restart the zrok controller.
+      - do: Delete unused environments.
+        warning: deleting an environment removes all of its shares.
+        if: {text: [limits error]}
+      - do: Close unused accesses to the share or, for a bandwidth limit, wait for its period to end.
+        if: {text: [limited share]}
+      - do: If the limit is too low, raise it in the account's limit class, or in `limits` and restart the controller.
+        always: true
         run-on: the zrok controller's host
 
   - id: zrok-command-failed
@@ -379,9 +391,8 @@ signatures:
       - cause: The mode is mistyped, or the target is missing, invalid or not needed.
     steps:
       - do: >-
-          Create a private share with your backend mode (use `zrok` in 1.x), which users open with `zrok access
-          private`.
-        command: zrok2 share private --backend-mode tcpTunnel {.target|the address of the server, such as 127.0.0.1:25565}
+          Repeat your command with `share private` instead of `share public`. Users open the share with `zrok2 access
+          private` (`zrok` in 1.x).
         run-on: the zrok host
         if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
       - do: Remove `--backend-mode`; the existing share already has one.
@@ -511,7 +522,7 @@ signatures:
       - 'oauth server error: %s' # zrok/endpoints/dynamicProxy/authOauthRouter.go
     meaning: The frontend keeps running, but visitors cannot log in to shares that require OAuth.
     steps:
-      - do: Set `oauth.bind_address` to a free port on a local address.
+      - do: Free the port, or change `oauth.bind_address` and point `oauth.endpoint_url` or its reverse proxy there.
         run-on: the zrok frontend's host
       - do: Restart the frontend, which does not retry automatically.
         run-on: the zrok frontend's host
