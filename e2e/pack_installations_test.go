@@ -26,6 +26,8 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 	for _, c := range []struct{ in, command, want string }{
 		{"package", "sudo systemctl restart ziti-router", "sudo systemctl restart ziti-router"},
 		{"package", "@cluster list", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list --app-type controller`},
+		{"package", "@agent stack > dump.txt", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent stack > dump.txt`},
+		{"package", "@agent stats -t router", "ziti agent stats -t router"},
 		{"compose", "sudo systemctl restart ziti-router", "docker compose restart ziti-router"},
 		{"compose", "@log-recent ziti-router 10m | grep 'a; b'", "docker compose logs --since 10m ziti-router 2>&1 | grep 'a; b'"},
 		{"compose", "@list-data ziti-router", "docker compose exec ziti-router ls -la /ziti-router/"},

@@ -148,6 +148,15 @@ func TestPackCommands_AgentSelectsTheController(t *testing.T) {
 	}
 }
 
+// With the 1.x package, "@agent stack" runs in the controller's mount namespace, where it cannot reach a router.
+func TestPackCommands_StackDumpIsOfTheController(t *testing.T) {
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		if strings.HasPrefix(c.command, "ziti agent stack") && strings.Contains(c.step.Do+c.command, "router") {
+			t.Errorf("%s: %q has the command %s", c.ruleID, c.step.Do, c.command)
+		}
+	}
+}
+
 // Limiting steps to versions must not remove the step for which a procedure exists.
 func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 	pack := builtInPack(t)

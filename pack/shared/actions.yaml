@@ -217,11 +217,14 @@ actions:
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent list'}
       - {in: windows, command: 'ziti agent list'}
 
+  # Routers have an agent too, so only the subcommands that the pack sends to controllers alone enter the 1.x namespace.
   - name: agent
     args: [...args]
     command: 'ziti agent {args}'
     also: [windows, macos]
     forms:
+      - {in: package, versions: "<2.0", first: cluster, command: 'sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent {args}'}
+      - {in: package, versions: "<2.0", first: stack, command: 'sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent {args}'}
       - {in: docker, command: '{tool} exec {container|the container name} ziti agent {args}'}
       - {in: kubernetes, versions: "<1.6.8", clustered: true, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent {args} --tcp-addr 127.0.0.1:10001'}
       - {in: kubernetes, clustered: true, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent {args} --app-addr tcp:127.0.0.1:10001'}

@@ -574,14 +574,16 @@ recipes:
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: package}
-      - do: With Docker, set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates.
+      - do: >-
+          With Docker, set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates. If
+          you change it, restart with `docker compose up -d`.
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: docker}
       - do: >-
           For a standalone controller on the 1.x package, or the image from 1.6.6, set `ZITI_BOOTSTRAP` and
           `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
-          Older images never renew them.
+          Restart a changed container with `docker compose up -d`. Older images never renew them.
         run-on: '{node|the affected host}'
         warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
         versions: <2.0
@@ -605,7 +607,8 @@ recipes:
       - do: >-
           If the image or package issued the old certificates, turn off its renewal, which would overwrite yours. Set
           `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or disable ziti-controller-cert-renewal.timer
-          for the 2.0 package.
+          for the 2.0 package. For a container, run `docker compose up -d` in place of the next restart, which would
+          keep the old value.
         run-on: the controller's host
         warning: >-
           you must then renew the certificates yourself within a year, or peers and clients will reject the
@@ -613,28 +616,35 @@ recipes:
 
   - id: recipe-controller-certificate
     title: Reissue a controller's certificates
-    summary: Issue new server and client certificates from the same CA, install them and restart the controller.
+    summary: Issue new server and client certificates, install them and restart the controller.
     requires:
       - With Helm, cert-manager owns the certificates, so use `zlog rules show recipe-renew-certificates` instead.
-      - Locate the CA that signed the current certificate, including its private key.
+      - >-
+        Locate the CA and its private key. Use the current CA, or the cluster's if this controller has the wrong one.
+        Its `keys` directory needs the controller's keys; replace a lost one with `ziti pki create key`.
       - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
+      - If an `identity` under `web` names other files, reissue those too, from their own CA.
     steps:
       - do: Back up the current certificates.
         command: ': "${CLIENT_CERT:?the identity.cert path}" "${CERT:?the identity.server_cert path}" && sudo cp -an "$CERT" "$CERT.old" && sudo cp -an "$CLIENT_CERT" "$CLIENT_CERT.old"'
         run-on: '{node|the affected host}'
+      # The controller's ID is the common name of identity.cert, which may be this certificate.
       - do: >-
-          Reissue the server certificate with the same CA, SANs and SPIFFE ID. Set `IP_ADDRESSES` if it has IP SANs, and
-          omit `--spiffe-id` from both commands if it has no SPIFFE ID.
-        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
+          Reissue the server certificate with its current SANs and any missing ones, listing IP SANs in `IP_ADDRESSES`.
+          If the CA has no trust domain, give `--spiffe-id` the full URI (CLI 1.6 or later). Omit that flag only for a
+          standalone controller that needs no SPIFFE ID.
+        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${KEY_NAME:?the name of the server key}" --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|its ID in the member list (any name if standalone)} --allow-overwrite
         run-on: the host that holds the CA
         warning: >-
-          peers will reject a certificate with a new CA or a different SPIFFE ID. This overwrites any server.cert and
-          server.chain.pem under that CA, so back them up first.
-      - do: If `identity.cert` is a separate file, reissue that client certificate too.
-        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --client-file client --client-name {id|the ID shown by ziti agent cluster list} --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
+          peers reject a CA that they do not trust, and a member whose ID changes. This overwrites any server.key,
+          server.cert and server.chain.pem under that CA, so back them up first.
+      - do: If `identity.cert` is a separate file, reissue that client certificate with the same `--spiffe-id`.
+        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file client --client-name {id|its ID in the member list (any name if standalone)} --spiffe-id controller/{id|its ID in the member list (any name if standalone)} --allow-overwrite
         run-on: the host that holds the CA
-        warning: this overwrites any client.cert and client.chain.pem under that CA, so back them up first.
-      - do: Replace each old certificate with the new full chain file, keeping its owner.
+        warning: this overwrites any client.key, client.cert and client.chain.pem under that CA, so back them up first.
+      - do: >-
+          Replace each old certificate with the new full chain file, keeping its owner, and install any new key. If the
+          CA changed, add its root to `identity.ca`.
         run-on: '{node|the affected host}'
       - recipe: recipe-keep-certificates
       - do: Restart the controller.
