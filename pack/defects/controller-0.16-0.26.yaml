@@ -56,7 +56,8 @@ signatures:
       The CA's external ID claim has no location, so authenticating or enrolling with one of its certificates panics
       the API handler.
     steps:
-      - do: Set the location in the CA's `externalIdClaim`.
+      - do: Upgrade the controller to 0.26.9 or later. Complete the claim only if the CA is meant to use external IDs.
+        warning: a working claim locks out every device of the CA whose identity does not have the matching external ID.
 
   - id: defect-fabric-463
     title: Controller panics on a dial to an unknown instance ID
@@ -85,7 +86,9 @@ signatures:
       The controller rejects every dial when one terminator's router is offline, even though other terminators are
       available. The error is legitimate if all of the service's routers are offline.
     steps:
-      - do: Find the offline router with `ziti fabric list terminators` and start it.
+      - do: >-
+          Find the service's routers with `ziti fabric list terminators`, and start the one that `ziti fabric list
+          routers` shows as offline.
 
   - id: defect-fabric-446
     title: Controller logs a spurious route status error for every circuit

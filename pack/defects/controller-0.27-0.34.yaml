@@ -27,10 +27,10 @@ signatures:
       - edge/controller/config.CalculateCaPems
     bug: {issue: openziti/edge#1543, fixed: [0.29.0], since: '0.20.0'}
     meaning: >-
-      Any content after the last certificate, even a blank line, causes an infinite loop, usually at startup. The loop
+      Any content after the last PEM block, even a blank line, causes an infinite loop, usually at startup. The loop
       is visible in a goroutine dump.
     steps:
-      - do: Remove everything after the last certificate in each configured CA file, including blank lines.
+      - do: Remove everything after the last `-----END` line in each configured CA file, including blank lines.
 
   - id: defect-fabric-738
     title: Route timeout is misreported as connection refused
@@ -44,7 +44,9 @@ signatures:
       The controller logs `ROUTER_ERR_CONN_REFUSED` when a router times out during circuit creation. A real refusal by
       the destination has the same code.
     steps:
-      - do: Check for an overloaded router or a slow control channel before investigating the destination.
+      - do: >-
+          Check the terminating router's log for `connection refused`, which means that the destination did refuse.
+          Otherwise, look for an overloaded router or a slow control channel.
 
   - id: defect-ziti-1911
     title: Clustered controller panics at first startup

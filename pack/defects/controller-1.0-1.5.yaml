@@ -212,8 +212,9 @@ signatures:
     steps:
       - do: Correct the `db:` path.
       - do: >-
-          If an empty cluster has already started, back up the old database and import it with `ziti agent controller
-          init-from-db PATH`, which overwrites everything in the cluster.
+          If an empty cluster has already started (1.1.0 and earlier), back up the old database and import it with `ziti
+          agent controller init-from-db PATH`.
+        warning: the import overwrites everything in the cluster.
 
   - id: defect-ziti-1931
     title: 'HA controllers intermittently reject tokens: invalid kid'
@@ -227,3 +228,4 @@ signatures:
       The token was signed by a peer that this controller has not connected to yet, so the signing key is unknown.
     steps:
       - do: Re-authenticate, or restart the controllers one at a time.
+        warning: restarting interrupts logins and new dials through each controller.

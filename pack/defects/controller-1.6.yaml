@@ -92,7 +92,12 @@ signatures:
       The CA's external ID claim has an incompatible matcher and parser, so authenticating or enrolling with one of
       its certificates panics the API handler.
     steps:
-      - do: Correct the CA's `externalIdClaim`.
+      - do: >-
+          Correct the CA's `externalIdClaim`. To use fingerprints instead, run `ziti edge update ca NAME
+          --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
+        warning: >-
+          with a working claim, devices authenticate only by external ID, so set it on each of the CA's identities
+          first. Without a claim, only enrolled certificates are accepted.
 
   - id: defect-ziti-3658
     title: 'Controller cannot join the cluster: hello message too big'
@@ -127,6 +132,7 @@ signatures:
       - do: >-
           Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
           upgrade.
+        warning: stopping drops all connections through this router.
 
   - id: defect-ziti-3241-2
     title: Controller panics when a router disconnects right after connecting
@@ -142,6 +148,7 @@ signatures:
       - do: >-
           Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
           upgrade.
+        warning: stopping drops all connections through this router.
 
   - id: defect-ziti-3245
     title: Controller panics validating a revoked identity's token

@@ -34,6 +34,7 @@ signatures:
       - do: >-
           Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
           `ziti-controller-cert-renewal` run.
+        warning: restarting interrupts logins and new dials through each controller.
 
   - id: defect-ziti-4196
     title: Controller ignores a router's links after a fast reconnect
@@ -120,12 +121,12 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the controller is running skips creating its system user. The
       service cannot start, but its data is intact.
     steps:
-      - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
-        command: sudo apt install --reinstall openziti-controller
+      - do: Rerun the package's setup, which creates the user. On an RPM host, use `dnf reinstall`.
+        command: sudo dpkg --configure openziti-controller || sudo apt install --reinstall openziti-controller
         run-on: the controller's host
         warning: >-
-          decline if prompted to configure the service; setup would create a new network. This also installs any newer
-          version, and a cluster is read-only while its versions differ.
+          decline if prompted to configure the service; setup would create a new network. Reinstalling also installs
+          any newer version, and a cluster is read-only while its versions differ.
       - do: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
@@ -143,7 +144,9 @@ signatures:
       The `ctrl` section has `options` but no `advertiseAddress`. An empty `db` or `dataDir` causes the same stack
       trace.
     steps:
-      - do: Set `ctrl.options.advertiseAddress` to an address in the certificate's SANs.
+      - do: >-
+          Set `ctrl.options.advertiseAddress` to `tls:HOST:PORT`, with a host in the certificate's SANs. If it is
+          already set, fill in the empty `db` or `dataDir`.
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
 
   - id: defect-xweb-32
@@ -395,9 +398,7 @@ signatures:
       message.
     steps:
       - do: >-
-          Raise the limit with `ziti edge update auth-policy NAME --primary-updb-max-attempts N`, or restart the
-          controller to reset the count. Then unlock the identity with a POST to `identities/ID/enable` in the
-          management API; by default, the lockout does not expire.
+          Rule out password guessing, restart the controller to reset the count, and unlock the identity. For the
+          procedure, see `zlog rules show login-locked-after-failures`.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-      - do: Restore the previous limit after upgrading.
