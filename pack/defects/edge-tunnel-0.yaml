@@ -171,8 +171,8 @@ signatures:
       never registered.
     steps:
       - do: >-
-          Until you upgrade, register the tunneler's nameserver (100.64.0.2 by default) with `systemd-resolve
-          --interface={link|TUN} --set-dns=100.64.0.2`.
+          Until you upgrade, register the tunneler's nameserver (100.64.0.2 by default) after each startup with
+          `systemd-resolve --interface={link|TUN} --set-dns=100.64.0.2`.
 
   - id: defect-ziti-sdk-c-475
     title: Tunneler hangs at 100% CPU after a service config change
@@ -209,9 +209,10 @@ signatures:
     texts:
       - failed to get session for service
     bug: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], conclusive: false}
-    meaning: The tunneler fails to get a session for the service and never retries. Fixed versions retry.
+    meaning: >-
+      The tunneler fails to get a Bind session and never retries. A dial that cannot get a session logs the same error.
     steps:
-      - do: Restart the hosting tunneler.
+      - do: Restart the hosting tunneler if the service has no terminators.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-504
@@ -234,14 +235,14 @@ signatures:
     program: edge-tunnel
     texts:
       - Invalid prefix for given prefix length
-    bug: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.11]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.11], conclusive: false}
     meaning: >-
-      On Linux, `ip route add` rejects a range with host bits set, such as 100.64.0.1/10, so intercepted traffic never
-      reaches the tunneler.
+      On Linux, `ip route add` rejects a range with host bits set, such as a DNS range of 100.64.0.1/10, so its traffic
+      never reaches the tunneler. Such a range in an intercept config causes the same error in any version.
     steps:
       - do: >-
-          Run `ip route add 100.64.0.0/10 dev TUN` with the tunneler's interface, or pass a network address to
-          `--dns-ip-range`.
+          Use a network address, such as 100.64.0.0/10, in `--dns-ip-range` or the intercept config, whichever is at
+          fault.
 
   - id: defect-ziti-tunnel-sdk-c-472
     title: Tunneler crashes on a malformed DNS query
@@ -251,8 +252,9 @@ signatures:
     panic: Segmentation fault
     texts:
       - failed to parse DNS message
-    bug: {issue: openziti/ziti-tunnel-sdk-c#472, fixed: [0.19.9]}
-    meaning: An application sent non-DNS data to the tunneler's nameserver.
+    bug: {issue: openziti/ziti-tunnel-sdk-c#472, fixed: [0.19.9], conclusive: false}
+    meaning: >-
+      An application sent non-DNS data to the tunneler's nameserver. Fixed versions log the same error and continue.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
 
@@ -280,7 +282,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#454, fixed: [0.19.3], since: '0.19.2'}
     meaning: '`ziti-edge-tunnel run-host -i` segfaults before logging anything.'
     steps:
-      - do: "Pass the identity's directory instead: `--identity-dir DIR`."
+      - do: Upgrade to ziti-edge-tunnel 0.19.3 or later.
 
   - id: defect-ziti-tunnel-sdk-c-821
     title: Tunneler crashes when adding an identity without --identity-dir

@@ -11,10 +11,10 @@ signatures:
       - 'OIDC token refresh failed: '
     bug: {issue: openziti/ziti-sdk-c#843, fixed: [1.5.5], since: '1.2.0', conclusive: false}
     meaning: >-
-      In an HA network, the OIDC token refresh fails on wake and the tunneler abandons the API session without
-      creating a new one.
+      In an HA network, the OIDC token refresh fails on wake and the tunneler abandons the API session without creating
+      a new one. Any controller outage causes the same message.
     steps:
-      - do: Restart the tunneler.
+      - do: Restart the tunneler if the identity stays offline while the controller is reachable.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-840
@@ -183,7 +183,6 @@ signatures:
       info message, so only `zlog explain` recognizes it.
     steps:
       - do: Restart the tunneler, or reconnect in the app.
-        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1023
     title: Hosting tunneler hangs at 100% CPU while binding a service

@@ -32,7 +32,6 @@ signatures:
     meaning: The crash occurs only while system uptime is under one minute.
     steps:
       - do: Restart the tunneler once the host has been up for a minute.
-        warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1403
     title: Tunneler loses an identity file when saving it fails
@@ -64,7 +63,9 @@ signatures:
       A request that the tunneler sends only once after authenticating failed. Until it re-authenticates, the identity
       can be left without services, routers or posture checks.
     steps:
-      - do: Disable and re-enable the identity, or restart the tunneler.
+      - do: >-
+          If the identity has no services once the controller is reachable, disable and re-enable it, or restart the
+          tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1111
@@ -93,7 +94,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.9.7', conclusive: false}
     meaning: >-
       The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
-      methods indefinitely at 100% CPU.
+      methods indefinitely at 100% CPU. A few messages at startup are harmless.
     steps:
       - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
@@ -119,9 +120,11 @@ signatures:
     texts:
       - failed to update token
     bug: {issue: openziti/ziti-sdk-c#1024, fixed: [1.11.4, 1.14.4], since: '1.2.0', conclusive: false}
-    meaning: The client keeps using the old token, and its connections fail when that token expires.
+    meaning: >-
+      The client keeps using the old token, and its connections fail when that token expires. A dropped router
+      connection causes the same message.
     steps:
-      - do: Restart the tunneler.
+      - do: Restart the tunneler if dials keep failing.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1005
@@ -134,6 +137,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1005, fixed: [1.11.1], since: '1.11.0', conclusive: false}
     meaning: >-
       Disabling or removing an identity that uses legacy authentication, or stopping the tunneler, triggers the crash.
+      Any other double free prints the same message.
     steps:
       - do: Upgrade to ziti-edge-tunnel 1.11.1 or later.
 
@@ -158,9 +162,9 @@ signatures:
       - failed to bind on router
     bug: {issue: openziti/ziti-sdk-c#980, fixed: [1.10.5], conclusive: false}
     meaning: >-
-      The router rejects every attempt, so the service has no terminator there. The message is logged at debug level.
+      The router rejects every attempt, so the service has no terminator there. Any failed bind logs this debug message.
     steps:
-      - do: Restart the hosting tunneler.
+      - do: Restart the hosting tunneler if the terminator is still missing.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-972
@@ -174,10 +178,10 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#972, fixed: [1.10.1], since: '1.9.7', conclusive: false}
     meaning: With OIDC enabled on a controller before 1.4.0, authentication succeeds but all later requests fail.
     steps:
-      - do: Upgrade the tunneler to 1.10.1 or later, or the controller to 1.4.0 or later.
+      - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-sdk-c-1253
-    title: Hosting tunneler's allowedAddresses check is case-sensitive
+    title: Hosting tunneler rejects an address that is not in allowedAddresses
     category: defects
     severity: error
     program: edge-tunnel
@@ -185,10 +189,11 @@ signatures:
       - is not in allowedAddresses
     bug: {issue: openziti/ziti-tunnel-sdk-c#1253, fixed: [1.10.0], conclusive: false}
     meaning: >-
-      The connection is rejected when the requested hostname differs from the allowed one only in case. The error is
-      legitimate if the name is not listed at all.
+      The service's host config does not list the requested address. Affected versions also reject a listed hostname
+      that differs only in case.
     steps:
-      - do: List the hostname in `allowedAddresses` with the capitalization that clients use.
+      - do: If clients should reach the address, add it to `allowedAddresses` exactly as the error shows it.
+        warning: every client of the service can reach whatever you allow here.
 
   - id: defect-ziti-tunnel-sdk-c-1244
     title: Hosting tunneler crashes when it loses a service
@@ -216,7 +221,7 @@ signatures:
       Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15. Healthy logs
       have the same info message, so zlog does not report this bug from a log.
     steps:
-      - do: Upgrade the tunneler to 1.10.1 or later, or the controller to 1.4.0 or later.
+      - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-sdk-c-939
     title: Tunneler crashes when an identity is removed
@@ -255,9 +260,12 @@ signatures:
       - failed to bind on router
       - failed to bind over ch
     bug: {issue: openziti/ziti-sdk-c#861, fixed: [1.6.0], conclusive: false}
-    meaning: The tunneler does not retry a bind that failed during the restarts. The message is logged at debug level.
+    meaning: >-
+      The tunneler does not retry a bind that failed during the restarts. Any failed bind logs this debug message.
     steps:
-      - do: Restart the hosting tunneler. In the future, wait a few minutes between controller restarts.
+      - do: >-
+          Restart the hosting tunneler if terminators are still missing. In the future, wait a few minutes between
+          controller restarts.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-872

@@ -15,6 +15,7 @@ signatures:
     meaning: The panic occurs on the tunneler's first service list request.
     steps:
       - do: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
+        warning: without that listener, the router neither hosts nor intercepts services.
 
   - id: defect-edge-1164
     title: Router panics on a tunneled connection with no remote address
@@ -151,7 +152,8 @@ signatures:
     bug: {issue: openziti/channel#15, fixed: [0.24.10], since: '0.24.5', conclusive: false}
     meaning: Memory use grows steadily. A healthy goroutine dump has one `txer` per open connection.
     steps:
-      - do: Restart the process before it runs out of memory.
+      - do: Restart the router before it runs out of memory.
+        warning: restarting drops all connections through this router.
 
   - id: defect-fabric-297
     title: Router panics on an inbound link at startup
@@ -177,7 +179,9 @@ signatures:
     bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
-      - do: Add `tcp` to `protocols` in the service's intercept config.
+      - do: >-
+          Upgrade the router to 0.24.0 or later. Until then, add `tcp` to `protocols` in the service's intercept config.
+        warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
   - id: defect-fabric-282
     title: Router panics when stopped before reaching a controller
