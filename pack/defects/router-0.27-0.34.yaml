@@ -132,7 +132,7 @@ signatures:
     steps:
       - do: >-
           Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
-          first nameserver.
+          first nameserver. For `permission denied`, grant the router CAP_NET_BIND_SERVICE instead.
 
   - id: defect-ziti-1471
     title: Router links are missing after a controller restart

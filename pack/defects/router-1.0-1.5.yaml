@@ -32,8 +32,8 @@ signatures:
       not report this bug from a log.
     steps:
       - do: >-
-          Upgrade the controller to 1.3.2 or later. Then stop the router, delete the `endpoints` file in its
-          `ctrl.dataDir`, and start it to reload the addresses from its config.
+          Upgrade the controller to 1.3.2 or later. Then stop the router, delete its endpoints file (by default,
+          `endpoints` beside its config), and start it to reload the addresses from its config.
         warning: >-
           stopping drops all connections through this router. Confirm that the addresses in its config are current.
 
@@ -79,7 +79,7 @@ signatures:
       The health check listener's address is not in the router's certificate. Fixed versions log the same message but
       run the checks.
     steps:
-      - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
+      - do: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2845
@@ -95,7 +95,7 @@ signatures:
       The router's certificate is not valid for the health check listener. Fixed versions log the same error but still
       start.
     steps:
-      - do: Set the bind point's `address` under `web` to a SAN, often `localhost`, and start the router.
+      - do: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and start the router.
 
   - id: defect-ziti-2774
     title: Router rejects valid API session certificates
@@ -120,10 +120,11 @@ signatures:
       - failed to start DNS resolver. using dummy resolver
     bug: {issue: openziti/ziti#2482, fixed: [1.2.0], conclusive: false}
     meaning: >-
-      Port 53 is in use, but these modes do not need it. In tproxy mode, the same error means that service names will
-      not resolve.
+      These modes do not need the resolver. In tproxy mode, the same error means that service names will not resolve.
     steps:
-      - do: If the router runs in tproxy mode, free port 53 or correct `resolver`. In other modes, ignore the error.
+      - do: >-
+          If the router runs in tproxy mode, free port 53, grant CAP_NET_BIND_SERVICE or correct `resolver`, as the
+          error requires. In other modes, ignore the error.
 
   - id: defect-ziti-2424
     title: Router reports a valid healthChecks section as invalid

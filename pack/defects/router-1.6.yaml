@@ -283,6 +283,7 @@ signatures:
       The channel closed while dialing an underlay, and the dialer loops indefinitely. A single message is normal.
     steps:
       - do: Restart the affected process.
+        warning: restarting drops all connections through this process.
 
   - id: defect-sdk-golang-754
     title: Router on 32-bit ARM panics when forwarding data

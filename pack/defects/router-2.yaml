@@ -18,6 +18,7 @@ signatures:
       - do: >-
           Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
           `ziti-controller-cert-renewal` run.
+        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-ziti-4348
     title: Process posture check with no signer denies all OIDC clients
@@ -26,6 +27,8 @@ signatures:
     program: router
     texts:
       - 'valid signer not found, given: %v, expected one of: %v'
+    unless: # the check lists a signer, so the denial is genuine
+      - {text: {regex: 'Fingerprints: *\\*"[0-9A-Fa-f]+\\*", given: '}}
     bug: {issue: openziti/ziti#4348, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The router requires an empty signer when a single-process check specifies none. If the check does list signers,
@@ -35,6 +38,9 @@ signatures:
         warning: >-
           copy its OS, path, hashes and attributes, and add the new check to its policies before deleting the old one.
           Without hashes, any binary at that path passes.
+    samples:
+      no-match:
+        - '{"level":"error","msg":"access denied","error":"the state did not match because valid signer not found, given: [ab12], expected one of: [], expected: OsType:\"Windows\" Path:\"a.exe\" Fingerprints:\"cd34\", given: <nil>"}'
 
   - id: defect-ziti-4319
     title: OS posture check with no version denies all devices
@@ -56,10 +62,14 @@ signatures:
     program: router
     texts:
       - 'none of the given values were in the valid values, given: %v, valid: %v'
+    unless: # an OS check fails with the same text
+      - {text: {regex: 'valid values, given: \[[^:\]]*\]'}}
     bug: {issue: openziti/ziti#4320, fixed: [2.0.5, 2.1.0], conclusive: false}
     meaning: >-
-      The router compares `aa:bb:cc` with `aabbcc`, so `ziti-edge-tunnel` and the desktop clients never match. If the
-      logged values are not MAC addresses, this is an ordinary denial.
+      The router compares `aa:bb:cc` with `aabbcc`, so `ziti-edge-tunnel` and the desktop clients never match.
+    samples:
+      no-match:
+        - '{"level":"error","msg":"access denied","error":"none of the given values were in the valid values, given: [Linux], valid: [Windows]"}'
 
   - id: defect-ziti-4260
     title: Router panics on a MAC posture check with no client data
@@ -129,7 +139,7 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
       service cannot start, but its identity is intact.
     steps:
-      - do: Reinstall the package, which creates the user and installs any newer version. On an RPM host, use `dnf reinstall`.
+      - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
         command: sudo apt install --reinstall openziti-router
         run-on: the router's host
       - do: Start the router.
@@ -177,6 +187,7 @@ signatures:
       the controller. `invalid link destination` is normal just after a link closes.
     steps:
       - do: If it persists for one link, restart the controllers one at a time.
+        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-ziti-3778
     title: Router deadlocks on a full data model update
@@ -229,12 +240,16 @@ signatures:
     program: router
     texts:
       - no client certificate presented
+    unless:
+      - {text: OIDC cert PoP failed}
     bug: {issue: openziti/ziti#4202, fixed: [2.1.0], since: '2.0.0'}
     meaning: Every connection fails with `no client certificate presented` after the outer handshake.
     steps:
       - do: >-
           Move non-browser clients to a `tls` listener. On 2.0.x, check release notes after 2.0.3 for
           openziti/ziti#4289.
+    samples:
+      no-match: ['{"level":"warning","msg":"OIDC cert PoP failed: no client certificate presented"}']
 
   - id: defect-channel-246
     title: Failed hello exchanges leak file descriptors
@@ -249,6 +264,7 @@ signatures:
       files` means that the limit is too low for the number of clients.
     steps:
       - do: Fix any recurring dial errors and restart the process. If there are none, raise the open file limit.
+        warning: restarting drops all connections through this process.
 
   - id: defect-ziti-3444
     title: Router panics when OIDC and legacy clients share an identity
@@ -274,7 +290,7 @@ signatures:
     bug: {issue: openziti/ziti#3511, fixed: [2.0.0], since: '1.7.0'}
     meaning: The router cannot resolve `0.0.0.0` as the binding in a `proxy.v1` config.
     steps:
-      - do: Set `binding` to a specific interface name or address.
+      - do: Set `binding` to an interface name. The proxy listens on that interface's first address.
 
   - id: defect-ziti-3337
     title: Router logs a spurious missing forwarder warning

@@ -25,7 +25,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#409, fixed: [0.28.1], since: '0.28.0'}
     meaning: The message repeats, but connections over the router's other address still work.
     steps:
-      - do: Change the router's listener from `ws` to `wss`, or ignore the message.
+      - do: Ignore this message.
 
   - id: defect-sdk-golang-393
     title: Tunneler deadlocks during re-authentication
@@ -79,7 +79,7 @@ signatures:
     bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
     meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
-      - do: Ignore the messages, or set the log level to warning.
+      - do: Ignore these messages.
 
   - id: defect-sdk-golang-155
     title: Tunneler panics after two failed dial attempts
@@ -166,6 +166,7 @@ signatures:
       Hosting tunnelers retry without backoff.
     steps:
       - do: Restart the controllers one at a time, now and after each renewal.
+        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-ziti-3867-2
     title: Tunneler intercepts only one of two services with the same hostname
@@ -283,7 +284,7 @@ signatures:
       An interval or timeout written as a string, such as `5s`, fails to parse. Any other invalid service config value
       causes the same error.
     steps:
-      - do: If the error names a duration, remove the `host.v1` health checks until you upgrade.
+      - do: Until you upgrade, remove the health checks or `listenOptions.connectTimeout`, whichever the error names.
         warning: without health checks, dials still go to a host whose server is down.
 
   - id: defect-ziti-1505

@@ -41,7 +41,7 @@ signatures:
     bug: {issue: openziti/zrok#1032, fixed: [1.1.2], since: '1.1.0'}
     meaning: The frontend dereferences a nil pointer when its config omits `oauth`.
     steps:
-      - do: Upgrade to zrok 1.1.2 or later, or add an `oauth` section.
+      - do: Upgrade to zrok 1.1.2 or later.
 
   - id: defect-zrok-740
     title: zrok share reserved panics without a share token
