@@ -391,3 +391,28 @@ func TestIncidents_OutageThatReturnsOnASchedule(t *testing.T) {
 		t.Fatalf("want %d occurrences of the outage:\n%+v", turns, r.Diagnoses[max(i, 0)].Occurrences)
 	}
 }
+
+// Frequent lines are folded into counts, but never those of two messages of one signature.
+func TestAnswer_FoldedCountsKeepMessagesApart(t *testing.T) {
+	var log strings.Builder
+	start := time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
+	for i := range 1200 {
+		message := "latency timeout after [10s]"
+		if i%3 == 1 {
+			message = "no read traffic on channel since before latency probe was sent, closing channel"
+		}
+		fmt.Fprintf(&log, `{"file":"github.com/openziti/sdk-golang/ziti/ziti.go:1508","level":"error","msg":%q,"time":%q}`+"\n",
+			message, start.Add(time.Duration(i)*time.Second).Format(time.RFC3339))
+	}
+	if _, out, _ := runZlog(t, log.String(), "diagnose"); !strings.Contains(out, "×800") || !strings.Contains(out, "×400") {
+		t.Errorf("want 800 of one message and 400 of the other:\n%s", out)
+	}
+}
+
+func TestNodes_TunnelerThatRestartedIsRunning(t *testing.T) {
+	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "partial-upgrade"))
+	i := slices.IndexFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Name == "turku-app01" })
+	if n := r.Nodes[i]; n.LastState != "running" || n.Starts != 1 {
+		t.Errorf("%+v", n)
+	}
+}

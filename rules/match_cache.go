@@ -33,6 +33,7 @@ type cacheEntry struct {
 type cachedMatch struct {
 	*Signature
 	captures []event.Field
+	wording  int32
 }
 
 // Limits on the number and the length of cached records.
@@ -74,6 +75,7 @@ func (c *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
 	x.key, x.matches = string(c.key), make([]cachedMatch, len(matches))
 	for i := range matches {
 		of := &x.matches[i]
+		of.wording = matches[i].Wording
 		if of.Signature = set.byID[matches[i].Signature]; of.capturesRaw {
 			continue
 		}

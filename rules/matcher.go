@@ -88,7 +88,7 @@ func (m *Matcher) matchRecord(e *event.Event) int {
 		if anyHolds(sig.Unless, e) {
 			continue
 		}
-		n = m.add(sig, e, n)
+		n = m.add(sig, 1+i, e, n)
 	}
 	if isWarningOrUnleveled(e) {
 		n = m.matchTexts(e, n)
@@ -105,7 +105,7 @@ func isWarningOrUnleveled(e *event.Event) bool {
 func (m *Matcher) replayCached(e *event.Event, known []cachedMatch) int {
 	for n := range known {
 		to := m.slot(n)
-		if known[n].capturesRaw {
+		if to.Wording = known[n].wording; known[n].capturesRaw {
 			known[n].fillMatch(e, to)
 			continue
 		}
@@ -124,9 +124,11 @@ func (m *Matcher) slot(n int) *event.Match {
 	return &m.matches[n]
 }
 
-// add stores a match of sig as the nth match and returns the new count.
-func (m *Matcher) add(sig *Signature, e *event.Event, n int) int {
+// add stores a match of sig as the nth match and returns the new count. wording is positive for an alternative,
+// negative for a text, and 0 if it is unknown.
+func (m *Matcher) add(sig *Signature, wording int, e *event.Event, n int) int {
 	sig.fillMatch(e, m.slot(n))
+	m.matches[n].Wording = int32(wording) //nolint:gosec // an index into the rules
 	return n + 1
 }
 
@@ -138,7 +140,7 @@ const InnermostCapture = "innermost"
 // matches so far, and the result is the new number.
 func (m *Matcher) matchTexts(e *event.Event, n int) int {
 	x := m.selectText(e)
-	addOnce := func(signature int) bool {
+	addOnce := func(signature, wording int) bool {
 		sig := m.set.Signatures[signature]
 		if m.testedRaw = m.testedRaw || sig.testsRaw; anyHolds(sig.Unless, e) {
 			return false
@@ -148,19 +150,19 @@ func (m *Matcher) matchTexts(e *event.Event, n int) int {
 				return false
 			}
 		}
-		n = m.add(sig, e, n)
+		n = m.add(sig, wording, e, n)
 		return true
 	}
 	for i := range x.bugs {
 		bug := &x.bugs[i]
-		if addOnce(bug.signature) && x.best.messagePattern != nil && x.wraps(&x.best, bug) {
+		if addOnce(bug.signature, -1-bug.index) && x.best.messagePattern != nil && x.wraps(&x.best, bug) {
 			m.matches[n-1].Captures = append(m.matches[n-1].Captures, event.Field{Key: InnermostCapture, Value: "true"})
 		}
 	}
 	if x.best.messagePattern != nil {
-		addOnce(x.best.signature)
+		addOnce(x.best.signature, -1-x.best.index)
 	} else if cut := m.matchTruncated(e); cut >= 0 {
-		addOnce(cut)
+		addOnce(cut, 0)
 	}
 	return n
 }

@@ -32,6 +32,7 @@ type messageRef struct {
 
 // A messagePattern is a messageRef prepared for matching. It is built when the index first finds it.
 type messagePattern struct {
+	index     int // in messageIndex.all
 	signature int
 	parts     []string
 	size      int  // number of literal characters
@@ -102,7 +103,7 @@ func (m *Matcher) pattern(i int) *messagePattern {
 			m.patterns = map[int]*messagePattern{}
 		}
 		st = m.set.messages().all[i].compile(m.set)
-		m.patterns[i] = st
+		st.index, m.patterns[i] = i, st
 	}
 	return st
 }

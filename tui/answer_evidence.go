@@ -18,7 +18,9 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.EvidenceLine {
 	var rows []summary.EvidenceLine
 	if c.page.showAllEvidence {
 		for _, e := range l.finding.Evidence {
-			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
+			if l == c.root || summary.InOccurrence(l.finding, e.Time) { // an effect may recur in other incidents
+				rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
+			}
 		}
 		return rows
 	}

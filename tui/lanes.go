@@ -12,11 +12,11 @@ func (sym *symbols) stateSymbol(s string) string {
 	switch s {
 	case "leader":
 		return sym.leader
-	case "follower", "up", "running":
+	case "follower", "up", "running", "starting":
 		return sym.follower
 	case "cut":
 		return sym.disconnected
-	case "candidate", "waiting", "starting", "seeking":
+	case "candidate", "waiting", "seeking":
 		return sym.candidate
 	case "stopped", "gone", "down":
 		return sym.down

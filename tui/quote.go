@@ -26,8 +26,12 @@ func wrapKeeping(s, phrase, suffix string, w, lines int) []string {
 	}
 }
 
-// elideKeeping shortens s to w cells. It keeps phrase, and as much of the start and the end of s as fits.
+// elideKeeping shortens s to w cells. It keeps phrase, and as much of the start and the end of s as fits. A plain
+// sentence loses its end instead, because its two ends together could say something else.
 func elideKeeping(s, phrase string, w int) string {
+	if phrase == "" && !strings.Contains(s, ": ") {
+		return truncateWords(s, w)
+	}
 	short, at := elideMiddle(s, w), strings.LastIndex(s, phrase)
 	if at < 0 || strings.Contains(short, phrase) {
 		return short

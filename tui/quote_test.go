@@ -37,3 +37,10 @@ func TestMatchedPhrase_PrefersTheInnermostError(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestElideKeeping_DoesNotJoinTheEndsOfASentence(t *testing.T) {
+	const message = "peer ctrl2 has version v1.6.9, not matching local version v1.6.8, entering read-only mode"
+	if got, want := elideKeeping(message, "", 50), "peer ctrl2 has version v1.6.9, not matching…"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -9,6 +9,7 @@
 package cluster
 
 import (
+	"encoding/binary"
 	"math"
 	"slices"
 	"strings"
@@ -241,6 +242,7 @@ func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldStat
 func (b *Builder) foldKey(m *event.Match, coarse bool) []byte {
 	key := append(b.keyBuf[:0], m.Signature...)
 	if !coarse {
+		key = binary.AppendVarint(key, int64(m.Wording))
 		for _, c := range m.Captures {
 			if !isVolatile(c.Key) {
 				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)

@@ -124,6 +124,10 @@ func (hist *History) finalState(n *Node) string {
 		switch m.Effect {
 		case effect.Started:
 			state = "running"
+		case effect.RouterStarting:
+			if !n.hasController {
+				state = "running"
+			}
 		case effect.Waiting:
 			if state != "leader" && state != "follower" {
 				state = "waiting"

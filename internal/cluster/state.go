@@ -126,7 +126,7 @@ func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Ti
 		case effect.ElectionWon, effect.BecameCandidate:
 			st.Term = cmp.Or(m.Capture("term"), st.Term)
 		case effect.Started:
-			st.Version = cmp.Or(m.Capture("version"), st.Version)
+			st.Term, st.Version = "", cmp.Or(m.Capture("version"), st.Version) // terms pass while it is down
 		}
 		role, why := n.roleAfter(m, st.Role, at)
 		if role == "" {

@@ -30,7 +30,9 @@ type Match struct {
 	Because   []*Match  // for a fact, the matches that it was derived from
 	// Digest is the same for records that differ only in their time, within one process. It is 0 if unknown.
 	Digest uint64 `json:"-"`
-	Seq    int    // order of arrival within the analysis
+	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
+	Wording int32 `json:"-"`
+	Seq     int   // order of arrival within the analysis
 }
 
 // Capture returns the captured value with the given name, or "" if there is none.

@@ -204,7 +204,7 @@ func (c *chart) addRow(row *chartRow) {
 func (c *chart) addLane(lane *diagnosis.Lane) {
 	var bars []chartBar
 	y := c.H + labelHeight
-	for _, layer := range []string{"unseen", "down", "up", "leader", "seeking"} {
+	for _, layer := range []string{"unseen", "up", "leader", "seeking", "down"} { // brief spans go on top
 		for _, s := range lane.Spans {
 			if s.State != layer {
 				continue

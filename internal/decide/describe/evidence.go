@@ -193,13 +193,9 @@ func quoteWithRepeats(c *finding.Candidate, m *event.Match) []diagnosis.Evidence
 		seen[own.Position()] = true
 	}
 	var similar []*event.Match
-	for _, f := range c.Incident.Members {
-		for _, line := range f.Lines {
-			if line.Signature != first.Signature || line.Node != first.Node || seen[line.Position()] {
-				continue
-			}
-			seen[line.Position()] = true
-			similar = append(similar, line)
+	for _, line := range c.Scope.Of(first.Signature) {
+		if line.Node == first.Node && !seen[line.Position()] && isDuring(line, c.Incident) {
+			seen[line.Position()], similar = true, append(similar, line)
 		}
 	}
 	for i, text := range c.Scope.Read(similar...) {
@@ -243,20 +239,46 @@ func noteFrame(d *diagnosis.Diagnosis, sig *rules.Signature) {
 	}
 }
 
-// supportDuringIncident returns the supporting lines of c. A rule may rest on one moment of a long incident, so its
-// nodes' later lines of the same signatures count too.
+// supportDuringIncident returns the supporting lines of c. A finding may rest on part of a long incident, so its nodes'
+// later lines count too: those of a rule's evidence, or the repeats of a signature's lines.
 func supportDuringIncident(c *finding.Candidate) []*event.Match {
-	if c.Kind != finding.Rule || c.Incident == nil {
+	if c.Incident == nil {
 		return c.Supporting
 	}
-	lines := slices.Clone(c.Supporting)
-	for _, id := range c.Rule.Evidence {
-		for _, m := range c.Scope.Of(id) {
-			if slices.Contains(c.Nodes, m.Node) &&
-				m.At.After(c.Incident.From.Time) && !m.At.After(c.Incident.Last.Time) {
-				lines = append(lines, m)
+	later := func(signatures ...string) (lines []*event.Match) {
+		for _, id := range signatures {
+			for _, m := range c.Scope.Of(id) {
+				if slices.Contains(c.Nodes, m.Node) && m.At.After(c.Incident.From.Time) && isDuring(m, c.Incident) {
+					lines = append(lines, m)
+				}
 			}
 		}
+		return lines
 	}
-	return event.Logged(lines...)
+	switch {
+	case c.Kind == finding.Rule:
+		return event.Logged(slices.Concat(c.Supporting, later(c.Rule.Evidence...))...)
+	case c.Kind == finding.Signature && len(c.Incident.Members) > 1:
+		return event.Logged(slices.Concat(c.Supporting, repeatsOf(c, later(c.Signature.ID)))...)
+	}
+	return c.Supporting
+}
+
+// repeatsOf returns those of some lines that have the same message and error as a line of c.
+func repeatsOf(c *finding.Candidate, lines []*event.Match) (repeats []*event.Match) {
+	known := map[lineKind]bool{}
+	for _, text := range c.Scope.Read(c.Lines...) {
+		known[lineKind{phrase: text.Phrase, message: text.Message}] = true
+	}
+	for i, text := range c.Scope.Read(lines...) {
+		if known[lineKind{phrase: text.Phrase, message: text.Message}] {
+			repeats = append(repeats, lines[i])
+		}
+	}
+	return repeats
+}
+
+// isDuring reports whether a line was logged between the first and the last failure of an incident.
+func isDuring(m *event.Match, inc *finding.Incident) bool {
+	return !m.LastAt.Before(inc.From.Time) && !m.At.After(inc.Last.Time)
 }

@@ -61,7 +61,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	rows := silentExits(r, d)
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		if !inOccurrence(d, e.Time) && !inOccurrence(d, onCommonClock(r, e)) {
+		if !InOccurrence(d, e.Time) && !InOccurrence(d, onCommonClock(r, e)) {
 			continue
 		}
 		if strings.HasPrefix(e.Signature, "evidence:") { // a setting, certificate or row, which decides the finding
@@ -158,6 +158,9 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	} else if r.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for
 		l.Weight += keyWeight - 1
 	}
+	if e.Signature == r.d.ID && e.Phrase != "" && strings.Contains(r.d.Error, e.Phrase) { // the headline names it
+		l.Weight += 2
+	}
 	if slices.Contains(r.d.Nodes, e.Node) {
 		l.Weight++
 	}
@@ -196,8 +199,8 @@ func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
 	return e.Time
 }
 
-// inOccurrence reports whether at belongs to the occurrence that d reports, as opposed to an earlier one.
-func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
+// InOccurrence reports whether at belongs to the occurrence that d reports, as opposed to an earlier one.
+func InOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 	end := d.Last
 	for _, o := range d.Occurrences {
 		if o.From.Equal(d.From.Time) && o.Status == diagnosis.Ongoing {
