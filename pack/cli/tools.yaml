@@ -219,7 +219,7 @@ signatures:
         check: run `ziti edge list service-policies`.
     steps:
       - do: Compare the policies' roles with the identity's and service's attributes.
-        command: ziti edge list service-policies
+        command: ziti edge list service-policies 'true limit none'
       - do: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
 
@@ -239,7 +239,7 @@ signatures:
         check: run `ziti edge list edge-routers`.
     steps:
       - do: List the edge router policies.
-        command: ziti edge list edge-router-policies
+        command: ziti edge list edge-router-policies 'true limit none'
       - do: Grant the identity access to the routers it needs. This example grants all of them.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --identity-roles '@{.identity}'
         warning: do not use `#all` if some routers are restricted. Specify role attributes instead.
@@ -255,7 +255,7 @@ signatures:
     meaning: No service edge router policy grants this service a router, so it cannot be dialed or hosted.
     steps:
       - do: List the service edge router policies.
-        command: ziti edge list service-edge-router-policies
+        command: ziti edge list service-edge-router-policies 'true limit none'
       - do: Assign the service the routers it needs. This example assigns all of them.
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --service-roles '@{.service}'
         warning: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
@@ -289,7 +289,7 @@ signatures:
         check: look at `Online` in `ziti edge list edge-routers`.
     steps:
       - do: Find the offline routers.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
       - do: Check each offline router's status and log.
         command: '@status ziti-router; @log-last ziti-router 50'
         run-on: the router's host

@@ -243,9 +243,10 @@ signatures:
       - The address changed and the certificate was not reissued.
       - The certificate was renewed without that SAN.
     steps:
-      - do: If the host is wrong, correct `edge.api.address` and the matching `address` under `web`.
+      - do: If the host is wrong, set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
       - do: Otherwise, reissue the server certificate with the existing SANs plus that host.
         command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, the other SANs and the SPIFFE ID, or peers and clients will reject the certificate.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'

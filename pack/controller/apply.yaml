@@ -183,7 +183,8 @@ signatures:
         Two clusters were merged and their databases differ, if `controller with id X not found` occurs while applying
         a change.
     remedy: >-
-      If the entity is a controller, compare `ziti agent cluster list` on all members. Otherwise, no action is needed.
+      If the entity is a controller, compare `ziti agent cluster list` on all members. If it is a router that is still
+      in use, see `router-unknown-to-controller`. Otherwise, no action is needed.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:

@@ -260,7 +260,7 @@ signatures:
         confirmed-by: [COULD_NOT_PARSE_PROXY_CERT, COULD_NOT_PARSE_x509_FROM_DER]
     steps:
       - do: Check that the router is online, which confirms that its certificate is known.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
       - do: If the router is offline, review its log.
       - do: If it is online, point devices directly at the controller instead of the API proxy.
 

@@ -222,6 +222,9 @@ signatures:
       - do: If the property is wrong, correct it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
         warning: users matched by the old claim are locked out.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/model/authenticator_mod_ext_jwt.go:394","level":"error","msg":"claims property on external jwt signer not found in claims","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: idp-keys-not-fetched
     title: Controller cannot fetch the identity provider's JWKS
@@ -400,6 +403,9 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - do: Configure the provider or custom signer to put exactly that value in the `iss` claim.
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/v2/controller/model/token_provider_cache.go:349","level":"error","msg":"unknown signer, attempting to look up by issue, but issuer is empty or not a string","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: idp-signer-disabled
     aliases: [api-token-refused]

@@ -151,7 +151,7 @@ signatures:
       - The advertise address changed or is misspelled, in which case the error lists the original name.
       - The certificate belongs to another node, in which case the error lists that node's names.
     steps:
-      - do: If `ctrl.options.advertiseAddress` is wrong, correct it and restart the controller.
+      - do: If `ctrl.options.advertiseAddress` is wrong, set it to a name in the SANs and restart the controller.
       - do: Otherwise, add the host to the certificate's SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the other SANs and the SPIFFE ID, or peers will reject the new certificate.

@@ -180,7 +180,7 @@ diagnoses:
     cause: Their databases now differ, and replication cannot repair them.
     remedy:
       - do: Log in to each member and compare their data to determine which is correct.
-        command: ziti edge list identities
+        command: ziti edge list identities 'true limit none'
         warning: do not make changes until all members are consistent. They could be lost.
       - recipe: recipe-copy-model
         with: {node: each member}
@@ -189,7 +189,7 @@ diagnoses:
       - recipe: recipe-rejoin-node
         with: {node: the affected member}
     confirm:
-      - command: ziti edge list identities
+      - command: ziti edge list identities 'true limit none'
         expect: different identities, services, routers or policies on each member
     alternatives:
       - cause: Every member logged the same error.

@@ -12,7 +12,7 @@ signatures:
     unless: # the leader logs a follower's error
       - {msg: failed to install snapshot}
       - {msg: failed to send snapshot to}
-      - {error: ".stage]"} # a staged snapshot
+      - {text: ".stage]"} # a staged snapshot
     capture:
       path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
     meaning: The controller exits, unless the file is a backup to restore.
@@ -78,6 +78,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
       no-match:
+        - '{"level":"error","msg":"failed to restore snapshot: unable to open controller database [/srv/raft/ctrl-ha.db.stage] (invalid database)","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"unable to open controller database [/srv/raft/ctrl-ha.db.stage] (invalid database)","level":"error","msg":"failed to restore snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"failed to restore snapshot: unable to open controller database [/srv/raft/ctrl-ha.db] (invalid database)","level":"error","msg":"failed to install snapshot","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'

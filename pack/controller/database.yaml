@@ -47,7 +47,7 @@ signatures:
     unless: # the leader logs a follower's error
       - {msg: failed to install snapshot}
       - {msg: failed to send snapshot to}
-      - {error: ".stage]"} # a staged snapshot
+      - {text: ".stage]"} # a staged snapshot
       - {msg: error bootstrapping raft} # the source of a migration
     meaning: Both meta pages are invalid, so the file is truncated, overwritten or not a database.
     causes:
@@ -181,7 +181,7 @@ signatures:
         command: '@start ziti-controller'
         run-on: the controller's host
       - do: If you must downgrade permanently instead, stop the controller and back up the database directory.
-        command: sudo cp -a {.dir|the directory} {.safe-dir|a directory on another disk}/
+        command: sudo cp -aH {.dir|the directory} {.safe-dir|a directory on another disk}/
         run-on: each controller's host
       - do: >-
           If you are downgrading a standalone controller, restore the backup created by the upgrade, whose timestamp

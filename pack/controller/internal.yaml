@@ -367,7 +367,7 @@ signatures:
     meaning: The channel between a router and a controller was closed or congested, which is expected when either stops.
     steps:
       - do: If the message recurs, check that the router stays connected.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
     samples:
       match:
         - '{"error":"channel closed","level":"error","msg":"unexpected error sending dial","time":"2026-11-22T19:35:05.123Z"}'
@@ -389,7 +389,7 @@ signatures:
       routers restart or re-enroll.
     steps:
       - do: If the message recurs, check that the router stays connected.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
     samples:
       match:
         - '{"level":"error","msg":"missing router for circuit cleanup","routerId":"er1","time":"2026-11-22T19:35:05.123Z"}'

@@ -367,7 +367,7 @@ diagnoses:
       Controller names come from their certificates and must be unique, so every update to the second controller's
       record fails.
     remedy:
-      - do: "Reissue one controller's certificate, adding a unique `--server-name` to `ziti pki create server`:"
+      - do: "Reissue one controller's certificates with a unique ID:"
       - recipe: recipe-controller-certificate
         with: {node: one of the two controllers}
     confirm:
@@ -400,6 +400,7 @@ diagnoses:
       - do: If the test fails, start the controller, open its port or correct `ctrl.options.advertiseAddress`.
         command: '@status ziti-controller; @show-ports'
         run-on: the new controller's host
+        warning: in 1.4 and later, the controller exits if the address is not in its SANs.
         if: {not-text: [did not supply advertise address]}
       - do: >-
           Replace `db:` with a `cluster` section (`raft` before 1.4) whose `dataDir` is a new directory, set

@@ -367,7 +367,7 @@ diagnoses:
     summary: The controller advertises {refusal.host}, but its certificate is valid only for {refusal.names}.
     cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
     remedy:
-      - do: If {refusal.host} is wrong, correct it in `ctrl.options.advertiseAddress` or `web`, and restart.
+      - do: If {refusal.host} is wrong, put one of the SANs in `ctrl.options.advertiseAddress` or `web`, and restart.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.

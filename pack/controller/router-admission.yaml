@@ -114,7 +114,7 @@ signatures:
       - do: >-
           If `current time` in the error is wrong, correct the controller's clock. Otherwise, find the offline router
           at the address in square brackets.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
       - do: If the router's own certificate has expired, create a new enrollment JWT. It keeps its ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's certificates, so confirm that you have the right router.
@@ -411,7 +411,7 @@ signatures:
         check: look for `dial attempt failed` with many different `routerId` values.
     steps:
       - do: List the offline routers.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
       - do: Start those routers, or open their control channel listener ports to the controller.
       - do: If the message persists, raise `ctrl.dialer.maxWorkers` (default 10).
         run-on: the controller's host
@@ -473,4 +473,4 @@ signatures:
     steps:
       - do: Wait a minute for the router to retry.
       - do: If the router stays offline, address the logged `error` and compare the router and controller versions.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'

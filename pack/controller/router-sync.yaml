@@ -230,7 +230,7 @@ signatures:
         warning: do not delete anything or copy data from another controller yet; you could lose data.
         impact: stop
       - do: 'Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.'
-        command: sudo cp -a {.dbfile|the database file} {.safe-dir|a directory on another disk}/
+        command: sudo cp -aH {.dbfile|the database file} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
       - do: Report the `error` to the OpenZiti maintainers before changing anything.
         warning: restoring an older backup discards every change made since.

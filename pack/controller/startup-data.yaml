@@ -37,7 +37,7 @@ signatures:
           its contents to free space; that loses data.
         impact: stop
       - do: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
-        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
@@ -139,7 +139,7 @@ signatures:
         check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
     steps:
       - do: Stop the service and back up the data directory.
-        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: this controller's host
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
@@ -185,7 +185,7 @@ signatures:
           cluster's data.
         impact: stop
       - do: Back up the entire data directory.
-        command: sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: this controller's host
       - do: >-
           If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
@@ -240,7 +240,7 @@ signatures:
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - do: If it names neither, stop the controller and back up its data unchanged.
-        command: '@stop ziti-controller && sudo cp -a {.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop

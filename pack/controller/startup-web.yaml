@@ -162,10 +162,10 @@ signatures:
         confirmed-by: [permission denied]
     steps:
       - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
-        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
       - do: Start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
       - do: On a new installation, you can use port 1024 or higher instead.
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
@@ -294,7 +294,7 @@ signatures:
         run-on: '{.at|the affected host}'
         if: {not-text: ['error parsing identity: required configuration value']}
       - do: Start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         always: true
 
@@ -371,7 +371,7 @@ signatures:
       - do: Add or correct the value, or remove an optional setting to use its default.
         run-on: '{.at|the affected host}'
       - do: Start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
     see-also: >-
       This usually appears in the `error` field of `error starting ziti-controller` or

@@ -186,6 +186,12 @@ signatures:
     unless:
       - {msg: unable to start CLI agent}
       - {msg: listen EADDRINUSE} # Node.js
+      - {text: listen udp} # a controller listens only on TCP
+      - {text: ':53: bind'}
+      - {file: /tunnel/}
+      - {func: /tunnel}
+      - {file: xgress_edge_tunnel}
+      - {text: 'tunnel-cbs:'} # ziti-edge-tunnel
     capture:
       address: [{field: error, regex: 'listen tcp (\S+): bind'}, {field: msg, regex: 'listen tcp (\S+): bind'}]
     meaning: >-
@@ -209,6 +215,8 @@ signatures:
           github.com/openziti/ziti/controller.(*Controller).Run(0x15f006b64000)
           	github.com/openziti/ziti/controller/controller.go:380 +0xf58
       no-match:
+        - '{"error":"dns server failed to start: listen udp 127.0.0.1:53: bind: address already in use","level":"fatal","msg":"failed to start DNS resolver","time":"2026-11-22T19:32:22.766Z"}'
+        - '{"error":"listen tcp 0.0.0.0:8080: bind: address already in use","file":"github.com/openziti/ziti/tunnel/intercept/svcpoll.go:161","level":"error","msg":"failed to intercept service","time":"2026-11-22T19:32:22.766Z"}'
         - '{"error":"listen unix /run/ziti/gops-agent.sock: bind: address already in use","file":"github.com/openziti/ziti/ziti/run/run_controller.go:99","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"unable to start CLI agent","time":"2026-11-22T19:32:22.766Z"}'
         - '{"error":"dial tcp 127.0.3.1:6262: connect: connection refused","file":"github.com/openziti/transport/v2@v2.0.146/tls/dialer.go:76","func":"github.com/openziti/transport/v2/tls.Dial","level":"error","msg":"dial failed","time":"2026-11-22T19:32:22.766Z"}'
 

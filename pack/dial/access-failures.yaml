@@ -21,7 +21,7 @@ diagnoses:
       - do: Bring the device into compliance, or update the check to allow its current state.
         warning: a relaxed check applies to every policy that uses it.
     confirm:
-      - command: ziti edge list posture-checks
+      - command: ziti edge list posture-checks 'true limit none'
         expect: the client's value is not among the allowed values
     alternatives:
       - cause: No Dial policy grants access.
@@ -51,9 +51,9 @@ diagnoses:
         command: '@tunneler submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}'
         run-on: the client
       - do: If MFA prompts are too frequent, review the posture check's timeout.
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
     confirm:
-      - command: ziti edge list posture-checks
+      - command: ziti edge list posture-checks 'true limit none'
         expect: a posture check of type MFA
     alternatives:
       - cause: The identity has not enrolled in MFA, which the tunneler's `enable_mfa` and `verify_mfa` commands do.
@@ -109,7 +109,7 @@ diagnoses:
       - do: >-
           If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
           keeping the policy's other roles.
-        command: ziti edge list service-policies
+        command: ziti edge list service-policies 'true limit none'
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
     confirm:
@@ -140,7 +140,7 @@ diagnoses:
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
       - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -213,7 +213,7 @@ diagnoses:
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
       - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -250,7 +250,7 @@ diagnoses:
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.
     confirm:
-      - command: ziti edge list identities
+      - command: ziti edge list identities 'true limit none'
         expect: the identity is missing or disabled
     alternatives:
       - cause: The client cannot reach the controller.

@@ -39,7 +39,7 @@ captures:
   dial-from: [routerId, {field: text, regex: 't route from (\S+) -'}]
   dial-to: [{field: text, regex: 't route from \S+ -(?:>|\\u003e) ([^\s")]+)'}, {field: text, regex: ' on \[r/([^\]]+)\]'}]
   dial-server: [{field: text, regex: 'dial (?:tcp|udp)\d? (\S+:\d+): '}, {field: text, regex: 'dial (?:tcp|udp)\d?: lookup (\S+)'}]
-  dial-check: [{field: text, regex: 'posture check (\S+) '}]
+  dial-check: [{field: text, regex: 'posture check ([^"]+?) (?:\[[^\]]*\] )?failed due to'}]
   dial-given: [{field: text, regex: 'given: \[(.*?)\]'}]
   dial-valid: [{field: error, regex: 'valid: \[(.*?)\]'}, {field: msg, regex: 'valid: \[(.*?)\]'}]
   # The client, as in ch{edge}->u{classic}->i{ziti-sdk-c[0]@pc7/Kd3f}. The Go SDK sends the identity ID instead.

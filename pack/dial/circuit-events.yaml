@@ -110,7 +110,7 @@ signatures:
       - do: List the service's terminators to find its routers.
         command: ziti edge list service terminators {service-id|the service}
       - do: Check which routers are online.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
       - do: Start the offline routers, or restore their connection to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_ONLINE_TERMINATORS"}']
@@ -130,7 +130,7 @@ signatures:
     meaning: The terminating router is online, but no chain of links connects it to the initiating router.
     steps:
       - do: List the links between routers.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
       - do: If a link is missing, make one router's link listener reachable from the other.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_PATH"}']
@@ -150,7 +150,7 @@ signatures:
     meaning: The controller chose a path, but two adjacent routers on it have no usable link.
     steps:
       - do: List the links between routers.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
       - do: If the failures persist, restore the link that is missing or down.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"PATH_MISSING_LINK"}']
@@ -215,7 +215,7 @@ signatures:
       slow, or it is still dialing the backend server.
     steps:
       - do: Check which routers are online.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
       - do: Check the load on the routers in the event's path, and their connections to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_RESPONSE_TIMEOUT"}']

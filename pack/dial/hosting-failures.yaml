@@ -42,7 +42,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
       - do: Host the service on a second tunneler, so that it survives a stop.
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
     alternatives:
       - cause: The hosting tunneler is running but disconnected from its routers.
@@ -105,7 +105,7 @@ diagnoses:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
     alternatives:
       - cause: The service is hosted under a terminator identity that the client is not dialing.
@@ -229,7 +229,7 @@ diagnoses:
         command: '@log-last ziti-router 50'
         run-on: '{dial.egress|the terminating router}'
     confirm:
-      - command: ziti edge list edge-routers
+      - command: ziti edge list edge-routers 'true limit none'
         expect: the terminating router is offline
     alternatives:
       - cause: The controller restarted and its routers are still reconnecting.
@@ -261,7 +261,7 @@ diagnoses:
         with: {service: '{dial.service}'}
     prevention: Host each service through at least two routers.
     confirm:
-      - command: ziti edge list edge-routers
+      - command: ziti edge list edge-routers 'true limit none'
         expect: the terminating router is offline
     alternatives:
       - cause: The router was restarted, and its new log is not included.
@@ -299,7 +299,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
     prevention: Give the hosting identity access to at least two edge routers.
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
     alternatives:
       - cause: The router itself is down.
@@ -335,7 +335,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
         warning: restarting drops the connections to all services that it hosts.
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: the terminator is still listed
     alternatives:
       - cause: The backend server is slow.
@@ -363,7 +363,7 @@ diagnoses:
       - do: If the destination is not allowed but should be, add it to the host config.
         warning: every identity that can dial the service gains access to it.
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: the terminator is listed
     alternatives:
       - cause: The hosting application has just disconnected.
@@ -433,7 +433,7 @@ diagnoses:
       - do: If the stale terminator remains, delete it by its ID.
         warning: deleting a working terminator stops dials to its host.
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: a terminator whose hosting application is not running
     alternatives:
       - cause: The hosting application is connected but hung.
@@ -464,7 +464,7 @@ diagnoses:
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.
     confirm:
-      - command: ziti edge list identities
+      - command: ziti edge list identities 'true limit none'
         expect: the identity is missing or disabled
     alternatives:
       - cause: The hosting tunneler cannot reach the controller.

@@ -19,14 +19,14 @@ diagnoses:
     cause: No link connects the two, directly or through another router.
     remedy:
       - do: Check that one of the two routers advertises a link listener, in the Listeners column.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
       - do: >-
-          If one does, open that port to the other router in the firewalls or VPN, correct the address, or add
-          missing `link.dialers`.
+          If one does, open that port to the other router in the firewalls or VPN, advertise a correct name from its
+          SANs, or add missing `link.dialers`.
       - do: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
         warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
     confirm:
-      - command: ziti fabric list links
+      - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers
     alternatives:
       - cause: The controller has lost track of a link that is still up.
@@ -60,7 +60,7 @@ diagnoses:
         run-on: '{dial.router|the initiating router}'
         warning: the restart drops connections through this router.
     confirm:
-      - command: ziti edge list edge-routers
+      - command: ziti edge list edge-routers 'true limit none'
         expect: the initiating router is offline
     alternatives:
       - cause: The controllers are hung.
@@ -83,12 +83,12 @@ diagnoses:
     cause: A late confirmation points to an overloaded router or a slow control channel.
     remedy:
       - do: Check that the routers on the path are online and linked.
-        command: ziti fabric list routers; ziti fabric list links
+        command: ziti fabric list routers 'true limit none'; ziti fabric list links 'true limit none'
       - do: Restore any router or link that is down.
       - do: If all are up, check the load of each router on the path, and restart any that is hung.
         warning: restarting drops all connections through that router.
     confirm:
-      - command: ziti fabric list routers
+      - command: ziti fabric list routers 'true limit none'
         expect: a router on the path is missing or offline
     alternatives:
       - cause: The hosting application is not responding.
@@ -117,7 +117,7 @@ diagnoses:
           If a manually created terminator has a mistyped binding or an address that is not `PROTOCOL:HOST:PORT`,
           replace it. Otherwise, correct the setting in the router's config that the error names.
     confirm:
-      - command: ziti edge list terminators
+      - command: ziti edge list terminators 'true limit none'
         expect: an unknown binding or a malformed address
     alternatives:
       - cause: The backend server is refusing connections.
@@ -150,7 +150,7 @@ diagnoses:
         warning: this drops connections through the router.
       - do: Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
     confirm:
-      - command: ziti fabric list links
+      - command: ziti fabric list links 'true limit none'
         expect: no link between the routers, although both have logged one
     alternatives:
       - cause: The link is really down.
@@ -180,7 +180,7 @@ diagnoses:
         run-on: '{link.from|one of the routers}'
       - do: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
     confirm:
-      - command: ziti fabric list links
+      - command: ziti fabric list links 'true limit none'
         expect: the link is currently up
     alternatives:
       - cause: One of the routers is in a restart loop.
@@ -214,7 +214,7 @@ diagnoses:
           If it times out, open the port in the firewalls or VPN on the path. The link recovers within five minutes,
           or an hour if the peer is marked unhealthy.
     confirm:
-      - command: ziti fabric list links
+      - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers
     alternatives:
       - cause: The peer router was decommissioned.
@@ -250,7 +250,7 @@ diagnoses:
     remedy:
       - do: Match any reports of dropped connections to this window. No repair is needed.
     confirm:
-      - command: ziti fabric list links
+      - command: ziti fabric list links 'true limit none'
         expect: the link is up
     alternatives:
       - cause: One of the routers restarted.

@@ -241,7 +241,7 @@ signatures:
         run-on: the client
         if: {not-text: [failed to update posture]}
       - do: Check that the edge router is online.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
         if: {text: [failed to update posture]}
     see-also: Affected dials report `failed posture check`.
 

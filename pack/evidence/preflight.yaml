@@ -60,7 +60,7 @@ recipes:
   - id: preflight-new-address
     title: Give the joining controller its own address
     steps:
-      - do: "Set ctrl.options.advertiseAddress to an address that no other controller uses."
+      - do: "Set ctrl.options.advertiseAddress to an address that is in its SANs and that no other controller uses."
         run-on: "{node|the joining controller}"
 
   - id: preflight-test-port

@@ -42,10 +42,10 @@ diagnoses:
         command: '@log-last ziti-router 200'
         run-on: '{f.routers}'
       - do: "Confirm that the router is online again."
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
         run-on: a host with the ziti CLI
     prevention: Host each service through at least two routers.
-    confirm: [{command: ziti edge list edge-routers, expect: "ONLINE is false for {f.routers}"}]
+    confirm: [{command: ziti edge list edge-routers 'true limit none', expect: "ONLINE is false for {f.routers}"}]
     alternatives: [{cause: The router is connected only to other controllers, check: a list from another controller shows it as online}]
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     explains: [dial-egress-offline, dial-nobody-hosts]

@@ -10,6 +10,7 @@ signatures:
     operation: stay running
     texts:
       - 'container oom %sopenziti/%s' # moby 27 daemon/monitor.go
+      - '"OOMKilled": true' # docker inspect
       - container was OOM-killed # zlog collect
     meaning: >-
       The process exceeded the container's memory limit or the host's memory, and the kernel killed it. All of its

@@ -88,7 +88,6 @@ signatures:
       - 'Reason: %sOOMKilled' # kubernetes 1.31
       - 'Reason:       OOMKilled' # as kubectl describe prints it
       - 'reason: OOMKilled' # kubernetes 1.31
-      - '"OOMKilled": true' # docker inspect
       - container was OOMKilled # zlog collect
     meaning: The container exceeded its memory limit. All of its connections dropped, and Kubernetes is restarting it.
     causes:

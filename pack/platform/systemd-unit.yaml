@@ -31,7 +31,7 @@ signatures:
       - do: Install the build for this host's CPU architecture.
         if: {text: [Exec format error]}
       - do: Check that the `ExecStart` path exists.
-        command: systemctl cat {.unit|the name of its systemd unit} | grep ExecStart
+        command: systemctl cat {.unit|the systemd unit, such as ziti-router} | grep ExecStart
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
       - do: >-
@@ -41,7 +41,7 @@ signatures:
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
       - do: If the path is outdated, correct the unit file and start the service.
-        command: sudo systemctl daemon-reload && @start {.unit|the name of its systemd unit}
+        command: sudo systemctl daemon-reload && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         if: {not-text: [Permission denied, Exec format error]}
       - do: If SELinux blocks the binary, copy it to /usr/local/bin and update `ExecStart`; `mv` keeps its label.
@@ -100,13 +100,13 @@ signatures:
         check: run `sudo namei -l DIR`.
     steps:
       - do: Look up the working directory and check that it exists.
-        command: systemctl show {.unit|the name of its systemd unit} -p WorkingDirectory -p User
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
         run-on: the host
       - do: Mount its volume or move it back.
         run-on: the host
         warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
       - do: Start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
 
   - id: service-data-folder-in-the-way
@@ -176,7 +176,7 @@ signatures:
         check: run `systemctl show SERVICE -p EnvironmentFiles`.
     steps:
       - do: Identify the missing file.
-        command: systemctl show {.unit|the name of its systemd unit} -p EnvironmentFiles
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles
         run-on: the host
       - do: >-
           Reinstall the same version of the package to restore the default file. With dnf, use `dnf reinstall`.
@@ -186,7 +186,7 @@ signatures:
         run-on: the host
         warning: back up the unit's override.conf in /etc/systemd/system first; 1.x packages can overwrite it.
       - do: Restore your own settings in the file, and start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
     see-also: >-
       A 1.x controller renews its generated certificates at startup only with `ZITI_BOOTSTRAP=true`, which the default
@@ -221,7 +221,7 @@ signatures:
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
           host, and the restart stops everything in the container.
       - do: If the error names a path, create it or remove it from the unit.
-        command: systemctl cat {.unit|the name of its systemd unit}
+        command: systemctl cat {.unit|the systemd unit, such as ziti-router}
         run-on: the host
     see-also: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
 
@@ -241,7 +241,7 @@ signatures:
         check: run `systemd-detect-virt; grep CapBnd /proc/1/status`.
     steps:
       - do: Check which capabilities the unit needs and whether the host is a container.
-        command: systemctl show {.unit|the name of its systemd unit} -p AmbientCapabilities; systemd-detect-virt
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt
         run-on: the host
       - do: Grant the capability to the container, or move the service to a VM or physical host.
         run-on: the container host
@@ -270,13 +270,13 @@ signatures:
         if: {text: [bad unit file setting]}
     steps:
       - do: Review the unit and its overrides.
-        command: systemctl cat {.unit|the name of its systemd unit}
+        command: systemctl cat {.unit|the systemd unit, such as ziti-router}
         run-on: the host
       - do: Add an empty `ExecStart=` line above yours, under `[Service]`, or correct the invalid setting.
-        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: the host
       - do: Start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
 
   - id: service-file-not-reloaded
@@ -298,7 +298,7 @@ signatures:
         command: sudo systemctl daemon-reload
         run-on: the host
       - do: Restart the service at a quiet time to apply the change.
-        command: '@restart {.unit|the name of its systemd unit}'
+        command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
         warning: this drops the service's connections.
 
@@ -321,12 +321,12 @@ signatures:
         check: an ERROR message comes just before.
     steps:
       - do: Read the preceding ERROR and WARN messages.
-        command: '@log-last {.unit|the name of its systemd unit} 50'
+        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
       - do: If enrollment failed, move that `.jwt` file out of /opt/openziti/etc/identities and start the tunneler.
         run-on: the host (ziti-edge-tunnel)
       - do: If the messages do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
       - do: Remove `DEBUG=1` from service.env afterward.
@@ -378,7 +378,7 @@ signatures:
       - do: Confirm that the unit was not masked deliberately, and reinstall its package if that was removed.
         run-on: the host
       - do: Unmask and start the service.
-        command: sudo systemctl unmask {.unit|the name of its systemd unit} && @enable {.unit|the name of its systemd unit}
+        command: sudo systemctl unmask {.unit|the systemd unit, such as ziti-router} && @enable {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
 
@@ -398,8 +398,8 @@ signatures:
         check: read its last messages before the kill.
     steps:
       - do: Check that the service has restarted, if it should have.
-        command: '@status {.unit|the name of its systemd unit}'
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
       - do: If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
-        command: '@log-recent {.unit|the name of its systemd unit} 1h > stop.log'
+        command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > stop.log'
         run-on: the host

@@ -22,12 +22,12 @@ signatures:
         check: the packaged units wait 3 seconds between restarts and never reach the limit on their own.
     steps:
       - do: Find the process's last error before the systemd messages.
-        command: '@log-last {.unit|the name of its systemd unit} 50'
+        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
       - do: Fix that error.
         run-on: the host
       - do: Clear the failed state and start the service. Raising the limit would not help.
-        command: sudo systemctl reset-failed {.unit|the name of its systemd unit} && @start {.unit|the name of its systemd unit}
+        command: sudo systemctl reset-failed {.unit|the systemd unit, such as ziti-router} && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
 
   - id: service-restarts-endlessly
@@ -52,10 +52,10 @@ signatures:
         check: compare the times of the restarts.
     steps:
       - do: Read the messages before each exit, and fix the error in them.
-        command: '@log-last {.unit|the name of its systemd unit} 50'
+        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
       - do: If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
-        command: '@stop {.unit|the name of its systemd unit}'
+        command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
         warning: >-
           clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database at
@@ -76,7 +76,7 @@ signatures:
     meaning: The process reported a failure and exited. Its own last messages give the reason.
     steps:
       - do: Read the end of the service's log.
-        command: '@log-last {.unit|the name of its systemd unit} 50'
+        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
 
   - id: service-not-running
@@ -97,7 +97,7 @@ signatures:
     meaning: systemd records only the failure. The reason is in the process's preceding messages.
     steps:
       - do: Read the end of the service's log.
-        command: '@log-last {.unit|the name of its systemd unit} 50'
+        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
 
   - id: service-ended-with-panic
@@ -119,14 +119,14 @@ signatures:
         check: look for `nil pointer dereference` or `concurrent map` above the stack trace.
     steps:
       - do: Find the `panic:` or `fatal error:` line, which gives the reason.
-        command: '@log {.unit|the name of its systemd unit} | grep -nE ''(panic|fatal error):'' | @last 5'
+        command: '@log {.unit|the systemd unit, such as ziti-router} | grep -nE ''(panic|fatal error):'' | @last 5'
         run-on: the host
       - do: If it names a setting, file or port, correct that and start the service.
-        command: '@start {.unit|the name of its systemd unit}'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
       - do: >-
           If it does not, save the full stack trace, run `zlog redact` on it and report it at github.com/openziti/ziti.
-        command: '@log-recent {.unit|the name of its systemd unit} 1h > crash.log'
+        command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > crash.log'
         run-on: the host
 
   - id: service-program-killed
@@ -151,7 +151,7 @@ signatures:
         command: sudo journalctl _TRANSPORT=kernel --since '1 day ago' | grep -iE 'out of memory|oom-kill'
         run-on: the host
       - do: Check whether the service has restarted.
-        command: '@status {.unit|the name of its systemd unit}'
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 

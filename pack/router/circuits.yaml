@@ -52,7 +52,7 @@ signatures:
         check: the controller logs `disconnected` with that `routerId`.
     steps:
       - do: List the remaining links between the initiating and terminating routers.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
       - do: Restore the failed link or router so that clients can reconnect.
       - do: Add a redundant path through another router.
     see-also: >-
@@ -296,7 +296,7 @@ signatures:
         check: '`link fault` or `circuit uses link` comes just before, with the `linkId`.'
     steps:
       - do: If reroutes are frequent, look for flapping links.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
     see-also: The routers log `link closed`.
 
   - id: circuit-removal-trouble

@@ -12,7 +12,7 @@ diagnoses:
     remedy:
       - do: Confirm that the restart was planned. No repair is needed.
     confirm:
-      - command: ziti fabric list routers
+      - command: ziti fabric list routers 'true limit none'
         expect: '`ONLINE` is true'
     alternatives:
       - cause: The process crashed.
@@ -127,7 +127,7 @@ diagnoses:
       - do: Upgrade the routers to 1.6.7 or later, one at a time.
         warning: each restart drops the connections through that router.
     confirm:
-      - command: ziti fabric list routers
+      - command: ziti fabric list routers 'true limit none'
         expect: the `Listeners` column shows {told.ip}
     alternatives:
       - cause: The peer has two link addresses, and one is unreachable.

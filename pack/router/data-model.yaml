@@ -190,7 +190,7 @@ signatures:
         check: the panic recurs when the versions match.
     steps:
       - do: Compare the routers' Version column with the controllers' version.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
       - do: Upgrade everything to the same minor version, starting with the controllers.
         run-on: all controllers and routers
         warning: back up the controller databases first. Restarting a router drops all of its connections.
@@ -389,7 +389,7 @@ signatures:
     texts:
       - could not apply change set # common/router_data_model.go, from 1.3.0
       - 'gap detected: router index %s, event previousIndex %s, event index %s' # common/router_data_model.go, from 2.0.0
-      - {text: service not found by id, file: common/router_data_model.go, level: error} # from 0.34.0
+      - {text: service not found by id, file: common/router_data_model.go, level: error, generic: true} # from 0.34.0
       - posture check referenced but not found by id # common/router_data_model.go, from 2.0.0
       - could not find service policy # common/router_data_model.go, from 1.1.8
       - could not find service # common/router_data_model.go

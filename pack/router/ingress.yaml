@@ -137,7 +137,7 @@ signatures:
         warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
         if: {not-text: [posture check, not found by id]}
       - do: Look up the posture check and have the user satisfy it (MFA, process or operating system).
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
         if: {text: [posture check]}
       - do: If the policies are correct, validate the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"'

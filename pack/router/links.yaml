@@ -92,7 +92,7 @@ signatures:
           reconnect; re-enroll it instead.
         if: {text: [is after]}
       - do: Confirm that the link comes up; the next dial can take five minutes.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
         if: {text: [is after]}
       - do: >-
           Check in the Listeners column that the address of {target|the peer router} is its own and leads to that
@@ -165,9 +165,9 @@ signatures:
         check: both routers are up, and `link.LINKID.queue_time` is high in `ziti fabric inspect metrics`.
     steps:
       - do: Check whether the link is back up; routers re-establish links automatically.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
       - do: If it is not, check whether the peer router is online, and restore it or the network path to it.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
     see-also: '`link closed` follows, then `link registered` on recovery.'
 
   - id: link-broken-off
@@ -194,7 +194,7 @@ signatures:
         if: {text: [use of closed network connection]}
     steps:
       - do: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
     see-also: '`link closed` follows.'
 
   - id: link-dialled-to-wrong-router
@@ -269,7 +269,7 @@ signatures:
         confirmed-by: [link listener is closed, EOF]
     steps:
       - do: Check whether the link is up now; the peer redials automatically.
-        command: ziti fabric list links
+        command: ziti fabric list links 'true limit none'
       - do: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host
@@ -409,7 +409,7 @@ signatures:
     meaning: A payload, acknowledgment or control message was malformed, so it was dropped or left out of usage metrics.
     steps:
       - do: If this recurs, compare the versions of the routers at both ends of the link.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
       - do: If the versions match, report the message as a bug.
     samples:
       match:

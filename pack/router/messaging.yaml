@@ -218,7 +218,7 @@ signatures:
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
       - do: If the error recurs, compare versions and upgrade the older component.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
 
   - id: connect-events-not-queued
     title: Controller dropped a router's connect events
@@ -283,7 +283,7 @@ signatures:
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
       - do: If the error recurs, compare versions and upgrade the older component.
-        command: ziti fabric list routers
+        command: ziti fabric list routers 'true limit none'
 
   - id: router-tunneler-data-unreadable
     title: Router tunneler could not parse a service config or app data

@@ -241,7 +241,7 @@ signatures:
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
       - do: If `error` names a posture check, look it up and bring the hosting device into compliance.
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
     see-also: The hosting application's listener closes with `bind access lost`.
 
   - id: host-token-refused

@@ -78,7 +78,7 @@ signatures:
         check: run `ziti edge list posture-checks`.
     steps:
       - do: List the posture checks to find the unmet requirement.
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
       - do: Meet the requirement, for example by entering an MFA code, starting the process or updating the OS.
         run-on: the client
 
@@ -405,4 +405,4 @@ signatures:
     steps:
       - do: Wait a few seconds for the client to reconnect.
       - do: If the error persists, check whether it involves only one router and whether that router is online.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'

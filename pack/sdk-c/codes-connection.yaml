@@ -54,7 +54,7 @@ signatures:
       - do: >-
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
           policy.
-        command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
+        command: ziti edge list edge-router-policies 'true limit none'; ziti edge list service-edge-router-policies 'true limit none'
         warning: >-
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
@@ -80,7 +80,7 @@ signatures:
       - do: Check the identity's Dial and Bind permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: Find the identity roles that the service's policies use.
-        command: ziti edge list service-policies
+        command: ziti edge list service-policies 'true limit none'
       - do: If the identity should have access, add a matching role attribute to its existing ones.
         command: ziti edge update identity {.identity} -a {.old-role},{.new-role}
         warning: >-
@@ -140,7 +140,7 @@ signatures:
     steps:
       - do: Wait a few seconds for the client to reconnect.
       - do: If it does not reconnect, check that the router is online.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
 
   - id: sdk-code-invalid-state
     title: Client is in an invalid state (ZITI_INVALID_STATE)

@@ -79,7 +79,7 @@ signatures:
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
       - do: Check that the identity exists and whether it has a pending enrollment.
-        command: ziti edge list enrollments; ziti edge list identities 'name="{.identity}"'
+        command: ziti edge list enrollments 'true limit none'; ziti edge list identities 'name="{.identity}"'
 
   - id: sdk-code-jwt-invalid-format
     title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)

@@ -96,14 +96,14 @@ signatures:
       - do: Test the controller's API.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        if: {not-text: [unknown node or service]}
+        if: {not-text: [unknown node or service, temporary failure]}
       - do: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
         stage: connect
-        if: {not-text: [unknown node or service]}
+        if: {not-text: [unknown node or service, temporary failure]}
       - do: Start the controller if it is stopped; otherwise open its API port in the firewalls on the path.
-        if: {not-text: [unknown node or service]}
+        if: {not-text: [unknown node or service, temporary failure]}
         stage: connect
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 

@@ -138,7 +138,7 @@ signatures:
       - do: Find the routers that terminate the service.
         command: ziti edge list terminators 'service.name="{service}" or service="{service}"'
       - do: Check which of those routers are offline.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
       - do: Start the router, or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
@@ -214,7 +214,7 @@ signatures:
         command: '@status ziti-controller'
         run-on: the controller's host
       - do: Check that the router is online.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
       - do: >-
           Start the controller, or restore the router's connection to it. Leave routers and clients running so that
           existing connections survive.
@@ -247,7 +247,7 @@ signatures:
       - do: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - do: Review the posture checks and bring the device into compliance.
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
         if: {text: [policies failed]}
       - do: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'

@@ -262,14 +262,14 @@ signatures:
       - cause: The device's domain is not on the allowed list.
         if: {text: [the values were not equal]}
     steps:
-      - do: Enter a new MFA code. If there is no prompt, turn the identity off and on.
-        run-on: the client
-        if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
       - do: Look up the requirements of the posture check named in the message.
-        command: ziti edge list posture-checks
+        command: ziti edge list posture-checks 'true limit none'
       - do: >-
           Bring the device into compliance, for example by starting the required process or updating the operating
           system.
+      - do: Enter a new MFA code. If there is no prompt, turn the identity off and on.
+        run-on: the client
+        if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
       - do: If the device should be allowed, add its reported value (`given`) to the posture check.
         warning: >-
           this admits every device that reports the same value. The CLI replaces the whole list, so repeat the

@@ -175,7 +175,7 @@ signatures:
       - do: Rebuild the application with a Go SDK version that matches the router.
         if: {text: [failed to unmarshal]}
       - do: Check that the router is online.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'true limit none'
       - do: If the errors persist, start the router or restore the network path to it.
     samples:
       match:
@@ -377,6 +377,6 @@ signatures:
       - cause: The application does not support posture responses.
     steps:
       - do: List the posture checks that the service's policies require.
-        command: ziti edge list posture-checks; ziti edge list service-policies
+        command: ziti edge list posture-checks 'true limit none'; ziti edge list service-policies 'true limit none'
       - do: Meet the requirement on the device, for example by starting the process or entering an MFA code.
         run-on: the user's device

@@ -23,6 +23,8 @@ signatures:
     meaning: The service is not in the identity's service list, so the identity cannot dial or bind it.
     resolved-meaning: The service was not in the identity's service list, so the identity could not dial or bind it.
     causes:
+      - cause: The zrok share has ended, or its token is wrong.
+        if: {text: ["error dialing '", 'error proxying:']}
       - cause: No Dial or Bind policy links the identity to the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
       - cause: The service name is mistyped; names are case-sensitive.
@@ -32,6 +34,8 @@ signatures:
           proxy mode, only at startup), and most applications every 5 minutes.
         check: restarting the client fixes it.
     steps:
+      - do: Start the zrok share again. For a private share, restart `zrok access` with the current token.
+        if: {text: ["error dialing '", 'error proxying:']}
       - do: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: Check that a service with exactly this name exists.
@@ -39,6 +43,7 @@ signatures:
       - do: If the identity should have access, create a policy, using `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service}
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
+        if: {not-text: ["error dialing '", 'error proxying:']}
     see-also: >-
       This error is wrapped in `tunnel failed` or the application's own message, usually after `unable to dial
       service`.

@@ -51,7 +51,9 @@ signatures:
         if: {text: [is not supported]}
       - do: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
         if: {text: [is not a valid url]}
-        warning: restarting a standalone controller interrupts authentication and new dials.
+        warning: >-
+          the controller may not start unless the name is in its SANs. Restarting a standalone controller interrupts
+          authentication and new dials.
       - do: Give the path of the key file, not of its directory.
         if: {text: [is a directory]}
       - do: Decode the token to check its issuer and enrollment method.
@@ -367,7 +369,9 @@ signatures:
       - do: If it does not, start the controller or route that address directly to it.
         if: {text: [certificates]}
       - do: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
-        warning: restarting a standalone controller interrupts authentication and new dials.
+        warning: >-
+          the controller may not start unless the name is in its SANs. Restarting a standalone controller interrupts
+          authentication and new dials.
         if: {not-text: [certificates]}
       - do: Enroll again.
         command: ziti edge enroll --jwt {.file|the token file without .jwt}.jwt --out {.identity}.json

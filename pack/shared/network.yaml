@@ -155,7 +155,7 @@ network:
       summary: DNS lookups of {host|that name} failed on {others}.
       steps:
         - do: Restore the DNS record of {host|that name}, or correct the address that {place} advertises.
-          warning: a cluster member whose address changes is unreachable until it is re-added.
+          warning: a new name must be in the SANs, and a cluster member is unreachable there until it is re-added.
         - do: Confirm that the name resolves.
           command: '@resolve {host|the hostname}'
           run-on: '{others}'

@@ -91,7 +91,7 @@ reasons:
         warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
         stage: tls
       - do: Restart the process to load the renewed certificate.
-        command: '@restart {.peer-unit|the name of its systemd unit}'
+        command: '@restart {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
         stage: tls
@@ -323,7 +323,7 @@ reasons:
     steps:
       - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
       - do: If the peer is one of yours, find the reason in its log.
-        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}

@@ -34,7 +34,7 @@ reasons:
         run-on: "{.peer|the peer's host}"
         stage: connect
       - do: If the process is not running, start it.
-        command: '@start {.peer-unit|the name of its systemd unit}'
+        command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
@@ -119,7 +119,7 @@ reasons:
         run-on: '{.at|the affected host}'
         stage: connect
       - do: Check the peer's load and its log at that time.
-        command: 'uptime; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: 'uptime; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
@@ -192,7 +192,7 @@ reasons:
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
       - do: Check whether the peer process exited or restarted at that time.
-        command: '@status {.peer-unit|the name of its systemd unit}; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@status {.peer-unit|the systemd unit, such as ziti-router}; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: >-
           If it kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and NAT
@@ -241,7 +241,7 @@ reasons:
         if: {text: [write /dev/stdout]}
     steps:
       - do: Read the peer's log to find out why it closed the connection.
-        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
 
   - id: closed-by-peer
@@ -270,7 +270,7 @@ reasons:
         if: {not-text: [tcp, tls, http, https]}
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
-        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
 
   - id: closed-here
@@ -394,7 +394,7 @@ reasons:
       - do: >-
           If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
           `[Unit]`.
-        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
         stage: dns
 

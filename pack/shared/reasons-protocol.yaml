@@ -47,7 +47,7 @@ reasons:
       - cause: The peer rejected the connection for a reason that only it logs.
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
 
   - id: address-malformed
@@ -111,7 +111,7 @@ reasons:
       - do: Add the proxy's username and password to the proxy setting.
         if: {text: ['407', Proxy Authentication Required]}
       - do: Find where the proxy is configured.
-        command: env | grep -i proxy; systemctl show {.unit|the name of its systemd unit} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
+        command: env | grep -i proxy; systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
         run-on: '{.at|the affected host}'
       - do: If the proxy is required, ask its administrator to allow the host and port.
       - do: If it is not required, remove the setting and restart the process.
@@ -137,7 +137,7 @@ reasons:
         check: review the proxy's configuration and log.
     steps:
       - do: Check that the server is running, and start it if it is not.
-        command: '@status {.peer-unit|the name of its systemd unit}'
+        command: '@status {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: the server behind the proxy
       - do: If it is running, correct the backend address and port in the proxy's configuration.
         run-on: the proxy
@@ -289,7 +289,7 @@ reasons:
     steps:
       - do: Read the command's output after the exit status or in the preceding line.
       - do: If there is none, check the service's user and capabilities.
-        command: systemctl show {.unit|the name of its systemd unit} -p User -p AmbientCapabilities
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
 
   - id: json-malformed

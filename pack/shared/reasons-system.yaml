@@ -27,7 +27,7 @@ reasons:
         check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
     steps:
       - do: Compare the ownership of the path with the service's user and capabilities.
-        command: sudo namei -l {.path}; systemctl show {.unit|the name of its systemd unit} -p User -p AmbientCapabilities
+        command: sudo namei -l {.path}; systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
         if: {not-text: [listen tcp, listen udp]}
       - do: If a file has the wrong owner, give it the owner of the service's data directory.
@@ -39,7 +39,7 @@ reasons:
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
-        command: 'sudo systemctl edit {.unit|the name of its systemd unit} && @restart {.unit|the name of its systemd unit}'
+        command: 'sudo systemctl edit {.unit|the systemd unit, such as ziti-router} && @restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {text: [listen, bind]}
@@ -63,7 +63,7 @@ reasons:
         check: run `docker inspect CONTAINER`.
     steps:
       - do: List the directory, and check the service's working directory.
-        command: sudo ls -laH {.dir|the directory}; systemctl show {.unit|the name of its systemd unit} -p WorkingDirectory
+        command: sudo ls -laH {.dir|the directory}; systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory
         run-on: '{.at|the affected host}'
       - do: If the file is elsewhere, put its absolute path in the configuration.
         run-on: '{.at|the affected host}'
@@ -194,7 +194,7 @@ reasons:
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
       - do: Check that the process has recovered and that the files it was writing are intact.
-        command: '@status {.unit|the name of its systemd unit}; @log-last {.unit|the name of its systemd unit} 50'
+        command: '@status {.unit|the systemd unit, such as ziti-router}; @log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: '{.at|the affected host}'
 
   - id: read-only
@@ -215,13 +215,13 @@ reasons:
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: If there are disk errors, stop the process, copy its data elsewhere, replace the disk and start it again.
-        command: '@stop {.unit|the name of its systemd unit}'
+        command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
       - do: If there are no disk errors, configure a path that the service or container is allowed to write to.
-        command: systemctl show {.unit|the name of its systemd unit} -p ProtectSystem -p ReadWritePaths
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p ProtectSystem -p ReadWritePaths
         run-on: '{.at|the affected host}'
 
   - id: disk-error
@@ -247,7 +247,7 @@ reasons:
         command: sudo dmesg | tail -50; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: Stop the process.
-        command: '@stop {.unit|the name of its systemd unit}'
+        command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
@@ -279,10 +279,10 @@ reasons:
         check: run `sysctl fs.inotify`.
     steps:
       - do: "Raise the limit: set `LimitNOFILE=262144` under `[Service]`, or a container's `nofile` ulimit."
-        command: sudo systemctl edit {.unit|the name of its systemd unit}
+        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
       - do: Restart the process to apply it.
-        command: '@restart {.unit|the name of its systemd unit}'
+        command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
       - do: Count the descriptors over the next hours. If the number only grows, connections are leaking.

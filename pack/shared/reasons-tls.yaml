@@ -121,7 +121,7 @@ reasons:
         stage: tls
     steps:
       - do: Find the reason in the peer's log at that time.
-        command: '@log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
@@ -259,7 +259,7 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - do: Check the peer's load and its log at that time.
-        command: 'uptime; @log-since {.peer-unit|the name of its systemd unit} "{.time}"'
+        command: 'uptime; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - do: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
@@ -315,4 +315,5 @@ reasons:
         run-on: the client
         stage: connect
       - do: If they are not, open the port in the firewalls on the path or correct the peer's advertised address.
+        warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.
         stage: connect

@@ -59,6 +59,6 @@ verbs:
   - {verb: "ziti router run", min: 1, max: 1}
   - {verb: "ziti pki create ca", flags: [--trust-domain]}
   - {verb: "ziti pki create client", flags: [--pki-root, --ca-name, --key-file, --client-file, --client-name, --spiffe-id, --allow-overwrite]}
-  - {verb: "ziti pki create server", flags: [--pki-root, --ca-name, --key-file, --server-file, --spiffe-id, --dns, --ip, --allow-overwrite]}
+  - {verb: "ziti pki create server", flags: [--pki-root, --ca-name, --key-file, --server-file, --server-name, --spiffe-id, --dns, --ip, --allow-overwrite]}
   - {verb: "ziti version"}
   - {verb: "ziti", flags: [--version]}
