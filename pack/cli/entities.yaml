@@ -133,7 +133,7 @@ signatures:
       - do: If it fails again, check the timeouts and size limits of any proxy in front of the controller.
     samples:
       match:
-        - 'error: error creating configs instance in Ziti Edge Controller at https://ctrl.example.com:1280/edge/management/v1. Status code: 500 Internal Server Error, Server returned: {"error":{"code":"COULD_NOT_READ_BODY","message":"The body of the request could not be read"}}'
+        - '{"level":"error","msg":"COULD_NOT_READ_BODY - The body of the request could not be read"}'
 
   - id: cli-filter-not-valid
     title: Controller rejected an invalid filter or sort order
@@ -314,7 +314,7 @@ signatures:
         warning: this locks out the device that uses the old certificate.
     samples:
       match:
-        - 'error: error creating authenticators instance in Ziti Edge Controller at https://ctrl.example.com:1280/edge/management/v1. Status code: 409 Conflict, Server returned: {"error":{"code":"MAX_AUTHENTICATOR_METHODS_REACHED","message":"The identity already has the maximum authenticators of the specified method"}}'
+        - '{"level":"error","msg":"MAX_AUTHENTICATOR_METHODS_REACHED - The identity already has the maximum authenticators of the specified method"}'
 
   - id: cli-password-login-missing
     title: Identity has no password (updb) authenticator

@@ -177,7 +177,7 @@ signatures:
       - do: To create, update or delete entities, use the path under `/edge/management/v1`.
     samples:
       match:
-        - 'error: error creating services instance in Ziti Edge Controller at https://ctrl.example.com:1280/edge/management/v1. Status code: 405 Method Not Allowed, Server returned: {"error":{"code":"METHOD_NOT_ALLOWED","message":"The resource requested does not support this HTTP verb"}}'
+        - '{"level":"error","msg":"METHOD_NOT_ALLOWED - The resource requested does not support this HTTP verb"}'
 
   - id: cli-login-refused
     aliases: [invalid-auth]

@@ -69,8 +69,8 @@ signatures:
         command: sudo openssl x509 -noout -dates -in {.cert-file|the certificate file}
         run-on: '{.at|the affected host}'
       - do: >-
-          Renew the controller's certificates and restart it. If you issued them yourself, use
-          `zlog rules show recipe-controller-certificate` instead. Renew `alt_server_certs` with their own CA.
+          Renew the controller's certificates (`alt_server_certs` with their own CA) and restart it. If you issued them
+          yourself, use `zlog rules show recipe-controller-certificate` instead.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}

@@ -176,9 +176,12 @@ signatures:
         The path in `db:` or on the command line names an empty file or the database of a controller that was never
         initialized.
       - The path points to a different location inside the container or service than in your shell.
-    remedy: >-
-      To join an existing cluster, remove `db:`, which would bootstrap a second one. To migrate, use the original
-      controller's database. To rebuild a cluster from a backup, see `zlog rules show recipe-restore-alone`.
+    steps:
+      - do: To join an existing cluster, remove `db:`, which would bootstrap a second one.
+      - do: To migrate, use the original controller's database.
+      - do: To rebuild a cluster, restore the latest backup.
+        command: zlog rules show recipe-restore-alone
+        warning: all changes since the backup will be lost.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

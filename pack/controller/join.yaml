@@ -368,7 +368,10 @@ diagnoses:
       record fails.
     remedy:
       - do: "Reissue one controller's certificates with a unique ID:"
-      - recipe: recipe-controller-certificate
+        warning: >-
+          keep the same CA, and use the controller's ID in the member list, or peers will reject it. This overwrites any
+          server and client files under that CA, so back them up first.
+        recipe: recipe-controller-certificate
         with: {node: one of the two controllers}
     confirm:
       - command: '@cluster list'
@@ -406,7 +409,7 @@ diagnoses:
           Replace `db:` with a `cluster` section (`raft` before 1.4) whose `dataDir` is a new directory, set
           `ctrl.options.advertiseAddress` and restart. The 1.x package also needs an empty `ExecStartPre=` override.
         run-on: the new controller's host
-        warning: its existing database is not copied into the cluster, so back it up first.
+        warning: back up its database, which is not copied into the cluster. The address must be in its SANs.
         if: {text: [did not supply advertise address]}
       - do: If the member is listed with the wrong address, remove it by ID, then add it with the right one.
         command: '@cluster remove {member.id|the listed ID}'

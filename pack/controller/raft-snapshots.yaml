@@ -53,6 +53,7 @@ signatures:
       - do: Transfer leadership to another voter, which sends its own snapshot.
         command: '@cluster transfer-leadership'
         run-on: the leader, as root
+        warning: writes fail for a few seconds.
         if: {text: [CRC mismatch, no snapshots found]}
       - do: Check the follower's log at the same timestamp.
       - do: Depending on the error, start the follower, free its disk space or fix the network.

@@ -155,6 +155,7 @@ signatures:
     operation: listen on a port
     texts:
       - 'listen tcp %s: bind: permission denied' # controller/controller.go
+    capture: {unit: {shared: crashed-unit}}
     meaning: The service user is not allowed to listen on ports below 1024, such as 443.
     causes:
       - cause: The service lacks `CAP_NET_BIND_SERVICE`.
@@ -162,10 +163,10 @@ signatures:
         confirmed-by: [permission denied]
     steps:
       - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
-        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        command: sudo systemctl edit {unit,.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
       - do: Start the service.
-        command: '@start {.unit|the systemd unit, such as ziti-router}'
+        command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
       - do: On a new installation, you can use port 1024 or higher instead.
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
@@ -268,6 +269,7 @@ signatures:
       - 'encountered error building handler for api binding [%s]: %s' # xweb/v3 server.go:101
       - too many default handlers found, ensure that only one handler is marked as the default # xweb/v3 demux.go:145
       - '%s must be supplied in the %s options' # controller/webapis/spa.go, from 1.3.0
+    capture: {unit: {shared: crashed-unit}}
     meaning: The controller or router exits because it cannot load an entry in the `web` section.
     causes:
       - cause: An entry with its own `identity` section needs `cert` and `key` as well as the server certificate.
@@ -294,7 +296,7 @@ signatures:
         run-on: '{.at|the affected host}'
         if: {not-text: ['error parsing identity: required configuration value']}
       - do: Start the service.
-        command: '@start {.unit|the systemd unit, such as ziti-router}'
+        command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         always: true
 

@@ -371,7 +371,7 @@ signatures:
     meaning: The package's startup script exited because the directory is missing or the `ziti` user cannot list it.
     steps:
       - do: Restore the package's ownership and permissions. The service then starts automatically.
-        command: sudo sh -c 'install -d -o root -g ziti -m 0770 /opt/openziti/etc/identities && cd /opt/openziti/etc/identities && chown ziti:ziti *.json && chmod 0660 *.json'
+        command: sudo sh -c 'mkdir -p /opt/openziti/etc/identities && cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
       - do: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
     samples:

@@ -39,8 +39,8 @@ signatures:
         run-on: the client
         stage: tls
       - do: >-
-          If it has expired, see `zlog rules show recipe-controller-certificate`. If a proxy or antivirus product
-          issued it, exempt the address from TLS inspection.
+          If it has expired, renew it: see `zlog rules show recipe-controller-certificate`. If a proxy or antivirus
+          product issued it, exempt the address from TLS inspection.
         stage: tls
       - do: If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
         run-on: the client

@@ -11,3 +11,7 @@ captures:
     - {field: frames, regex: '(?m)^(main\.\S+)$'} # a program whose own code is all in its main package
   why: # the panic value
     - {field: msg, regex: '^(?:panic|fatal error): (?:runtime error: )?([^\n]{1,200})'}
+  # The unit of a process that logged nothing but a panic, taken from its stack trace.
+  crashed-unit:
+    - {field: text, regex: '/controller\.\(\*Controller\)', text: ziti-controller}
+    - {field: text, regex: '/router\.\(\*Router\)', text: ziti-router}

@@ -361,6 +361,7 @@ reasons:
         if: {text: [revoked]}
       - do: If the controller's certificate has expired, renew it.
         command: zlog rules show recipe-renew-certificates
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller, not-text: [revoked]}
       - do: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
         command: zlog rules show recipe-enrol-router
