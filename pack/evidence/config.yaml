@@ -124,7 +124,7 @@ diagnoses:
     remedy:
       - do: >-
           Set edge.api.address and the address of an edge-client bind point under web to the same value: the host and
-          port that clients use.
+          port that clients use. The host must be in the certificate's SANs.
         run-on: "{f.node}"
       - do: Start the controller.
         command: '@start ziti-controller'

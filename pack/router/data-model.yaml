@@ -389,7 +389,8 @@ signatures:
     texts:
       - could not apply change set # common/router_data_model.go, from 1.3.0
       - 'gap detected: router index %s, event previousIndex %s, event index %s' # common/router_data_model.go, from 2.0.0
-      - {text: service not found by id, file: common/router_data_model.go, level: error, generic: true} # from 0.34.0
+      # Shortened so that, outside this file, the full text in router-denied-access wins.
+      - {text: service not found by, file: common/router_data_model.go, level: error} # from 0.34.0
       - posture check referenced but not found by id # common/router_data_model.go, from 2.0.0
       - could not find service policy # common/router_data_model.go, from 1.1.8
       - could not find service # common/router_data_model.go

@@ -115,7 +115,6 @@ signatures:
       - no access to service, failed %s access check # router/xgress_edge/listener.go, from 1.7.0
       - identity not found by id # common/router_data_model.go
       - {text: service not found by id, file: router/xgress_edge/listener.go} # from 0.32.0-alpha-1
-    unless: [{msg: {is: service not found by id}, file: common/router_data_model.go}] # see policy-copy-incomplete
     capture: [connId, identityId, error]
     harmless-note: This is expected for a few seconds after the identity, service or policy is created.
     retried: {subject: [identityId]}
