@@ -416,3 +416,18 @@ func TestNodes_TunnelerThatRestartedIsRunning(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 }
+
+func TestIncidents_OneFailedCommandDoesNotCauseAnother(t *testing.T) {
+	var log strings.Builder
+	for i, message := range []string{
+		"An error occurred (open /dev/tty: no such device or address)",
+		"unable to create share (unable to create share: [POST /share][401] shareUnauthorized)",
+		"unable to create share (unable to load environment; did you 'zrok enable'?)",
+	} {
+		fmt.Fprintf(&log, `{"level":"error","msg":%q,"time":"2026-03-02T08:00:%d0Z"}`+"\n", message, i)
+	}
+	r := diagnoseJSON(t, log.String())
+	if len(r.Diagnoses) != 3 || slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ExplainedBy != "" }) {
+		t.Errorf("want three independent findings: %+v", r.Diagnoses)
+	}
+}

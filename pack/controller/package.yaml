@@ -140,7 +140,7 @@ signatures:
       - do: >-
           Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. With dnf, use
           `dnf reinstall`.
-        command: sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
+        command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
       - do: Start the service.
@@ -169,7 +169,7 @@ signatures:
         impact: stop
         member: '{.another}'
       - do: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
-        command: sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
+        command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
       - do: Start the service.

@@ -87,8 +87,8 @@ signatures:
       available. The error is legitimate if all of the service's routers are offline.
     steps:
       - do: >-
-          Find the service's routers with `ziti fabric list terminators`, and start the one that `ziti fabric list
-          routers` shows as offline.
+          Find the service's routers with `ziti fabric list terminators 'limit none'`, and start the one that `ziti
+          fabric list routers 'limit none'` shows as offline.
 
   - id: defect-fabric-446
     title: Controller logs a spurious route status error for every circuit

@@ -34,7 +34,7 @@ signatures:
       - do: >-
           Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
           `ziti-controller-cert-renewal` run.
-        warning: restarting interrupts logins and new dials through each controller.
+        warning: restarting interrupts logins and new dials through each controller. Two at once can break quorum.
 
   - id: defect-ziti-4196
     title: Controller ignores a router's links after a fast reconnect

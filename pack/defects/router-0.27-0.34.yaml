@@ -67,7 +67,7 @@ signatures:
     bug: {issue: openziti/edge#1509, fixed: [0.28.1], since: '0.25.11', conclusive: false}
     meaning: When a hosting client disconnects, the router removes its terminators twice and the second attempt fails.
     steps:
-      - do: Ignore this message if the client's terminators are no longer in `ziti edge list terminators`.
+      - do: Ignore this message if the client's terminators are no longer in `ziti edge list terminators 'limit none'`.
 
   - id: defect-ziti-1815
     title: Router panics when an API session sync fails

@@ -167,8 +167,8 @@ signatures:
       - xgress.(*LinkSendBuffer).drainDeadlines
     bug: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0], conclusive: false}
     meaning: >-
-      Circuits without half-close support, such as UDP flows, are never cleaned up, so memory use keeps growing. A 1.6
-      router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
+      Circuits without half-close support, such as UDP flows, are never cleaned up, so memory use keeps growing.
+    see-also: A 1.6 router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
     steps:
       - do: >-
           Count `drainDeadlines` in a full goroutine dump. If there are thousands, restart the router before it runs

@@ -140,7 +140,7 @@ signatures:
       service cannot start, but its identity is intact.
     steps:
       - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
-        command: sudo apt install --reinstall openziti-router
+        command: sudo dpkg --configure openziti-router || sudo apt install --reinstall openziti-router
         run-on: the router's host
       - do: Start the router.
         command: '@start ziti-router'

@@ -45,7 +45,7 @@ signatures:
     harmless-note: >-
       This is expected while the peer restarts. If the two routers can reach each other through a third, dials still
       succeed over a longer path.
-    retried: {limit: 10m, once: true}
+    retried: {limit: 10m, once: true, subject: [target]}
     meaning: Circuits cannot use the link to {target|the peer router} until a dial succeeds.
     resolved-meaning: Circuits could not use the link to {target|the peer router} until a dial succeeded.
     causes:

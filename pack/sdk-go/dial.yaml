@@ -14,7 +14,7 @@ signatures:
       - service '%s' not found in ziti network # sdk-golang/ziti/ziti.go, from 0.21.2
       - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
     unless:
-      - {text: service with id} # the controller's error for a service that does not exist
+      - {text: error creating circuit} # a router's listener, which needs no policy
     capture: [error]
     harmless-note: >-
       This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new

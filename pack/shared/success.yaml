@@ -117,6 +117,7 @@ signatures:
       - successfully verified router for link # router/handler_link/bind.go
     capture:
       dest: dest
+      target: dest # as link-dial-fails names the peer
       linkId: [linkId, newLinkId]
       newLinkId: newLinkId
       destId: destId

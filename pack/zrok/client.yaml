@@ -155,6 +155,7 @@ signatures:
   - id: zrok-no-terminal
     title: 'zrok exited: its terminal interface cannot open /dev/tty'
     category: commands
+    layer: process
     severity: error
     program: zrok
     texts:
@@ -171,7 +172,7 @@ signatures:
 
   - id: zrok-not-enabled
     title: zrok environment is not enabled
-    category: tunnel
+    category: commands
     severity: error
     program: zrok
     operation: share with zrok
@@ -195,7 +196,7 @@ signatures:
 
   - id: zrok-service-refused
     title: zrok controller rejected the request
-    category: tunnel
+    category: commands
     severity: error
     program: zrok
     operation: share with zrok

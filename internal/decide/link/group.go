@@ -124,6 +124,10 @@ func (g *group) dependence(effect *group, shared bool) int {
 	if g.cameAndWent(effect) {
 		return 0
 	}
+	// A command that exits with an error of its own does not cause that of another.
+	if sig := cause.Of.Signature; sig != nil && sig.Category == "commands" && !lead.Vague {
+		return 0
+	}
 	onset := g.startsWith(effect)
 	sameOutage := lead.Class == cause.Class && (lead.Class == rules.DNS || lead.Class == rules.Silence)
 	if lead.Layer == rules.BackendLayer && isIndependent(cause.Layer, lead.Layer) {
