@@ -157,16 +157,18 @@ func TestDialPath_InEveryReport(t *testing.T) {
 	}
 }
 
-// The top of the report has the same clients as the map, the fix as well as the backup, and a dial path that is labeled
-// as a consequence when its failed hop is not the fault.
+// The top of the report has the same clients as the map, and the fix as well as the backup.
 func TestIncidentMap_AgreesWithTheText(t *testing.T) {
 	dir := filepath.Join("testdata", "networks", "partial-upgrade")
 	_, page, _ := runZlog(t, "", "diagnose", dir, "-o", "html")
 	top, _, _ := strings.Cut(page, "</header>")
-	for _, want := range []string{"including those from ci-runner", "Upgrade ctrl1 and ctrl3", "Consequence: Service has no terminators. Dial path"} {
+	for _, want := range []string{"including those from ci-runner", "Upgrade ctrl1 and ctrl3"} {
 		if !strings.Contains(top, want) {
 			t.Errorf("the top of the report lacks %q", want)
 		}
+	}
+	if strings.Contains(top, "Dial path") {
+		t.Error("the dial path has a tick for a controller at fault")
 	}
 	r, _ := diagnoseDir(t, dir)
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.Dial != nil })

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
@@ -31,17 +32,27 @@ type dialPath struct {
 }
 
 // failingDial returns the path of the failing dials of d or, if it has none, of one of its consequences. The failed hop
-// of a consequence is not where the fault is, and the label says so. It may return nil.
+// of a consequence may not be where the fault is, and the label says so. It may return nil.
 func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *dialPath {
 	for _, c := range withConsequences(r, d) {
-		if p := ownDialPath(c); p != nil {
-			if c != d {
-				p.Label = "Consequence: " + c.Title + ". " + p.Label
-			}
+		switch p := ownDialPath(c); {
+		case p == nil:
+		case c == d:
+			return p
+		case !passesFault(p.Hops, mapOf(r, d)):
+			p.Label = "Consequence: " + c.Title + ". " + p.Label
 			return p
 		}
 	}
 	return nil
+}
+
+// passesFault reports whether dials get past a node at fault, so that their path would seem to clear it. m may be nil.
+func passesFault(hops []diagnosis.Hop, m *diagnosis.IncidentMap) bool {
+	return m != nil && slices.ContainsFunc(m.Elements, func(e diagnosis.MapElement) bool {
+		return e.State == diagnosis.MapFailed && slices.ContainsFunc(hops,
+			func(h diagnosis.Hop) bool { return h.Node == e.Name && h.State == diagnosis.StepOK })
+	})
 }
 
 // ownDialPath returns the path of the failing dials of d, or nil if it has none.

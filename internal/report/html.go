@@ -254,6 +254,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	}
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
 		h.Lead = &h.Findings[0]
+		h.Lead.ImpactText = cmp.Or(h.Lead.ImpactText, limitedImpact(r, found[0]))
 	}
 	for _, d := range allDiagnoses(r) {
 		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {
@@ -261,6 +262,20 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		}
 	}
 	h.DiagnosesNote = truncationNote(len(allDiagnoses(r)), len(h.Findings)+len(h.Others), "findings")
+}
+
+// limitedImpact says who is known to be affected by d if the input cannot show more, or returns "".
+func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
+	switch {
+	case len(d.Nodes) == 0 || len(r.Nodes) == 0 || slices.Contains(d.Nodes, diagnosis.ThisNode):
+		return ""
+	case len(r.Nodes) == 1:
+		return "The problem is seen from " + d.Nodes[0] + ", the only node with a log. The effect on others is not known."
+	case slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Kind != diagnosis.Controller }):
+		return ""
+	}
+	return "The problem involves " + textutil.And(d.Nodes) + ". There is no log from a router or a client, so the " +
+		"effect on users is not known."
 }
 
 // addAppendices fills in the sections that follow the findings.
