@@ -146,10 +146,10 @@ func TestIncidentMap_Redacted(t *testing.T) {
 }
 
 func TestDialPath_InEveryReport(t *testing.T) {
-	logs := logsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path is that of a consequence
+	logs := logsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path of a consequence ends at the fault
 	for _, format := range []string{"html", "md", "brief"} {
 		_, out, _ := runZlog(t, "", append([]string{"report", "--level", "off", "-o", format}, logs...)...)
-		for _, want := range []string{"Dial path to billing-api:", "✔ router er-ams", "✘ host turku-app01"} {
+		for _, want := range []string{"Dial path to billing-api:", "✔ router er-ams", "✘ ctrl3"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("%s lacks %q", format, want)
 			}
@@ -166,9 +166,6 @@ func TestIncidentMap_AgreesWithTheText(t *testing.T) {
 		if !strings.Contains(top, want) {
 			t.Errorf("the top of the report lacks %q", want)
 		}
-	}
-	if strings.Contains(top, "Dial path") {
-		t.Error("the dial path has a tick for a controller at fault")
 	}
 	r, _ := diagnoseDir(t, dir)
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.Dial != nil })

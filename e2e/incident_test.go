@@ -431,3 +431,23 @@ func TestIncidents_OneFailedCommandDoesNotCauseAnother(t *testing.T) {
 		t.Errorf("want three independent findings: %+v", r.Diagnoses)
 	}
 }
+
+func TestNodes_LogWithoutAMatchIsANode(t *testing.T) {
+	dir := writeTunnelers(t, map[string][]phase{"gw": nil})
+	quiet := `{"file":"github.com/openziti/ziti/tunnel/tunnel.go:1","func":"github.com/openziti/ziti/tunnel.myCopy",` +
+		`"level":"info","msg":"stopping pipe","time":"2026-03-02T09:00:00.000Z"}` + "\n"
+	if err := os.WriteFile(filepath.Join(dir, "batch.log"), []byte(quiet), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if r, _ := diagnoseDir(t, dir); len(r.Nodes) != 2 {
+		t.Errorf("nodes: %+v", r.Nodes)
+	}
+}
+
+func TestSignatures_UnconfirmedBugIsNotStatedAsAFact(t *testing.T) {
+	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "site-uplink-down"))
+	i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return strings.HasPrefix(s.ID, "defect-") })
+	if i < 0 || !strings.HasPrefix(r.Signatures[i].Title, "Resembles a known bug: ") {
+		t.Errorf("signatures: %+v", r.Signatures)
+	}
+}

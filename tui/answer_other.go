@@ -98,7 +98,7 @@ func (b *answerBuilder) addKnownMessages() {
 		lead := b.m.symbols.info + " " + fitWidth(b.m.symbols.times+textutil.Thousands(s.Count), 6) + " "
 		right := ""
 		if s.Normal != "" && b.w >= 60 {
-			right = " expected"
+			right = " can be harmless"
 		}
 		b.add(answerItem{
 			key: "known " + s.ID, time: s.First, ignorePattern: s.ID,

@@ -44,8 +44,8 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 		return f.Value != "" && slices.Contains(errorFields, f.Key)
 	})
 	if i < 0 {
-		if e.Level >= event.LevelWarning && width(msg) > w {
-			return elideKeeping(msg, m.matchedPhrase(msg), w)
+		if phrase := m.matchedPhrase(msg); width(msg) > w && (e.Level >= event.LevelWarning || phrase != "") {
+			return elideKeeping(msg, phrase, w)
 		}
 		return truncate(m.formatMessage(e), w)
 	}

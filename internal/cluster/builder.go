@@ -319,6 +319,24 @@ func (b *Builder) Span() (begin, end time.Time) {
 	return begin, end
 }
 
+// addUnmatchedStreams adds an empty stream for each of several logs in which nothing matched, so that its writer still
+// counts as a node.
+func (b *Builder) addUnmatchedStreams() {
+	matched := map[string]bool{}
+	for _, s := range b.order {
+		matched[s.key.source] = true
+	}
+	for _, src := range b.sources {
+		if matched[src.Name] || len(src.Kinds) != 1 || len(b.sources) < 2 {
+			continue
+		}
+		for name := range src.Kinds {
+			s := b.stream(src.Name, name)
+			s.first, s.last = src.First.Time, src.Last.Time
+		}
+	}
+}
+
 // extendStreamsToSources marks supervisor streams, and widens the time range of each stream that is alone in its source
 // to that of the source. A log usually extends beyond its first and last matches.
 func (b *Builder) extendStreamsToSources() {

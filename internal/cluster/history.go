@@ -106,6 +106,7 @@ func (b *Builder) Build() *History { return b.BuildNamed(nil) }
 
 // BuildNamed is like Build, but names routers and tunnelers as nameOf does. nameOf may be nil.
 func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
+	b.addUnmatchedStreams()
 	b.extendStreamsToSources()
 	stubs := b.streamsEndingAtStartup()
 	var parts []*stream

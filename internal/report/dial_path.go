@@ -25,34 +25,36 @@ func HopLabels(hops []diagnosis.Hop) []string {
 	return labels
 }
 
-// dialPath is the path of some failing dials, with a label that relates it to a finding.
+// dialPath is the path of some failing dials, with its label.
 type dialPath struct {
 	Label string
 	Hops  []diagnosis.Hop
 }
 
-// failingDial returns the path of the failing dials of d or, if it has none, of one of its consequences. The failed hop
-// of a consequence may not be where the fault is, and the label says so. It may return nil.
+// failingDial returns the path of the failing dials of d or, if it has none, of one of its consequences. It may return
+// nil.
 func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *dialPath {
 	for _, c := range withConsequences(r, d) {
-		switch p := ownDialPath(c); {
-		case p == nil:
-		case c == d:
-			return p
-		case !passesFault(p.Hops, mapOf(r, d)):
-			p.Label = "Consequence: " + c.Title + ". " + p.Label
+		if p := ownDialPath(c); p != nil {
+			if c != d {
+				p.endAtFault(mapOf(r, d))
+			}
 			return p
 		}
 	}
 	return nil
 }
 
-// passesFault reports whether dials get past a node at fault, so that their path would seem to clear it. m may be nil.
-func passesFault(hops []diagnosis.Hop, m *diagnosis.IncidentMap) bool {
-	return m != nil && slices.ContainsFunc(m.Elements, func(e diagnosis.MapElement) bool {
-		return e.State == diagnosis.MapFailed && slices.ContainsFunc(hops,
-			func(h diagnosis.Hop) bool { return h.Node == e.Name && h.State == diagnosis.StepOK })
-	})
+// endAtFault ends the path at the first node that is at fault on a map, which may be nil. The dials of a consequence
+// fail further on, but their path must not seem to clear that node.
+func (p *dialPath) endAtFault(m *diagnosis.IncidentMap) {
+	for i := 0; m != nil && i < len(p.Hops); i++ {
+		if hop := p.Hops[i]; slices.ContainsFunc(m.Elements,
+			func(e diagnosis.MapElement) bool { return e.Name == hop.Node && e.State == diagnosis.MapFailed }) {
+			hop.State = diagnosis.StepFailed
+			p.Hops = append(p.Hops[:i:i], hop)
+		}
+	}
 }
 
 // ownDialPath returns the path of the failing dials of d, or nil if it has none.

@@ -278,7 +278,7 @@ signatures:
     steps:
       - do: Check the CA's flags and the certificate's issuer.
         command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
-      - do: Register the CA with `ziti edge create ca` and `--autoca`, then run `ziti edge verify ca`.
+      - do: Register the CA with `ziti edge create ca` and `--autoca --auth`, then run `ziti edge verify ca`.
         warning: '`--autoca` grants an identity to anyone holding a certificate from this CA.'
         if: {text: [No CAs are valid]}
       - do: Issue the device a certificate that contains the CA's external ID claim.

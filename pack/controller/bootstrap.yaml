@@ -23,7 +23,7 @@ diagnoses:
           kept-writes: '{node.writes}'
           lost-writes: '{refusal.address.writes}'
           refused: '{refusal.address}'
-      - do: Continue only if you chose to keep {node}'s data and to discard {refusal.address.name,refusal.address}'s.
+      - do: Continue only if you keep {node}'s data and discard {refusal.address.name,refusal.address}'s.
         if: {known: refusal.address}
       - recipe: recipe-rejoin-node
         do: Reset {refusal.address.name,refusal.address|the other controller} and add it to the cluster.

@@ -169,16 +169,15 @@ signatures:
       - {msg: unable to determine trust domain from SPIFFE id}
       - {error: trust domain from a SPIFFE id in the root identity}
     meaning: >-
-      A clustered controller needs a `spiffe://` URI in its server certificate or CA chain. Without one, it panics
-      before logging its name.
+      A clustered controller needs `spiffe://<domain>/controller/<id>` in its server certificate. Without any
+      `spiffe://` URI, it panics before logging its name.
     causes:
-      - The CA was created without `--trust-domain`, so no certificate in the chain has the URI.
-      - The URI is in a CA certificate, but the server certificate is configured without its chain.
+      - The server certificate was issued without `--spiffe-id`.
       - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
     remedy: >-
-      Use the chain files in `identity`. If the CA has no trust domain, reissue the controller's certificates from it
-      with the full URI: `--spiffe-id spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Follow `zlog rules show
-      recipe-controller-certificate`. Do not replace the CA of an existing network; routers and clients trust no other.
+      Reissue the controller's certificates with `--spiffe-id`, following `zlog rules show
+      recipe-controller-certificate`. If the CA has no trust domain, give the full URI (CLI 1.6 or later). Do not
+      replace the CA of an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

@@ -112,7 +112,7 @@ signatures:
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
-      - do: Wait for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
+      - do: Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
         command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: this controller's host
       - do: 'If that message does not appear or the controller restarted before it, reset and rejoin the controller:'

@@ -56,12 +56,18 @@ signatures:
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
         if: {not-text: [ZITI_ROUTER_ADVERTISED_ADDRESS]}
       - do: >-
+          Set `ZITI_ROUTER_ADVERTISED_ADDRESS` in the container's environment to a stable address that clients and other
+          routers can reach, and recreate the container.
+        if: {text: [must be set]}
+      - do: >-
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. Use a stable address that
           clients and other routers can reach. The token can be the absolute path to the `.jwt` file.
         run-on: the host
+        if: {not-text: [must be set]}
       - do: Run the bootstrap script with the absolute path to that file; it ignores a path relative to your directory.
         command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
+        if: {not-text: [must be set]}
 
   - id: router-start-without-identity
     title: Router has no identity or enrollment token

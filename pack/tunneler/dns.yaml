@@ -160,8 +160,8 @@ signatures:
         command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host
       - do: >-
-          To forward other names through the tunneler, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`)
-          and restart it.
+          To forward other names through the tunneler, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a URL
+          such as `udp://HOST:53`, and restart it.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

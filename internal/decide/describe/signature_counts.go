@@ -7,6 +7,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/rules"
 )
 
 // Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
@@ -24,6 +25,9 @@ func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis
 				sig := s.Rules.Signature(m.Signature)
 				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.HarmlessNote,
 					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID]}
+				if sig.Bug != nil && !isReportedBug(sig, found) {
+					t.Title = "Resembles a known bug: " + t.Title
+				}
 				by[sig.ID] = t
 			}
 			t.Count, t.Last.Time = t.Count+m.Count, event.Later(t.Last.Time, m.LastAt)
@@ -46,6 +50,13 @@ func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis
 		return cmp.Or(cmp.Compare(b.Severity.Rank(), a.Severity.Rank()), cmp.Compare(a.ID, b.ID))
 	})
 	return out
+}
+
+// isReportedBug reports whether a known bug is a finding or the cause of one. Otherwise its title would state as a fact
+// what its lines only suggest.
+func isReportedBug(bug *rules.Signature, found []*finding.Candidate) bool {
+	return slices.ContainsFunc(found,
+		func(c *finding.Candidate) bool { return c.Signature == bug || c.Bugs.Confirmed == bug })
 }
 
 // explainers returns, for each signature in a cluster's logs, the rule or else the check that accounts for it.

@@ -82,7 +82,7 @@ func (c Clock) dateTime(t diagnosis.Time) string {
 	return c.At(t)
 }
 
-// daysOrTime formats the day on which d started, or the first and the last such day if it recurred. If the result
+// daysOrTime formats the day on which d started, or its first and last day if it recurred. If the result
 // covers only one day, it formats the time of the reported start.
 func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
 	start := startOf(d)
@@ -92,7 +92,7 @@ func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
 	if len(d.Occurrences) < 2 || !HasDate(d.Occurrences[0].From) {
 		return c.Date(start)
 	}
-	first, last := c.Date(d.Occurrences[0].From), c.Date(d.Occurrences[len(d.Occurrences)-1].From)
+	first, last := c.Date(d.Occurrences[0].From), c.Date(d.Occurrences[len(d.Occurrences)-1].Last)
 	day, month, _ := strings.Cut(first, " ")
 	switch {
 	case first == last:
