@@ -96,7 +96,7 @@ func dedupeBeforeFolding(l *processLog) {
 		place, circuit string
 		ok             bool
 	}
-	overruled, counted := supersededObservations(l.observations), map[sighting]bool{}
+	overruled, counted := supersededObservations(l.observations), make(map[sighting]bool, len(l.observations))
 	for _, k := range l.observations {
 		if k.fate == stays && k.circuit != "" {
 			counted[sighting{k.vantagePoint(), k.circuit, k.ok}] = true

@@ -39,18 +39,21 @@ func (n *Network) correlate() {
 
 // fillServices sets the service of observations that lack it, from other observations with the same circuit.
 func fillServices(logs ...*processLog) {
-	services := map[string]string{}
+	lacking := map[string][]*observation{} // by circuit; usually few
 	for _, l := range logs {
 		for _, k := range l.observations {
-			if k.service != "" && k.circuit != "" {
-				services[k.circuit] = k.service
+			if k.service == "" && k.circuit != "" {
+				lacking[k.circuit] = append(lacking[k.circuit], k)
 			}
 		}
 	}
-	for _, l := range logs {
-		for _, k := range l.observations {
-			if k.service == "" {
-				k.service = services[k.circuit]
+	for _, l := range slices.Backward(logs) { // the last line that names a circuit's service counts
+		for i := len(l.observations) - 1; i >= 0 && len(lacking) > 0; i-- {
+			if k := l.observations[i]; k.service != "" {
+				for _, other := range lacking[k.circuit] {
+					other.service = k.service
+				}
+				delete(lacking, k.circuit)
 			}
 		}
 	}
