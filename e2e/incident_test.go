@@ -439,8 +439,12 @@ func TestNodes_LogWithoutAMatchIsANode(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "batch.log"), []byte(quiet), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if r, _ := diagnoseDir(t, dir); len(r.Nodes) != 2 {
+	r, _ := diagnoseDir(t, dir)
+	if len(r.Nodes) != 2 {
 		t.Errorf("nodes: %+v", r.Nodes)
+	}
+	if lane := (&views{Result: r}).lane("batch"); len(lane.Spans) == 0 || lane.Spans[0].State != "up" {
+		t.Errorf("lane: %+v", lane)
 	}
 }
 

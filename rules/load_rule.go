@@ -66,7 +66,8 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
 		}
 		if mappingValue(n, "remedy") != nil {
-			sig.Steps = Lazy[[]RemediationStep]{} // they would hide the remedy, which the rule may once have had instead
+			// The steps would hide the user's remedy, which may predate them.
+			sig.Steps = Lazy[[]RemediationStep]{}
 		}
 		l.d.read(n, sig)
 		if mappingValue(n, "capture") != nil {

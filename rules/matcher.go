@@ -128,7 +128,7 @@ func (m *Matcher) slot(n int) *event.Match {
 // negative for a text, and 0 if it is unknown.
 func (m *Matcher) add(sig *Signature, wording int, e *event.Event, n int) int {
 	sig.fillMatch(e, m.slot(n))
-	m.matches[n].Wording = int32(wording) //nolint:gosec // an index into the rules
+	m.matches[n].Wording = int32(wording)
 	return n + 1
 }
 

@@ -23,6 +23,9 @@ const maxExitDetectionDelay = 5 * time.Second
 // estimateLifetimes returns the lifetimes of n's processes in order. Unlike n.Lifetimes, it includes a process that was
 // already running when the log started and then exited without logging a shutdown.
 func (hist *History) estimateLifetimes(n *Node) []estimatedLifetime {
+	if len(n.Lifetimes) == 0 && !n.First.IsZero() { // nothing matched, but a process wrote the log
+		return []estimatedLifetime{{ProcessLifetime: ProcessLifetime{From: n.First, To: n.Last, Exit: ExitLogEnd}}}
+	}
 	var all []estimatedLifetime
 	for i, r := range n.Lifetimes {
 		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {

@@ -270,7 +270,8 @@ func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	case len(d.Nodes) == 0 || len(r.Nodes) == 0 || slices.Contains(d.Nodes, diagnosis.ThisNode):
 		return ""
 	case len(r.Nodes) == 1:
-		return "The problem is seen from " + d.Nodes[0] + ", the only node with a log. The effect on others is not known."
+		return "The problem is seen from " + d.Nodes[0] + ", the only node with a log. The effect on others is " +
+			"not known."
 	case slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Kind != diagnosis.Controller }):
 		return ""
 	}

@@ -20,8 +20,8 @@ func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
 	return append(slices.Clone(a.Steps[:n-1]), a.Steps[fix])
 }
 
-// StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for its
-// next occurrence.
+// StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for
+// its next occurrence.
 func StepsTitle(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	if statusOf(r, d) == StatusResolved && !d.AfterRecovery {
 		return "Next steps, if it recurs"
