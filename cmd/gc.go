@@ -4,7 +4,6 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
-	"sync"
 )
 
 const (
@@ -15,14 +14,12 @@ const (
 	heapTarget = 80 << 20
 )
 
-// tuneGC makes the garbage collector favor speed while the heap is small, and memory once it is large.
-var tuneGC = sync.OnceFunc(adjustGC)
-
-// adjustGC sets the GC percentage for the size of the live heap, and runs again after the next collection.
-func adjustGC() {
+// tuneGC makes the garbage collector favor speed while the heap is small, and memory once it is large. It sets the GC
+// percentage for the size of the live heap, and runs again after the next collection.
+func tuneGC() {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	percent := int(100*heapTarget/max(1<<20, live[0].Value.Uint64())) - 100
 	debug.SetGCPercent(min(max(percent, minGCPercent), maxGCPercent))
-	runtime.AddCleanup(new([64]byte), func(struct{}) { adjustGC() }, struct{}{})
+	runtime.AddCleanup(new([64]byte), func(struct{}) { tuneGC() }, struct{}{})
 }

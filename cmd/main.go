@@ -53,12 +53,17 @@ type env struct {
 // errAlreadyReported ends a command with exit code 2 after it has printed its own error message.
 var errAlreadyReported = errors.New("error already reported")
 
-// Main runs zlog with the given arguments and streams, and returns the exit code. pack holds rules.yaml and
-// pack/*/*.yaml.
-func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
+// Exec runs zlog as the current process, with its arguments and standard streams, and exits.
+func Exec(pack fs.FS) {
 	if os.Getenv("GOGC") == "" {
 		tuneGC()
 	}
+	os.Exit(Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr, pack))
+}
+
+// Main runs zlog with the given arguments and streams, and returns the exit code. pack holds rules.yaml and
+// pack/*/*.yaml.
+func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	ignoreFileSizeSignal()

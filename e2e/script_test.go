@@ -40,7 +40,7 @@ func (r rootDirRunner) Run() int {
 // TestMain makes the test binary act as zlog when it is started under that name.
 func TestMain(m *testing.M) {
 	testscript.Main(rootDirRunner{m}, map[string]func(){"zlog": func() {
-		os.Exit(cmd.Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.DirFS(os.Getenv(rootEnv))))
+		cmd.Exec(os.DirFS(os.Getenv(rootEnv)))
 	}})
 }
 
