@@ -274,7 +274,8 @@ func (r *Redactor) appendAliasWarning(text, command string) string {
 		text += "."
 	}
 	values := textutil.Plural(len(aliases), "value", "values")
-	return strings.TrimSpace(fmt.Sprintf("%s Replace %s with the real %s.", text, textutil.And(aliases), values))
+	return strings.TrimSpace(fmt.Sprintf("%s In the command, replace %s with the real %s.",
+		text, textutil.And(aliases), values))
 }
 
 // redactID redacts a value that should be a generated ID. Any other value is treated as a name.
