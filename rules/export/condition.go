@@ -94,6 +94,9 @@ func signatureCondition(sig *rules.Signature) *condition {
 		return anyOf(c, allOf(not(isJSONObject()), text))
 	}
 	c := translate(sig.Conditions(), dumps)
+	if c == nil { // only stack frames identify it, and its exclusions alone would match almost every line
+		return nil
+	}
 	for i := range sig.Unless {
 		c = allOf(c, not(translate([]*rules.Condition{&sig.Unless[i]}, false)))
 	}

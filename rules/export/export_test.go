@@ -324,3 +324,17 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 		}
 	}
 }
+
+func TestWrite_ExclusionAloneIsNotARule(t *testing.T) {
+	set := builtinSet(t)
+	const id = "handler-panic-stack"
+	if sig := set.Signature(id); len(sig.Unless) == 0 || len(sig.Conditions()) > 0 {
+		t.Fatalf("%s must have only frames and exclusions", id)
+	}
+	for _, lang := range Languages {
+		data, _, err := Write(set, Options{To: lang, Weaken: true}, func(_, one string) bool { return one == id })
+		if err == nil {
+			t.Errorf("%s: want an error, got\n%s", lang, data)
+		}
+	}
+}
