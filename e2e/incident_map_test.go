@@ -162,7 +162,7 @@ func TestIncidentMap_AgreesWithTheText(t *testing.T) {
 	dir := filepath.Join("testdata", "networks", "partial-upgrade")
 	_, page, _ := runZlog(t, "", "diagnose", dir, "-o", "html")
 	top, _, _ := strings.Cut(page, "</header>")
-	for _, want := range []string{"including those from ci-runner", "Upgrade ctrl1 and ctrl3"} {
+	for _, want := range []string{"including those from ci-runner", "hosting tunneler:", "Upgrade ctrl1 and ctrl3"} {
 		if !strings.Contains(top, want) {
 			t.Errorf("the top of the report lacks %q", want)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -63,6 +64,26 @@ func failingAPIClients(c *finding.Candidate) string {
 		}
 	}
 	return ""
+}
+
+// affectedHosts names the hosting tunnelers that the map of d marks as affected and that its text leaves out, or
+// returns "".
+func affectedHosts(d *diagnosis.Diagnosis, c *finding.Candidate) string {
+	if d.Map == nil || len(c.Incident.Services) == 0 || len(c.Scope.Nodes) < 2 {
+		return ""
+	}
+	var names []string
+	text := d.Headline + " " + d.Summary + " " + d.Impact.Statement
+	for _, e := range d.Map.Elements {
+		if e.Role == diagnosis.MapHost && e.State == diagnosis.MapAffected && !evidence.ContainsWord(text, e.Name) &&
+			!c.Scope.Rules.IsGenericName(e.Name) {
+			names = append(names, e.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return "Affected hosting " + textutil.Plural(len(names), "tunneler", "tunnelers") + ": " + listNames(names) + "."
 }
 
 // strandedClients says which tunnelers lost all of their edge routers.

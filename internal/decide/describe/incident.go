@@ -48,6 +48,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diag
 	if d.Impact != nil {
 		impact := *d.Impact
 		impact.Statement, d.Impact = impactStatement(c, &impact), &impact
+		impact.Statement = strings.TrimSpace(impact.Statement + " " + affectedHosts(d, c))
 	}
 }
 
