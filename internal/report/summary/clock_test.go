@@ -2,6 +2,7 @@ package summary
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,6 +22,9 @@ func TestClock_RecurringFinding(t *testing.T) {
 	}
 	want := []string{"12 Jun 10:00:00 to 11:00:00: timeout", "22 Jun 10:00:00 to 11:00:00: EOF"}
 	if got := c.listOccurrences(d); !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+	if got := c.When(d); !strings.HasSuffix(got, " · one of 2 occurrences, whose errors differ") {
 		t.Errorf("got %q", got)
 	}
 	d.SetOccurrences([]diagnosis.Occurrence{on(5, 30, ""), on(6, 2, "")})

@@ -51,7 +51,13 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 			}
 		}
 	}
-	if n := r.CountUnexplained() - a.countQuotedUnknown(r); n > 0 && r.Verdict == diagnosis.Problem {
+	if quoted := a.countQuotedUnknown(r); r.CountUnexplained() > quoted && r.Verdict == diagnosis.Problem {
+		n := -quoted
+		for _, u := range r.Unrecognized {
+			if u.Level != "warning" {
+				n++
+			}
+		}
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
 	}
 	return out

@@ -227,6 +227,9 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		} else if d.Status == diagnosis.Resolved && d.Headline == "" && d.Until.After(startOf(d).Time) {
 			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
 		}
+		if row.Status == StatusResolved && row.Title != d.Headline { // a headline has its own tense
+			row.Title = pastTense(row.Title)
+		}
 		if s := join(", ", details...); s != "" {
 			row.Title += " (" + s + ")"
 		}

@@ -1,0 +1,20 @@
+package summary
+
+import (
+	"cmp"
+	"testing"
+)
+
+func TestPastTense(t *testing.T) {
+	for title, want := range map[string]string{
+		"zrok cannot reach the share's target: host is unreachable": "zrok could not reach the share's target: host is unreachable",
+		"zrok environment is not enabled":                           "zrok environment was not enabled",
+		"Cannot connect to the Docker daemon":                       "Could not connect to the Docker daemon",
+		"Dial failed: service has no terminators":                   "",
+		"Tunneler crashes when a cluster member has no API version": "",
+	} {
+		if got := pastTense(title); got != cmp.Or(want, title) {
+			t.Errorf("%q became %q", title, got)
+		}
+	}
+}
