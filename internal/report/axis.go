@@ -23,7 +23,8 @@ type axisSegment struct {
 
 const (
 	maxFolds       = 8
-	foldWidth      = 64.0 // pixels; enough for the gap's duration label
+	maxFoldWidth   = 64.0 // pixels; enough for the gap's duration label
+	pixelsPerFold  = 64.0 // of the axis; a narrow one has fewer folds
 	minFoldedGap   = 30 * time.Second
 	minFoldDivisor = 200 // gaps shorter than this fraction of the whole range are never folded
 )
@@ -34,7 +35,7 @@ func newTimeAxis(from, to time.Time, at []time.Time, a, b float64) *timeAxis {
 	at = append(slices.DeleteFunc(slices.Clone(at), func(t time.Time) bool { return t.Before(from) || t.After(to) }),
 		from, to)
 	slices.SortFunc(at, time.Time.Compare)
-	gaps := x.gapsToFold(at, int((b-a)/(3*foldWidth)))
+	gaps := x.gapsToFold(at, int((b-a)/pixelsPerFold))
 	begin := from
 	for _, g := range gaps {
 		x.segments = append(x.segments, axisSegment{from: begin, to: g[0]})
@@ -90,8 +91,10 @@ func (ta *timeAxis) assignPixels(a, b float64) {
 	for _, s := range ta.segments {
 		total += weigh(s)
 	}
-	room := b - a - foldWidth*float64(len(ta.segments)-1)
-	minWidth := min(room/float64(len(ta.segments)), 80)
+	folds := float64(len(ta.segments) - 1)
+	foldWidth := min(maxFoldWidth, (b-a)/(4*max(folds, 1))) // together, at most a quarter of the axis
+	room := b - a - foldWidth*folds
+	minWidth := min(room/float64(2*len(ta.segments)), 80)
 	room -= minWidth * float64(len(ta.segments))
 	for i := range ta.segments {
 		s := &ta.segments[i]

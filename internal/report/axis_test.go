@@ -35,3 +35,17 @@ func TestTimeAxis_ShortLogIsLinear(t *testing.T) {
 		t.Errorf("%v: 50 s at %v", x.segments, x.position(secondsAfterMidnight(50)))
 	}
 }
+
+func TestTimeAxis_NarrowAxisKeepsEventsApart(t *testing.T) {
+	const day = 24 * 3600
+	var at []time.Time // three rolling restarts, a week apart, with ten minutes between the nodes
+	for _, start := range []int{2 * day, 9 * day, 16 * day} {
+		at = append(at, secondsAfterMidnight(start), secondsAfterMidnight(start+600), secondsAfterMidnight(start+1200))
+	}
+	x := newTimeAxis(secondsAfterMidnight(0), secondsAfterMidnight(17*day), at, 0, narrowChartWidth)
+	for i := 1; i < len(at); i++ {
+		if room := x.position(at[i]) - x.position(at[i-1]); room < 15 {
+			t.Errorf("%v is %v pixels after the event before it", at[i], room)
+		}
+	}
+}

@@ -309,7 +309,7 @@ func (c *chart) addPins() {
 // addTicks adds the time labels that fit without touching, and the duration of each folded gap. A label has its date
 // if the day differs from that of the label before it.
 func (c *chart) addTicks() {
-	const gap = 16
+	const gap = 12
 	taken, day := 0.0, ""
 	add := func(t time.Time, x float64, anchor, layout string) {
 		at := diagnosis.Time{Time: t}
@@ -331,10 +331,7 @@ func (c *chart) addTicks() {
 	}
 	for i, s := range c.axis.segments {
 		if i > 0 {
-			before := c.axis.segments[i-1]
-			c.Folds = append(c.Folds, chartText{
-				Text: textutil.Duration(s.from.Sub(before.to)), X: math.Round(before.right+s.left) / 2, Y: 28,
-			})
+			c.addFold(c.axis.segments[i-1], s)
 		}
 		step, layout := tickStep(s, 90), time.TimeOnly
 		if step >= 24*time.Hour {
@@ -342,7 +339,12 @@ func (c *chart) addTicks() {
 		} else if step >= time.Minute {
 			layout = "15:04"
 		}
-		add(s.from, math.Round(s.left), "start", layout)
+		start, date := layout, c.spec.clock.Date(diagnosis.Time{Time: s.from})
+		if i < len(c.axis.segments)-1 && date != day && c.spec.clock.Days &&
+			c.axis.segments[i+1].left-s.left < float64(len(date+" "+layout))*charWidth+gap {
+			start = "" // with its time, the label would take the place of the next segment's
+		}
+		add(s.from, math.Round(s.left), "start", start)
 		for t := s.from.Truncate(step).Add(step); t.Before(s.to); t = t.Add(step) {
 			if x := c.axis.position(t); i == len(c.axis.segments)-1 || x < s.right-gap {
 				add(t, x, "middle", layout)
@@ -352,6 +354,20 @@ func (c *chart) addTicks() {
 	if len(c.Folds) > 0 {
 		c.H += foldLabelHeight
 	}
+}
+
+// addFold marks the gap between two segments. It has its duration if that fits beside the label of the gap before it.
+func (c *chart) addFold(before, after axisSegment) {
+	f := chartText{Text: textutil.Duration(after.from.Sub(before.to)), X: math.Round(before.right+after.left) / 2, Y: 28}
+	half := func(f chartText) float64 { return float64(len(f.Text)+2) * smallCharWidth / 2 }
+	taken := 0.0
+	if n := len(c.Folds); n > 0 {
+		taken = c.Folds[n-1].X + half(c.Folds[n-1])
+	}
+	if f.X-half(f) < taken || f.X+half(f) > float64(c.W) {
+		f.Text = ""
+	}
+	c.Folds = append(c.Folds, f)
 }
 
 // tickStep returns the smallest round interval that spans at least the given number of pixels in s.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -37,6 +38,7 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 		"plural":   textutil.Plural,
 		"sentence": summary.EnsurePeriod,
 		"split":    splitAtBackticks,
+		"options":  splitAtOptions,
 		"odd":      func(n int) bool { return n%2 == 1 },
 		"join":     func(s []string) string { return strings.Join(s, ", ") },
 		"hops":     HopLabels,
@@ -52,6 +54,18 @@ func splitAtBackticks(s string) []string {
 		return []string{s}
 	}
 	return parts
+}
+
+var commandOption = regexp.MustCompile(`\s(-[\w-]{1,24})`)
+
+// splitAtOptions splits a command so that every second part is an option. A browser would break a line at its hyphens.
+func splitAtOptions(command string) []string {
+	var parts []string
+	end := 0
+	for _, at := range commandOption.FindAllStringSubmatchIndex(command, -1) {
+		parts, end = append(parts, command[end:at[2]], command[at[2]:at[3]]), at[3]
+	}
+	return append(parts, command[end:])
 }
 
 // pageWarning is the warning of a step. Only those about losing data are emphasized.
@@ -89,6 +103,7 @@ type htmlPage struct {
 	StepsTitle       string
 	TopSteps         []diagnosis.Step
 	Rows             []pageRow
+	RowsImpact       string // whom the logs cannot show to be affected by any of them
 	KeyEvidence      []pageKeyEvidence
 	Timelines        []pageTimeline
 	Findings, Others []pageDiagnosis
@@ -108,6 +123,7 @@ type pageRow struct {
 	summary.FindingRow
 	Class, Symbol, Ref string
 	Number             int
+	Impact             string
 }
 
 type pageEvent struct{ Time, Node, What, At string }
@@ -162,15 +178,24 @@ func HTML(w io.Writer, p Page) error {
 	} else {
 		v.CreatedAt = made.UTC().Format(time.DateTime)
 	}
-	for i, row := range a.Rows {
-		class, mark := statusClassAndSymbol(row.Status)
-		v.Rows = append(v.Rows, pageRow{row, class, mark, anchorOf(r, row.Finding), i + 1})
-	}
+	v.addRows(r, a)
 	v.addDiagnoses(p, r, a, pl)
 	v.addKeyEvidence(a, pl)
 	v.Timelines = pageTimelines(r, a, pl)
 	v.addAppendices(r, pl)
 	return pageTemplate().Execute(w, v)
+}
+
+// addRows adds the list of incidents. If the page opens with that list, it also says what the logs cannot show of them.
+func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
+	for i, row := range a.Rows {
+		class, mark := statusClassAndSymbol(row.Status)
+		h.Rows = append(h.Rows,
+			pageRow{row, class, mark, anchorOf(r, row.Finding), i + 1, summary.ImpactStatement(row.Finding)})
+	}
+	if a.Status == summary.StatusResolved && len(a.Rows) > 0 {
+		h.RowsImpact = unseenImpact(r)
+	}
 }
 
 // addTopSteps adds the steps of the default answer. To keep the map near the top, only the first has its command.
@@ -254,7 +279,9 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	}
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
 		h.Lead = &h.Findings[0]
-		h.Lead.ImpactText = cmp.Or(h.Lead.ImpactText, limitedImpact(r, found[0]))
+		if h.RowsImpact == "" {
+			h.Lead.ImpactText = cmp.Or(h.Lead.ImpactText, limitedImpact(r, found[0]))
+		}
 	}
 	for _, d := range allDiagnoses(r) {
 		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {
@@ -266,17 +293,28 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 
 // limitedImpact says who is known to be affected by d if the input cannot show more, or returns "".
 func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
+	unseen := unseenImpact(r)
 	switch {
-	case len(d.Nodes) == 0 || len(r.Nodes) == 0 || slices.Contains(d.Nodes, diagnosis.ThisNode):
+	case unseen == "" || len(d.Nodes) == 0:
 		return ""
 	case len(r.Nodes) == 1:
-		return "The problem is seen from " + d.Nodes[0] + ", the only node with a log. The effect on others is " +
-			"not known."
+		return unseen
+	}
+	return "The problem involves " + textutil.And(d.Nodes) + ". " + unseen
+}
+
+// unseenImpact says on whom the input cannot show an effect, or returns "".
+func unseenImpact(r *diagnosis.Result) string {
+	switch {
+	case len(r.Nodes) == 0 || len(r.Nodes) == 1 && r.Nodes[0].Name == diagnosis.ThisNode:
+		return ""
+	case len(r.Nodes) == 1:
+		return "The failures were logged by " + r.Nodes[0].Name + ", the only node with a log. The effect on others " +
+			"is not known."
 	case slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Kind != diagnosis.Controller }):
 		return ""
 	}
-	return "The problem involves " + textutil.And(d.Nodes) + ". There is no log from a router or a client, so the " +
-		"effect on users is not known."
+	return "There is no log from a router or a client, so the effect on users is not known."
 }
 
 // addAppendices fills in the sections that follow the findings.
@@ -298,9 +336,9 @@ func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
 		func(s diagnosis.Signature) bool { return s.AliasOf != "" })
 	h.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
-	h.EventsNote = truncationNote(len(r.Events), len(h.Events), "events")
-	if r.OmittedEvents > 0 {
-		h.EventsNote = strings.TrimSpace(h.EventsNote + " " + omittedEventsNote(r.OmittedEvents))
+	if all := len(r.Events) + r.OmittedEvents; all > len(h.Events) {
+		h.EventsNote = fmt.Sprintf("Showing %d of %s events. Run zlog timeline to see all of them.", len(h.Events),
+			textutil.Thousands(all))
 	}
 	h.SourcesNote = truncationNote(len(r.Sources), len(h.Sources), "sources")
 	h.UnknownNote = truncationNote(len(r.Unrecognized), len(h.Unknown), "message types")

@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -151,7 +152,7 @@ func TestLimitedImpact_SaysWhatTheLogsCannotShow(t *testing.T) {
 		nodes []diagnosis.Node
 		want  string
 	}{
-		"one log":          {[]diagnosis.Node{ctrl1}, "The problem is seen from ctrl1, the only node with a log."},
+		"one log":          {[]diagnosis.Node{ctrl1}, "The failures were logged by ctrl1, the only node with a log."},
 		"only controllers": {[]diagnosis.Node{ctrl1, ctrl2}, "The problem involves ctrl1. There is no log from a router"},
 		"with a router":    {[]diagnosis.Node{ctrl1, {Name: "er1", Kind: diagnosis.Router}}, ""},
 	} {
@@ -159,5 +160,37 @@ func TestLimitedImpact_SaysWhatTheLogsCannotShow(t *testing.T) {
 		if !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestSplitAtOptions_KeepsEveryCharacter(t *testing.T) {
+	got := splitAtOptions("nsenter --mount -- ziti-controller -p x")
+	if want := []string{"nsenter ", "--mount", " ", "--", " ziti-controller ", "-p", " x"}; !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestHTML_ListOfEarlierIncidentsSaysWhoWasAffected(t *testing.T) {
+	earlier := func(id string, impact *diagnosis.Impact) diagnosis.Diagnosis {
+		return diagnosis.Diagnosis{ID: id, Title: "Client cannot dial", Role: diagnosis.RootCause, Impact: impact,
+			Severity: diagnosis.Error, Status: diagnosis.Resolved, Nodes: []string{"laptop"}}
+	}
+	out := renderHTML(t, Page{Result: &diagnosis.Result{
+		Verdict: diagnosis.Problem, Nodes: []diagnosis.Node{{Name: "laptop"}},
+		Diagnoses: []diagnosis.Diagnosis{earlier("a", nil), earlier("b", &diagnosis.Impact{Statement: "Dials to wiki failed."})},
+		Unrecognized: []diagnosis.Unknown{
+			{Level: "error", Count: 1, Source: "a.log", Line: 10}, {Level: "warning", Count: 1, Source: "a.log", Line: 20},
+			{Level: "error", Count: 1, Source: "a.log", Line: 30, Because: "timeout"},
+		},
+		Sources: []diagnosis.Source{{Name: "a.log", Last: diagnosis.Time{Time: secondsAfterMidnight(0)}}},
+	}})
+	list, _, _ := strings.Cut(out, `<div class="answer">`)
+	for _, want := range []string{"logged by laptop, the only node", "Client could not dial", "Dials to wiki failed."} {
+		if !strings.Contains(list, want) {
+			t.Errorf("the list lacks %q", want)
+		}
+	}
+	if strings.Count(out, "the only node") != 1 || !strings.Contains(out, "2 other types of error match no rule.") {
+		t.Errorf("want the limit once, and a count of all unrecognized errors:\n%s", out)
 	}
 }

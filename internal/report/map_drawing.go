@@ -48,10 +48,11 @@ type mapLine struct{ Class, Path string }
 type mapTag struct {
 	rect
 	Class, Text string
+	Upright     bool // its text runs from bottom to top
 }
 
-// Middle returns the anchor of the tag's text.
-func (t mapTag) Middle() point { return point{t.center().X, t.Y + 13} }
+// Middle returns the center of the tag, around which its text is placed.
+func (t mapTag) Middle() point { return t.center() }
 
 // Dimensions of a map, in pixels. The character widths suit the widest common system font.
 const (
@@ -143,15 +144,16 @@ func (d *mapDrawing) tagBoxes(g *mapGraph) {
 		if state := g.boxes[i].state; stateTags[state] != "" {
 			w := tagWidth(stateTags[state])
 			at := rect{b.X + b.W - w - 6, b.Y - 11, w, tagHeight}
-			d.Tags = append(d.Tags, mapTag{at, string(state), stateTags[state]})
+			d.Tags = append(d.Tags, mapTag{rect: at, Class: string(state), Text: stateTags[state]})
 		}
 	}
 }
 
 // A route is the course of a line: its SVG path, and the points at which it can have a label, the best first.
 type route struct {
-	path  string
-	spots []point
+	path    string
+	spots   []point
+	upright bool // its label runs along a vertical line, because other lines are close beside it
 }
 
 // addLine draws an edge. Its label takes the first free spot, or is reduced to its symbol, or is left out.
@@ -166,9 +168,12 @@ func (d *mapDrawing) addLine(e mapEdge, r route) {
 	}
 	for _, text := range labels {
 		for _, at := range r.spots {
-			w := tagWidth(text)
-			tag := mapTag{rect{math.Round(at.X - w/2), math.Round(at.Y - tagHeight/2), w, tagHeight},
-				"on-line " + string(e.state), text}
+			w, h := tagWidth(text), float64(tagHeight)
+			if r.upright {
+				w, h = h, w
+			}
+			tag := mapTag{rect{math.Round(at.X - w/2), math.Round(at.Y - h/2), w, h}, "on-line " + string(e.state),
+				text, r.upright}
 			if tag.X >= 0 && tag.X+w <= d.W && d.isFree(tag.rect) {
 				d.Tags = append(d.Tags, tag)
 				return

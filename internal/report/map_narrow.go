@@ -95,7 +95,7 @@ func narrowRoutes(d *mapDrawing, g *mapGraph, direct map[int]int) []route {
 		x, inset := math.Round(right+(lane+1)*step), 10+lane*min(8, 16/count)
 		p, q := point{right, from.Y + from.H - inset}, point{right, to.Y + 4 + inset}
 		routes[i] = polyline(p, point{x, p.Y}, point{x, q.Y}, q)
-		routes[i].spots = polyline(point{x, p.Y}, point{x, q.Y}).spots
+		routes[i].spots, routes[i].upright = polyline(point{x, p.Y}, point{x, q.Y}).spots, true
 		d.reserved = append(d.reserved, rect{right, p.Y - 1, x - right, 2}, rect{right, q.Y - 1, x - right, 2})
 	}
 	return routes

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
@@ -41,7 +42,7 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *citationFormatt
 	s := newStory(r, a.Finding, cite)
 	if s == nil || len(found) == 0 {
 		spec := wholeLogsChart(r, a)
-		add(pageTimeline{Notes: laneNote(r, &spec)}, spec)
+		add(pageTimeline{Notes: append(laneNote(r, &spec), leaderNote(&spec)...)}, spec)
 		return all
 	}
 	detail := pageTimeline{Steps: s.steps}
@@ -73,6 +74,23 @@ func laneNote(r *diagnosis.Result, spec *chartSpec) []string {
 		return []string{fmt.Sprintf("Showing %d of %d nodes.", len(spec.lanes), all)}
 	}
 	return nil
+}
+
+// leaderNote explains why a chart of controllers that were already running starts without a leader.
+func leaderNote(spec *chartSpec) []string {
+	const startup = time.Minute
+	var first diagnosis.Time
+	for _, l := range spec.lanes {
+		for _, s := range l.Spans {
+			if (s.State == "leader" || s.State == "seeking") && (first.IsZero() || s.From.Before(first.Time)) {
+				first = s.From
+			}
+		}
+	}
+	if first.Sub(spec.from) < startup {
+		return nil
+	}
+	return []string{"No leader is drawn before " + spec.clock.At(first) + ", the first election in the logs."}
 }
 
 // wholeLogsChart shows every node for the whole time, with the incidents shaded.

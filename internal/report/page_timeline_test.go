@@ -137,3 +137,13 @@ func TestHTML_OnlyDataLossWarningsStandOut(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestLeaderNote_OnlyIfTheFirstElectionIsLate(t *testing.T) {
+	for elected, want := range map[int]int{5: 0, 3600: 1} {
+		span := diagnosis.Span{State: "leader", From: diagnosis.Time{Time: secondsAfterMidnight(elected)}}
+		spec := chartSpec{from: secondsAfterMidnight(0), lanes: []diagnosis.Lane{{Spans: []diagnosis.Span{span}}}}
+		if got := leaderNote(&spec); len(got) != want {
+			t.Errorf("elected after %d s: got %q", elected, got)
+		}
+	}
+}
