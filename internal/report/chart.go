@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -21,6 +22,7 @@ type chartSpec struct {
 	shades   []chartRow // incidents, shaded across the whole chart
 	lanes    []diagnosis.Lane
 	roles    map[string]diagnosis.MapState // by node
+	stopped  []string                      // the nodes whose logs end with a shutdown
 	steps    []storyStep
 	evidence []chartEvidence
 }
@@ -217,10 +219,14 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 		}
 	}
 	links, peers := c.linkBars(lane, y+barHeight+2)
-	l := c.newLane(lane.Node, "")
+	var details []string
 	if state := c.spec.roles[lane.Node]; state != "" {
-		l = c.newLane(lane.Node, laneDetail(state, peers))
+		details = append(details, laneDetail(state, peers))
 	}
+	if b, ok := c.finalStop(lane, y); ok {
+		bars, details = append(bars, b), append(details, stoppedAtEnd)
+	}
+	l := c.newLane(lane.Node, strings.TrimPrefix(strings.Join(details, " · "), " · "))
 	l.Bars, l.BarY, l.BarHeight = append(bars, links...), y-1, barHeight+3
 	for _, e := range c.spec.evidence {
 		if e.node == lane.Node && !e.time.Before(c.spec.from) && !e.time.After(c.spec.to) {
@@ -229,6 +235,20 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 		}
 	}
 	c.Lanes, c.H = append(c.Lanes, l), y+barHeight+max(9, 5+min(len(peers), maxLinkRows)*(linkHeight+1))
+}
+
+// finalStop returns the mark for a shutdown with which the logs end, and whether the chart has one. No time passes after
+// it, so the lane has no span for it.
+func (c *chart) finalStop(lane *diagnosis.Lane, y int) (chartBar, bool) {
+	for _, s := range slices.Backward(lane.Spans) {
+		if s.State == "down" || !slices.Contains(c.spec.stopped, lane.Node) {
+			break
+		}
+		if s.State == "up" {
+			return c.bar("down", lane.Node+": stopped\n"+c.spec.clock.At(s.To), s.To, s.To, y, barHeight)
+		}
+	}
+	return chartBar{}, false
 }
 
 // labelBar writes text in the first part of a bar that no line crosses and that is wide enough, if there is one.

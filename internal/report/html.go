@@ -179,6 +179,9 @@ func HTML(w io.Writer, p Page) error {
 		v.CreatedAt = made.UTC().Format(time.DateTime)
 	}
 	v.addRows(r, a)
+	if a.Status == summary.StatusHealthy && len(r.Nodes) > 1 && (len(r.Diagnoses) > 0 || r.Interruptions != nil) {
+		a.Details = append(a.Details, unseenImpact(r))
+	}
 	v.addDiagnoses(p, r, a, pl)
 	v.addKeyEvidence(a, pl)
 	v.Timelines = pageTimelines(r, a, pl)

@@ -63,6 +63,8 @@ func withConsequences(r *diagnosis.Result, d *diagnosis.Diagnosis) []*diagnosis.
 	return all
 }
 
+const stoppedAtEnd = "stopped at end of log"
+
 // nodeNotes returns what the map says about the nodes of an ongoing incident: their versions if those differ, or else
 // that they have stopped.
 func nodeNotes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
@@ -72,7 +74,7 @@ func nodeNotes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
 	notes := map[string]string{}
 	for _, n := range r.Nodes {
 		if n.LastState == "stopped" && slices.Contains(d.Nodes, n.Name) {
-			notes[n.Name] = "stopped at end of log"
+			notes[n.Name] = stoppedAtEnd
 		}
 	}
 	return notes

@@ -34,6 +34,11 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *citationFormatt
 		if len(spec.lanes)+len(spec.rows) == 0 || spec.from.IsZero() || !spec.to.After(spec.from) {
 			return
 		}
+		for _, n := range r.Nodes {
+			if n.LastState == "stopped" {
+				spec.stopped = append(spec.stopped, n.Name)
+			}
+		}
 		for _, width := range []int{wideChartWidth, mediumChartWidth, narrowChartWidth} {
 			t.Charts = append(t.Charts, layoutChart(&spec, width))
 		}
@@ -90,7 +95,9 @@ func leaderNote(spec *chartSpec) []string {
 	if first.Sub(spec.from) < startup {
 		return nil
 	}
-	return []string{"No leader is drawn before " + spec.clock.At(first) + ", the first election in the logs."}
+	return []string{
+		"The first election in the logs is at " + spec.clock.At(first) + ". The earlier leader is not marked.",
+	}
 }
 
 // wholeLogsChart shows every node for the whole time, with the incidents shaded.
