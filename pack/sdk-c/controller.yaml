@@ -66,6 +66,8 @@ signatures:
       - 'failed to get controller version: %s/%s' # ziti-sdk-c/library/ziti.c, from 1.1.0
       - failed to get controller version from %s %s(%s) # ziti-sdk-c/library/ziti.c, until 1.0.12
       - 'auth provider is not available: %s' # ziti-sdk-c/library/ziti.c
+      - 'ziti_ctx controller connections failed: ziti controller is not available' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - ztx[%s] failed to connect to controller due to ziti controller is not available # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.17.17
     capture: [controller, path]
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     harmless:

@@ -303,14 +303,14 @@ signatures:
     program: sdk
     operation: dial a service
     texts:
-      - failure creating %s session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
+      - failure creating Dial session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [errorType, error]
     harmless-note: One occurrence is harmless if no failed dial follows.
     harmless:
       - {without: [tunnel-dial-failed], within: 1m}
     retried: {}
-    meaning: The request for a Dial or Bind session failed. The dial or bind fails unless a retry succeeds.
+    meaning: The request for a service session failed. The dial or bind fails unless a retry succeeds.
     causes:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.

@@ -59,6 +59,7 @@ signatures:
       - failure refreshing bind session even after re-authenticating api session. service %s # sdk-golang/ziti/ziti.go
       - failed to to refresh session %s # sdk-golang/ziti/ziti.go
       - failed to create bind session for service %s # sdk-golang/ziti/ziti.go
+      - failure creating Bind session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
       - 'router reported hosting error: %s' # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
       - failed to bind # sdk-golang/ziti/edge/network/hosting_conn.go
       - 'bind request resulted in disconnect. msg: (%s)' # sdk-golang/ziti/edge/network/hosting_conn.go
