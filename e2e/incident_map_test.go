@@ -173,3 +173,15 @@ func TestIncidentMap_AgreesWithTheText(t *testing.T) {
 		t.Errorf("all three controllers rejected dials: %v", r.Diagnoses[max(i, 0)].Nodes)
 	}
 }
+
+// The consequences of an outage last as long as they say, and claim no more than their lines show.
+func TestIncident_ConsequencesAgreeWithTheirLines(t *testing.T) {
+	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "site-uplink-down"))
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
+	if i < 0 || r.Diagnoses[i].Until.Sub(r.Diagnoses[i].From.Time).Minutes() < 50 {
+		t.Error("want a link that was down for the 50 minutes of the outage")
+	}
+	if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-login-refused" }) {
+		t.Error("a tunneler that could not reach a controller is reported as failing to authenticate")
+	}
+}

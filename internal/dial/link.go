@@ -194,7 +194,11 @@ func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages []*l
 		"times": strconv.Itoa(len(outages)), "since": from.UTC().Format("15:04"), "now": "yes",
 	}
 	if !last.until.IsZero() {
-		known["now"], known["until"] = "no", n.commonTime(n.logOf(last.match), last.until).UTC().Format("15:04")
+		until := n.commonTime(n.logOf(last.match), last.until)
+		if name == "link-lost" { // no line is logged while the link stays down
+			f.Last, f.LastAt = f.Last.Add(until.Sub(f.LastAt)), until
+		}
+		known["now"], known["until"] = "no", until.UTC().Format("15:04")
 		known["for"] = last.until.Sub(last.at).Round(time.Second).String()
 	}
 	if cut > 0 {

@@ -241,6 +241,7 @@ diagnoses:
     title: Router link went down and has recovered
     resolved-headline: "Router link from {link.from} to {link.to} was down for {link.for}"
     program: any
+    layer: link
     kind: transient
     severity: info
     summary: >-

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/rules"
 )
 
 // interval is a closed span of time.
@@ -120,7 +121,11 @@ func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEve
 	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
 	for _, d := range found {
 		for _, o := range d.Occurrences {
-			if d.Transient && o.End().Sub(o.From.Time) <= maxSideEffect {
+			switch {
+			case !d.Transient:
+			case d.Rule.Layer == rules.LinkLayer: // the failures while a link stays down may be what keeps it down
+				x.events = append(x.events, around(o.From.Time, o.From.Time))
+			case o.End().Sub(o.From.Time) <= maxSideEffect:
 				x.events = append(x.events, around(o.From.Time, o.End()))
 			}
 		}
