@@ -61,7 +61,7 @@ func TestConnections_State(t *testing.T) {
 		{"restart", "1 link up b l1; 20 stop; 30 start", "running"},
 		{"stopped", "1 link up b l1; 20 stop", "stopped"},
 		{"service removed", "1 hosting up a; 2 hosting up b; 3 hosting removed a; 4 hosting removed c", "running, hosting b"},
-		{"authentication", "1 authentication up; 9 authentication down; 60 authentication up", "running, authentication failing"},
+		{"authentication", "1 authentication up; 9 authentication down; 60 authentication up", "running, API access failing"},
 		{"only controller", "1 control-channel up c1; 9 control-channel down; 60 control-channel up", "running, control channel to c1 down"},
 		{"ambiguous controller", "1 control-channel up c1; 2 control-channel up c2; 9 control-channel down", "running"},
 	} {

@@ -246,3 +246,17 @@ func (o *outage) cause() string {
 	}
 	return "missed"
 }
+
+// describeCause returns the cause of o in parentheses, or "" if it is not known. It is qualified if the outage began
+// with other errors, which were also more frequent.
+func (o *outage) describeCause() string {
+	switch {
+	case o.refused > 0 && o.refused < o.timeouts+o.otherFailures && o.evidence[0].Capture("why") != "refused":
+		return " (connection refused, after other errors)"
+	case o.refused > 0:
+		return " (connection refused)"
+	case o.timeouts > 0:
+		return " (timeout)"
+	}
+	return ""
+}

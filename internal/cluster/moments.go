@@ -104,9 +104,10 @@ func (hist *History) foldedMoments() []*moment {
 const foldWindow = 10 * time.Second
 
 // foldMoments merges repeats on one node into a count, and identical moments on several nodes into one. It does not
-// merge moments if that would reorder a node's events by more than the clocks' accuracy of one second.
+// merge moments if that would reorder a node's events by more than the clocks' accuracy of one second. A merged
+// moment has the time of its first node, and says how much later the others followed.
 func foldMoments(in []*moment) []*moment {
-	out := in[:0]
+	out, spread := in[:0], map[*moment]time.Duration{}
 	for _, m := range in {
 		joined, since := false, foldWindow
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < since; i-- {
@@ -124,12 +125,17 @@ func foldMoments(in []*moment) []*moment {
 			} else {
 				nodes := append(strings.Split(o.Node, ", "), m.Node)
 				slices.Sort(nodes)
-				o.Node = strings.Join(nodes, ", ")
+				o.Node, spread[o] = strings.Join(nodes, ", "), m.Time.Sub(o.Time.Time)
 			}
 			break
 		}
 		if !joined {
 			out = append(out, m)
+		}
+	}
+	for m, d := range spread {
+		if d >= time.Second {
+			m.What += ", all within " + formatParsableDuration((d + time.Second - 1).Truncate(time.Second))
 		}
 	}
 	return out

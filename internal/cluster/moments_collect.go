@@ -129,7 +129,7 @@ func (hist *History) addOutageMoments(l *momentList) {
 			default:
 				what += " for " + formatParsableDuration(d)
 			}
-			what += map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[o.cause()]
+			what += o.describeCause()
 			l.add(notable, o.from, n.Name, what, o.evidence[0])
 		}
 	}

@@ -38,14 +38,14 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 		return strings.Join(out, "; ")
 	}
 	for _, x := range []struct{ in, want string }{
-		{"a started; b started", "a, b started"},
-		{"c started; a started; b started", "a, b, c started"},
+		{"a started; b started", "a, b started, all within 1s"},
+		{"c started; a started; b started", "a, b, c started, all within 2s"},
 		{"a fails; a fails; a fails", "a fails ×3"},
-		{"a started; b started; a founded; b founded", "a, b started; a, b founded"},
+		{"a started; b started; a founded; b founded", "a, b started, all within 1s; a, b founded, all within 1s"},
 		{"a founded; b started; b founded", "a founded; b started; b founded"}, // b cannot bootstrap before it starts
 		{"a leads; a stops; a leads", "a leads; a stops; a leads"},
 		{"a fails; +b follows; +b fails", "a, b fails; b follows"}, // the order within a second is unknown
-		{"a started; b founded; c started", "a, c started; b founded"},
+		{"a started; b founded; c started", "a, c started, all within 2s; b founded"},
 	} {
 		if got := fold(strings.Split(x.in, "; ")...); got != x.want {
 			t.Errorf("%s\n got %s\nwant %s", x.in, got, x.want)

@@ -73,7 +73,7 @@ func (l Link) Describe() string {
 	case l.Kind == Authentication && l.Up == "unknown":
 		return "authentication unknown"
 	case l.Kind == Authentication:
-		return "authentication failing"
+		return "API access failing"
 	case l.Kind == HostedService && up:
 		return "hosting " + l.Peer
 	case l.Kind == HostedService && l.Up == "unknown":

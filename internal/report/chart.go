@@ -22,7 +22,7 @@ type chartSpec struct {
 	shades   []chartRow // incidents, shaded across the whole chart
 	lanes    []diagnosis.Lane
 	roles    map[string]diagnosis.MapState // by node
-	stopped  []string                      // the nodes whose logs end with a shutdown
+	nodes    map[string]*diagnosis.Node    // by name; nil for a node without a log
 	steps    []storyStep
 	evidence []chartEvidence
 }
@@ -212,6 +212,9 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 				continue
 			}
 			tip, text := spanLabels(c.spec.clock, lane.Node, s)
+			if n := c.spec.nodes[lane.Node]; s.State == "up" && n != nil && n.Starts == 0 {
+				tip += "\nThe log has no known startup line, so restarts are not shown."
+			}
 			if b, ok := c.bar(s.State, tip, s.From, s.To, y, barHeight); ok {
 				bars = append(bars, b)
 				c.labelBar(b, text)
@@ -241,7 +244,7 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 // it, so the lane has no span for it.
 func (c *chart) finalStop(lane *diagnosis.Lane, y int) (chartBar, bool) {
 	for _, s := range slices.Backward(lane.Spans) {
-		if s.State == "down" || !slices.Contains(c.spec.stopped, lane.Node) {
+		if n := c.spec.nodes[lane.Node]; s.State == "down" || n == nil || n.LastState != "stopped" {
 			break
 		}
 		if s.State == "up" {
@@ -277,8 +280,8 @@ func (c *chart) labelBar(b chartBar, text string) {
 // linkBars returns the bars for the lost connections of a node, starting at y, and the peers that they lead to.
 func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []string) {
 	for _, k := range lane.Links {
-		tip := fmt.Sprintf("%s lost its connection to %s: %s\n%s for %s",
-			lane.Node, k.Peer, linkDownReason(k.Why), c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+		tip := fmt.Sprintf("%s lost its connection to %s%s\n%s for %s",
+			lane.Node, k.Peer, linkDownReasons[k.Why], c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
 		if k.Unknown {
 			tip += " or longer; no reconnect was logged"
 		}
@@ -428,14 +431,7 @@ func spanLabels(clock summary.Clock, node string, s diagnosis.Span) (tip, text s
 	return tip, text
 }
 
-func linkDownReason(why string) string {
-	switch why {
-	case "refused":
-		return "connection refused"
-	case "timeout":
-		return "timeout"
-	case "closed":
-		return "connection closed"
-	}
-	return "no contact"
+// linkDownReasons has the errors that DownLink.Why implies. A connection is "closed" whatever made it fail.
+var linkDownReasons = map[string]string{
+	"refused": ": connection refused", "timeout": ": timeout", "missed": ": no contact",
 }

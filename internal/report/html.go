@@ -189,6 +189,11 @@ func HTML(w io.Writer, p Page) error {
 	return pageTemplate().Execute(w, v)
 }
 
+// CountsLines reports whether a quoted line stands for several.
+func (h htmlPage) CountsLines() bool {
+	return slices.ContainsFunc(h.KeyEvidence, func(e pageKeyEvidence) bool { return e.Count > 1 })
+}
+
 // addRows adds the list of incidents. If the page opens with that list, it also says what the logs cannot show of them.
 func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 	for i, row := range a.Rows {

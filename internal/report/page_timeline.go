@@ -34,10 +34,9 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *citationFormatt
 		if len(spec.lanes)+len(spec.rows) == 0 || spec.from.IsZero() || !spec.to.After(spec.from) {
 			return
 		}
-		for _, n := range r.Nodes {
-			if n.LastState == "stopped" {
-				spec.stopped = append(spec.stopped, n.Name)
-			}
+		spec.nodes = map[string]*diagnosis.Node{}
+		for i := range r.Nodes {
+			spec.nodes[r.Nodes[i].Name] = &r.Nodes[i]
 		}
 		for _, width := range []int{wideChartWidth, mediumChartWidth, narrowChartWidth} {
 			t.Charts = append(t.Charts, layoutChart(&spec, width))
