@@ -68,7 +68,8 @@ func errorPhrase(sig *Signature, r *Reason, line string) string {
 	for i := 0; i < len(texts) && len(low) == len(line); i++ {
 		for _, part := range texts[i].literalParts() {
 			part = strings.Trim(strings.ToLower(part), " :[(")
-			if at := strings.LastIndex(low, part); at >= 0 && len(part) > len(phrase) {
+			if len(part) > len(phrase) && strings.Contains(low, part) { // much faster than LastIndex
+				at := strings.LastIndex(low, part)
 				phrase = line[at : at+len(part)]
 			}
 		}

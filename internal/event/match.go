@@ -69,8 +69,7 @@ func (m *Match) Position() Position { return Position{m.Source, m.Line} }
 // Logged returns the log lines behind some matches, in order and with one match per line. A fact stands for the matches
 // that it was derived from.
 func Logged(matches ...*Match) []*Match {
-	seen := make(map[Position]bool, len(matches))
-	out := make([]*Match, 0, len(matches))
+	seen, out := map[Position]bool{}, []*Match{} // the solutions of a rule repeat the same few lines many times
 	for i, m := range matches {
 		lines := matches[i : i+1]
 		if _, ok := m.Fact(); ok {

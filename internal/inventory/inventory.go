@@ -59,12 +59,13 @@ type key struct {
 // An Inventory holds the entities of one network. Entities merge as more is learned, so callers that keep one across
 // calls to Add must pass it through Resolve.
 type Inventory struct {
-	byKey map[key]*Entity
-	nodes map[string]*Entity
+	byKey    map[key]*Entity
+	nodes    map[string]*Entity
+	services []*Entity // some may have been merged
 }
 
 // New returns an empty inventory.
-func New() *Inventory { return &Inventory{map[key]*Entity{}, map[string]*Entity{}} }
+func New() *Inventory { return &Inventory{byKey: map[key]*Entity{}, nodes: map[string]*Entity{}} }
 
 // AddNode adds a node whose log was provided. aliases are its IDs and addresses.
 func (inv *Inventory) AddNode(kind Kind, name string, aliases ...string) *Entity {
@@ -91,9 +92,7 @@ func (inv *Inventory) Node(name string) *Entity {
 func (inv *Inventory) Nodes() Set { return NewSet(slices.Collect(maps.Values(inv.nodes))...) }
 
 // Services returns the services that are known by a name or an ID.
-func (inv *Inventory) Services() Set {
-	return NewSet(slices.Collect(maps.Values(inv.byKey))...).OfKind(Service)
-}
+func (inv *Inventory) Services() Set { return NewSet(inv.services...) }
 
 // Find returns the entity of a kind that a name, an ID or an address identifies, or nil.
 func (inv *Inventory) Find(kind Kind, word string) *Entity {
@@ -149,7 +148,11 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 	known := inv.byKey[key{kind, word}].Resolve()
 	switch {
 	case known == nil:
-		e = cmp.Or(e, &Entity{Kind: kind})
+		if e == nil {
+			if e = (&Entity{Kind: kind}); kind == Service {
+				inv.services = append(inv.services, e)
+			}
+		}
 		inv.byKey[key{kind, word}] = e
 	case e == nil:
 		e = known

@@ -86,7 +86,7 @@ func ruleOccurrences(c *finding.Candidate) [][]diagnosis.Occurrence {
 		for _, a := range p.Solutions {
 			var e episode
 			if e.from, e.last = a.Span(); c.Rule.Retried != nil {
-				e.lines = event.Logged(a.Required...)
+				e.lines = a.Required
 			}
 			if !e.from.IsZero() {
 				failures = append(failures, e)

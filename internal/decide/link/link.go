@@ -117,22 +117,26 @@ func firstLogged(c *finding.Candidate, all []*finding.Candidate) *finding.Candid
 
 // apply tests the relation for every pair of candidates, and returns those that were not replaced.
 func (r *relation) apply(all []*finding.Candidate) []*finding.Candidate {
-	replaced := map[*finding.Candidate]bool{}
+	var kept []*finding.Candidate
 	for e, effect := range all {
+		replaced := false
 		for c, cause := range all {
 			switch {
-			case c == e || cause.Scope != effect.Scope && cause.Kind != finding.Check:
+			case c == e || replaced || cause.Scope != effect.Scope && cause.Kind != finding.Check:
 			case cause.FailedCommand && effect.FailedCommand: // each ended a command of its own
 			case !r.declared && effect.Origin != nil:
 			case !r.holds(cause, effect):
 			case r.replaces:
-				replaced[effect] = true
+				replaced = true
 			default:
 				explain(cause, effect, all, r.declared)
 			}
 		}
+		if !replaced {
+			kept = append(kept, effect)
+		}
 	}
-	return slices.DeleteFunc(all, func(c *finding.Candidate) bool { return replaced[c] })
+	return kept
 }
 
 // explain makes effect a consequence of cause. Only the pack declares chains of causes, and several causes for one

@@ -137,13 +137,14 @@ func isVague(c *finding.Candidate) bool {
 // accountsForUnknown holds if an unknown error began during a problem that names a cause, and so is probably one more
 // of its effects.
 func accountsForUnknown(cause, effect *finding.Candidate) bool {
-	if effect.Kind != finding.Unknown || !isIndependentProblem(cause) || isVague(cause) {
+	if effect.Kind != finding.Unknown || !isIndependentProblem(cause) {
 		return false
 	}
+	during := !effect.First.Before(cause.First.Add(-event.Nearby)) && !effect.First.After(cause.Last.Add(event.Nearby))
 	if effect.First.IsZero() || cause.First.IsZero() {
-		return slices.ContainsFunc(cause.AllLines(), effect.Lines[0].Coincides)
+		during = slices.ContainsFunc(cause.AllLines(), effect.Lines[0].Coincides)
 	}
-	return !effect.First.Before(cause.First.Add(-event.Nearby)) && !effect.First.After(cause.Last.Add(event.Nearby))
+	return during && !isVague(cause)
 }
 
 // precedesVagueSymptom holds if an unknown error was logged directly before a problem that names no cause.
