@@ -30,7 +30,7 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
-	kept := n.keeper.Clone(m)
+	kept := m.Clone()
 	c := &change{
 		log: l, match: kept, affects: kept.Capture("touches"), router: kept.Capture("router"),
 		service: kept.Capture("service"), refinement: kept.Capture("makes"),

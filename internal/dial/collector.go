@@ -36,10 +36,9 @@ type Network struct {
 	orderedLogs      []*processLog
 	last             *processLog // the log that received the previous match
 	names            *names
-	interned         map[string]string       // see intern
-	kinds            map[string]*observation // see kindOf
+	interned         map[string]string // see intern
+	kinds            map[string]*kind  // see kindOf
 	keyBuf           []byte
-	keeper           event.MatchCloner
 	observationCount int // number of observations in all logs
 	compactAt        int // number of observations that triggers compact
 	correlated       bool
@@ -91,28 +90,35 @@ type processLog struct {
 
 // observation is one line about one dial. After compaction it may stand for many similar dials.
 type observation struct {
-	log      *processLog
-	line     int
-	time     time.Time // on the clock of its log
-	loggedBy string    // the step that logged it
-	ok       bool
-	event    bool   // it is a circuit event, not a log line
-	step     string // the step that failed; stepUnsure if this line cannot tell
-	reason   string
+	*kind
+	line      int
+	time      time.Time // on the clock of its log
+	service   string    // the name, or else the ID; it may come from another line
+	circuit   string
+	match     *event.Match // nil for a success
+	clientKey string       // the client's canonical name across all logs; see Network.identifyClients
 
-	service, serviceID     string // the name, or else the ID; and the ID, if the line has it
-	circuit                string
-	peer, clientID, client string // the client's hostname or ID as its router logs it, its identity ID, and its name
-	server                 string
-	match                  *event.Match // nil for a success
-	clientKey              string       // the client's canonical name across all logs; see Network.identifyClients
-
-	kind    *observation  // stands for the observations that differ from it only in time and circuit; see kindOf
 	folded  bool          // it summarizes several lines; see compact
 	refuted bool          // a host's next line, which may since have been folded, shows that the dial failed
 	fate    fate          // what the current compaction does with it
 	dials   int           // number of dials that it stands for
 	span    time.Duration // from the first of them to the last
+}
+
+// A kind is what the observations share whose lines differ only in time and circuit.
+type kind struct {
+	log      *processLog
+	loggedBy string // the step that logged it
+	ok       bool
+	event    bool   // it is a circuit event, not a log line
+	step     string // the step that failed; stepUnsure if this line cannot tell
+	reason   string
+
+	loggedService, serviceID string // the name, or else the ID; and the ID, if the line has it
+	peer, clientID, client   string // the client's hostname or ID as its router logs it, its identity ID, and its name
+	server                   string
+
+	series []*observation // set only during groupIntoSeries
 }
 
 // maxInterned bounds the table of shared strings.
@@ -124,7 +130,7 @@ func New() *Network {
 		logs:        map[logKey]*processLog{},
 		names:       &names{newNameTable(), newNameTable(), unionFind{}},
 		interned:    map[string]string{},
-		kinds:       map[string]*observation{},
+		kinds:       map[string]*kind{},
 		routerHosts: map[string]string{},
 		terminators: map[string]map[string]bool{},
 		incidents:   map[*event.Match]*diagnosis.DialIncident{},
@@ -237,23 +243,22 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 
 // addObservation records a line about a dial. Only failures keep their text.
 func (n *Network) addObservation(l *processLog, m *event.Match) {
-	k := *n.kindOf(l, m)
-	k.line, k.time, k.circuit = m.Line, m.Time, strings.Clone(m.Capture("circuit"))
+	k := &observation{kind: n.kindOf(l, m), line: m.Line, time: m.Time, dials: 1}
+	k.service, k.circuit = k.loggedService, strings.Clone(m.Capture("circuit"))
 	if !k.ok {
 		k.match, n.failed = m.Clone(), true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
 		l.exit = nil
 	}
-	l.observations = append(l.observations, &k)
+	l.observations = append(l.observations, k)
 	if n.observationCount++; n.observationCount > n.compactAt {
 		n.compact()
 	}
 }
 
-// kindOf returns the observation for m without its line, time and circuit. A log repeats the same few kinds, so each is
-// built only once.
-func (n *Network) kindOf(l *processLog, m *event.Match) *observation {
+// kindOf returns the kind of m. A log repeats the same few kinds, so each is built only once.
+func (n *Network) kindOf(l *processLog, m *event.Match) *kind {
 	key := append(binary.AppendUvarint(n.keyBuf[:0], uint64(l.order)), m.Signature...)
 	for _, c := range m.Captures {
 		switch c.Key {
@@ -269,13 +274,13 @@ func (n *Network) kindOf(l *processLog, m *event.Match) *observation {
 		clear(n.kinds)
 	}
 	get := func(name string) string { return n.intern(m.Capture(name)) }
-	k := &observation{
-		log: l, loggedBy: get("at"), ok: get("went") == "ok", event: get("event") != "", dials: 1,
-		service: cmp.Or(get("service"), get("service-id")), serviceID: get("service-id"),
+	k := &kind{
+		log: l, loggedBy: get("at"), ok: get("went") == "ok", event: get("event") != "",
+		loggedService: cmp.Or(get("service"), get("service-id")), serviceID: get("service-id"),
 		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
 	}
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
-	k.kind, n.kinds[string(key)], l.steps[k.loggedBy] = k, k, true
+	n.kinds[string(key)], l.steps[k.loggedBy] = k, true
 	return k
 }
 
@@ -320,7 +325,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	switch {
 	case get("ends") != "":
-		l.exit = n.keeper.Clone(m)
+		l.exit = m.Clone()
 		return
 	case get("starts") != "":
 		l.exit, l.started = nil, true
@@ -331,15 +336,15 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	switch {
 	case get("login") != "":
 		if l.authFailure == nil {
-			l.authFailure = n.keeper.Clone(m)
+			l.authFailure = m.Clone()
 		}
 		l.client = cmp.Or(l.client, get("client"))
 	case get("barred") != "":
 		if l.bindRejected[service] == nil {
-			l.bindRejected[service] = n.keeper.Clone(m)
+			l.bindRejected[service] = m.Clone()
 		}
 	case get("role") == "client":
-		l.intercepts, l.intercepted[service] = true, n.keeper.Clone(m)
+		l.intercepts, l.intercepted[service] = true, m.Clone()
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
 	case get("hosts") != "":
@@ -348,7 +353,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	if sees := get("sees"); sees != "" {
 		if l.hasAccess[service] = sees == "yes"; !l.hasAccess[service] {
-			l.removed[service] = n.keeper.Clone(m)
+			l.removed[service] = m.Clone()
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package dial
 
 import (
-	"cmp"
 	"math/bits"
 	"slices"
 	"sort"
@@ -64,27 +63,28 @@ func (n *Network) compact() {
 // groupIntoSeries groups the observations of each log that differ only in time and circuit.
 func (n *Network) groupIntoSeries() (all [][]*observation) {
 	type filledKind struct {
-		kind    *observation
+		*kind
 		service string
 	}
-	filled := map[filledKind]*observation{} // the first such observation, which stands for a kind of its own
-	index := map[*observation]int{}         // into all, by kind
+	filled := map[filledKind]*kind{}
+	var kinds []*kind
 	for _, l := range n.orderedLogs {
 		fillServices(l)
 		for _, k := range l.observations {
-			kind := k.kind
-			if k.service != kind.service { // it came from another line
-				key := filledKind{kind, k.service}
-				kind = cmp.Or(filled[key], k)
-				filled[key] = kind
+			of := k.kind
+			if key := (filledKind{of, k.service}); k.service != of.loggedService { // it came from another line
+				if of = filled[key]; of == nil {
+					of = &kind{}
+					filled[key] = of
+				}
 			}
-			i, known := index[kind]
-			if !known {
-				i, index[kind] = len(all), len(all)
-				all = append(all, nil)
+			if of.series = append(of.series, k); len(of.series) == 1 {
+				kinds = append(kinds, of)
 			}
-			all[i] = append(all[i], k)
 		}
+	}
+	for _, of := range kinds {
+		all, of.series = append(all, of.series), nil
 	}
 	return all
 }
@@ -96,7 +96,7 @@ func dedupeBeforeFolding(l *processLog) {
 		place, circuit string
 		ok             bool
 	}
-	overruled, counted := supersededObservations(l.observations), make(map[sighting]bool, len(l.observations))
+	overruled, counted := supersededObservations(l.observations), map[sighting]bool{}
 	for _, k := range l.observations {
 		if k.fate == stays && k.circuit != "" {
 			counted[sighting{k.vantagePoint(), k.circuit, k.ok}] = true
