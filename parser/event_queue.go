@@ -1,6 +1,8 @@
 package parser
 
 import (
+	"unsafe"
+
 	"zlog/internal/event"
 	"zlog/internal/panics"
 )
@@ -60,9 +62,16 @@ func (q *eventQueue) add(e *event.Event) {
 	b.fields, c.Fields = appendPart(b.fields, e.Fields)
 	b.marks, c.Marks = appendPart(b.marks, e.Marks)
 	if q.borrowed {
-		c.Text, c.Msg, c.Func, c.File = b.keep(e.Text), b.keep(e.Msg), b.keep(e.Func), b.keep(e.File)
+		c.Text = b.keep(e.Text)
+		keep := func(s string) string {
+			if at, ok := offsetIn(e.Text, s); ok {
+				return c.Text[at : at+len(s)]
+			}
+			return b.keep(s)
+		}
+		c.Msg, c.Func, c.File = keep(e.Msg), keep(e.Func), keep(e.File)
 		for i, f := range c.Fields {
-			c.Fields[i] = event.Field{Key: b.keep(f.Key), Value: b.keep(f.Value)}
+			c.Fields[i] = event.Field{Key: keep(f.Key), Value: keep(f.Value)}
 		}
 	}
 	if len(b.events) == maxBatchEvents {
@@ -92,6 +101,13 @@ func (q *eventQueue) close() {
 func (b *eventBatch) keep(s string) string {
 	b.text = append(b.text, s...)
 	return unsafeString(b.text[len(b.text)-len(s):])
+}
+
+// offsetIn returns the offset of part in text, and whether part was sliced from text.
+func offsetIn(text, part string) (int, bool) {
+	at := uintptr(unsafe.Pointer(unsafe.StringData(part))) - //nolint:gosec // only compares addresses
+		uintptr(unsafe.Pointer(unsafe.StringData(text))) //nolint:gosec // likewise
+	return int(at), at <= uintptr(len(text)) && len(part) <= len(text)-int(at)
 }
 
 // appendPart appends part to all, and also returns the copy.

@@ -21,8 +21,9 @@ type simplePattern struct {
 type patternStep struct {
 	op       syntax.Op // OpLiteral, OpRepeat, OpAlternate, OpCapture, OpBeginText, OpEndText or OpWordBoundary
 	text     string    // of a literal
-	class    *[utf8.RuneSelf]bool
-	min, max int // occurrences of class; max is -1 if there is no limit
+	class    *[256]bool
+	plain    *[256]bool // the bytes of class at which a lazy repeat cannot end; all of them for a greedy one
+	min, max int        // occurrences of class; max is -1 if there is no limit
 	lazy     bool
 	choices  []*patternStep // in order of preference
 	slot     int            // the index in groupOffsets that a capture sets
@@ -106,13 +107,21 @@ func compileRepeat(re *syntax.Regexp, least, most int, lazy bool, next *patternS
 	default:
 		return nil, false
 	}
-	class := new([utf8.RuneSelf]bool)
+	class := new([256]bool)
 	for i := 0; i < len(ranges); i += 2 {
 		for r := ranges[i]; r <= min(ranges[i+1], utf8.RuneSelf-1); r++ {
 			class[r] = true
 		}
 	}
-	return &patternStep{op: syntax.OpRepeat, class: class, min: least, max: most, lazy: lazy, next: next}, true
+	step := &patternStep{op: syntax.OpRepeat, class: class, plain: class, min: least, max: most, lazy: lazy, next: next}
+	if lazy {
+		step.plain = new([256]bool)
+		if follows := next.literalPrefix(); follows != "" {
+			*step.plain = *class
+			step.plain[follows[0]] = false
+		}
+	}
+	return step, true
 }
 
 // literalPrefix returns the literal with which every match of s starts, or "".
@@ -189,28 +198,31 @@ func (s *patternSearch) isWordAt(at int) bool {
 
 // matchRepeat is match for a repeat. A lazy repeat tries each length as it scans the run, and a greedy one afterwards.
 func (s *patternSearch) matchRepeat(step *patternStep, at int) bool {
-	text, follows, end := s.text, step.next.literalPrefix(), at
-	continuesAt := func(end int) bool {
-		return (follows == "" || end < len(text) && text[end] == follows[0]) && s.match(step.next, end)
+	limit := len(s.text)
+	if step.max >= 0 {
+		limit = min(limit, at+step.max)
 	}
-	for ; end < len(text) && end-at != step.max; end++ {
-		if step.lazy && end-at >= step.min && continuesAt(end) {
+	end := at
+	for {
+		from := end
+		for end < limit && step.plain[s.text[end]] {
+			end++
+		}
+		s.budget -= end - from
+		if step.lazy && end-at >= step.min && s.match(step.next, end) {
 			return true
 		}
-		if text[end] >= utf8.RuneSelf || s.budget <= 0 {
+		if end < limit && s.text[end] >= utf8.RuneSelf || s.budget <= 0 {
 			s.budget = 0
 			return false
 		}
-		if !step.class[text[end]] {
+		if end == limit || !step.class[s.text[end]] {
 			break
 		}
+		end++
 	}
-	s.budget -= end - at
-	if step.lazy {
-		return end-at >= step.min && continuesAt(end)
-	}
-	for ; end-at >= step.min; end-- {
-		if continuesAt(end) {
+	for follows := step.next.literalPrefix(); !step.lazy && end-at >= step.min; end-- {
+		if strings.HasPrefix(s.text[end:], follows) && s.match(step.next, end) {
 			return true
 		}
 	}

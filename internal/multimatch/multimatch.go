@@ -24,8 +24,8 @@ type Filter struct {
 // gramPosition is the location of a 4-gram: the index of a literal and the offset in that literal.
 type gramPosition struct{ literal, offset int }
 
-// bitsPerGram is the size of Filter.bitmap per indexed 4-gram.
-const bitsPerGram = 32
+// bitsPerGram is the size of Filter.bitmap per indexed 4-gram. One sample in that many needs a map lookup in vain.
+const bitsPerGram = 512
 
 // New returns a Filter for literals. It returns nil if there are none or if one is shorter than four bytes, in which
 // case the caller must search without a filter.

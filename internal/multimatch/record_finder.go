@@ -24,20 +24,37 @@ type RecordFinder struct {
 // A SmallFinder finds a few literals of at least MinLiteral bytes.
 type SmallFinder struct {
 	texts  []Literal
-	filter *Filter // nil if there are no literals
+	filter *Filter   // nil if there are no texts
+	tiny   []Literal // these are searched for one by one, because the filter would have to sample every byte
 }
 
 // NewSmallFinder returns a finder for ls.
 func NewSmallFinder(ls []Literal) SmallFinder {
-	texts := make([]string, len(ls))
-	for i, l := range ls {
-		texts[i] = l.Text
+	var f SmallFinder
+	var texts []string
+	for _, l := range ls {
+		if len(l.Text) == MinLiteral {
+			f.tiny = append(f.tiny, l)
+		} else {
+			f.texts, texts = append(f.texts, l), append(texts, l.Text)
+		}
 	}
-	return SmallFinder{ls, New(texts)}
+	f.filter = New(texts)
+	return f
 }
 
 // Find appends every occurrence of a literal in text to out.
-func (f SmallFinder) Find(text string, out []Hit) []Hit {
+func (f *SmallFinder) Find(text string, out []Hit) []Hit {
+	for _, l := range f.tiny {
+		for at := 0; ; at++ {
+			skip := strings.Index(text[at:], l.Text)
+			if skip < 0 {
+				break
+			}
+			at += skip
+			out = append(out, Hit{at, l.Owner})
+		}
+	}
 	if f.filter == nil {
 		return out
 	}
@@ -107,7 +124,7 @@ func NewRecordFinder(ls []Literal) *RecordFinder {
 // Anchors returns the substring by which f recognizes each literal, with the literal's owner. A finder that is built
 // from the anchors finds a superset of the hits, and is faster to build.
 func (f *RecordFinder) Anchors() []Literal {
-	anchors := slices.Clone(f.short.texts)
+	anchors := slices.Concat(f.short.texts, f.short.tiny)
 	for _, a := range f.all {
 		anchors = append(anchors, Literal{a.Text[a.at : a.at+anchorSize], a.Owner})
 	}
