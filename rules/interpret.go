@@ -153,7 +153,7 @@ func truncatedValues(text string) []string {
 // unrelated messages end in "No such file or directory".
 func (s *Set) nearestMessage(phrase string) *Signature {
 	for _, text := range append([]string{phrase}, truncatedValues(phrase)...) {
-		if _, from, to := s.findReason(text); to > from {
+		if _, from, to := s.findReason(strings.ToLower(text)); to > from {
 			text = strings.ToLower(text)
 			text = text[:from] + text[to:]
 		}

@@ -20,8 +20,9 @@ type Reading struct {
 // Read reads the line of a match.
 func (s *Set) Read(m *event.Match) Reading {
 	sig := s.Signature(m.Signature)
-	r := Reading{References: s.References(m.Text), Reason: s.InnermostReason(m.Text)}
-	r.Phrase, r.Message = errorPhrase(sig, r.Reason, m.Text), messageKey(sig, m.Text, r.References)
+	r, low := Reading{References: s.References(m.Text)}, strings.ToLower(m.Text)
+	r.Reason, _, _ = s.findReason(low)
+	r.Phrase, r.Message = errorPhrase(sig, r.Reason, m.Text, low), messageKey(sig, m.Text, r.References)
 	if captured := m.Capture("error"); captured != "" {
 		r.Reason = s.InnermostReason(captured)
 	}
@@ -56,15 +57,15 @@ func messageKey(sig *Signature, line string, refs []Reference) uint64 {
 }
 
 // errorPhrase returns the words of a line that say what went wrong: its innermost known error, or else the longest
-// fixed part of a text of its signature, which may be nil. It returns "" if there are none.
-func errorPhrase(sig *Signature, r *Reason, line string) string {
+// fixed part of a text of its signature, which may be nil. It returns "" if there are none. low is the line in lower case.
+func errorPhrase(sig *Signature, r *Reason, line, low string) string {
 	var texts []Text
 	if r != nil {
 		texts = r.Texts
 	} else if sig != nil {
 		texts = sig.Texts
 	}
-	phrase, low := "", strings.ToLower(line)
+	phrase := ""
 	for i := 0; i < len(texts) && len(low) == len(line); i++ {
 		for _, part := range texts[i].literalParts() {
 			part = strings.Trim(strings.ToLower(part), " :[(")

@@ -97,13 +97,12 @@ func newReasonIndex(list []*Reason) *reasonIndex {
 // InnermostReason returns the innermost known error in text, or nil if there is none. In a chain such as "dialing peer:
 // dial tcp …: connection refused" the last error wins, and of those that end at the same place, the longest.
 func (s *Set) InnermostReason(text string) *Reason {
-	reason, _, _ := s.findReason(text)
+	reason, _, _ := s.findReason(strings.ToLower(text))
 	return reason
 }
 
-// findReason returns the innermost known error in text, or nil, and its byte range in the lowercase form of text.
-func (s *Set) findReason(text string) (reason *Reason, from, to int) {
-	low := strings.ToLower(text)
+// findReason returns the innermost known error in a text in lower case, or nil, and its byte range.
+func (s *Set) findReason(low string) (reason *Reason, from, to int) {
 	r := s.reasons()
 	owners := r.tiny
 	for _, h := range r.finder.Find(low, nil) {

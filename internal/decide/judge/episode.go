@@ -161,9 +161,16 @@ func persistentOccurrences(
 func recurringOccurrences(failures []episode, successes []time.Time, end time.Time) []diagnosis.Occurrence {
 	tl := episodeBoundaries{successes: successes, end: end, gap: event.Unrelated}
 	var out []diagnosis.Occurrence
-	for _, e := range tl.groupIntoEpisodes(failures) {
-		if e.end == stillOpen && end.Sub(e.last) > e.requiredSilence(event.Unrelated) {
-			e.until, e.end = e.last, bySilence
+	bare := slices.Clone(failures) // their lines can be many, and only those of an episode that fell silent matter
+	for i := range bare {
+		bare[i].lines = nil
+	}
+	for _, e := range tl.groupIntoEpisodes(bare) {
+		if silence := end.Sub(e.last); e.end == stillOpen && silence > event.Unrelated {
+			first, _ := slices.BinarySearchFunc(failures, e, byStart)
+			if last := mergeEpisodes(failures[first:]); silence > last.requiredSilence(event.Unrelated) {
+				e.until, e.end = e.last, bySilence
+			}
 		}
 		out = append(out, e.occurrence(diagnosis.Ongoing))
 	}
