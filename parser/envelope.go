@@ -272,13 +272,26 @@ func (f *envelopeField) unquote(out []byte) []byte {
 	return out
 }
 
+// followsQuote reports whether p has a quote that is followed by rest. Quotes are too common to search for.
+func followsQuote(p []byte, rest string) bool {
+	for from := 0; ; from++ {
+		i := bytes.Index(p[from:], []byte(rest))
+		if i < 0 {
+			return false
+		}
+		if from += i; from > 0 && p[from-1] == '"' {
+			return true
+		}
+	}
+}
+
 // mayBeEnvelope reports whether a line that looks like a record could be a shipper's envelope with a level and message
 // of its own. Unless thorough is set, it rules out lines that name a calling function, as nearly all of OpenZiti's do.
 func mayBeEnvelope(p []byte, s *lineShape, thorough bool) bool {
 	switch {
 	case s.kind == kindJSON:
 		return s.format != FormatEvents &&
-			(thorough || !bytes.Contains(p, []byte(`"func":`)) && !bytes.Contains(p, []byte(`"function":`)))
+			(thorough || !followsQuote(p, `func":`) && !followsQuote(p, `function":`))
 	case s.textFormat == &format.Logrus || s.textFormat == &format.SlogText:
 		return thorough || !bytes.Contains(p, []byte(" func="))
 	}

@@ -69,23 +69,31 @@ func (b *Builder) thin(s *stream) {
 		f.fold()
 	}
 	maps.DeleteFunc(s.folds, func(_ string, f *foldState) bool { return f.last.Seq < s.matches[older].Seq })
-	var kept []*event.Match
-	for _, m := range s.matches[:older] {
-		if m.Count > 0 {
-			kept = append(kept, m)
-		} else {
+	// The matches that survived an earlier call rarely fold again, so they need not be copied with the newer ones.
+	settled := min(older, max(0, s.thinnedTo-recentMatches))
+	var newlyFolded int
+	s.matches = slices.Concat(b.dropFolded(s, s.matches[:settled], &s.folded),
+		b.dropFolded(s, s.matches[settled:older], &newlyFolded), s.matches[older:])
+	s.folded, s.thinnedTo = s.folded+newlyFolded, len(s.matches)
+}
+
+// dropFolded removes the folded matches from a part of s, and adds their number to folded. Once that is large, it copies
+// the others, which frees the batches that they shared.
+func (b *Builder) dropFolded(s *stream, part []*event.Match, folded *int) []*event.Match {
+	kept := slices.DeleteFunc(part, func(m *event.Match) bool {
+		if m.Count == 0 {
 			s.perSignature[m.Signature]--
 			b.kept--
 		}
-	}
-	if s.folded += older - len(kept); s.folded > len(kept)/4 {
+		return m.Count == 0
+	})
+	if *folded += len(part) - len(kept); *folded > len(kept)/4 {
 		for i, m := range kept {
-			kept[i] = b.keeper.Clone(m) // the copy frees the batch that it shared with folded matches
+			kept[i] = b.keeper.Clone(m)
 		}
-		s.folded = 0
+		*folded = 0
 	}
-	s.matches = append(kept, s.matches[older:]...)
-	s.thinnedTo = len(s.matches)
+	return kept
 }
 
 // groupFailures groups the lines that may be folded into failures, series and episodes. A signature that has not

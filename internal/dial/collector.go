@@ -38,6 +38,7 @@ type Network struct {
 	names            *names
 	interned         map[string]string // see intern
 	kinds            map[string]*kind  // see kindOf
+	counted          map[sighting]bool // see dedupeBeforeFolding
 	keyBuf           []byte
 	observationCount int // number of observations in all logs
 	compactAt        int // number of observations that triggers compact
@@ -131,6 +132,7 @@ func New() *Network {
 		names:       &names{newNameTable(), newNameTable(), unionFind{}},
 		interned:    map[string]string{},
 		kinds:       map[string]*kind{},
+		counted:     map[sighting]bool{},
 		routerHosts: map[string]string{},
 		terminators: map[string]map[string]bool{},
 		incidents:   map[*event.Match]*diagnosis.DialIncident{},

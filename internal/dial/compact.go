@@ -45,7 +45,7 @@ func (n *Network) compact() {
 		}
 	}
 	for _, l := range n.orderedLogs {
-		dedupeBeforeFolding(l)
+		dedupeBeforeFolding(l, n.counted)
 	}
 	isGone := func(k *observation) bool { return k.fate == goes }
 	for _, series := range all {
@@ -89,14 +89,18 @@ func (n *Network) groupIntoSeries() (all [][]*observation) {
 	return all
 }
 
+// A sighting is the outcome of a circuit as one kind of log saw it.
+type sighting struct {
+	place, circuit string
+	ok             bool
+}
+
 // dedupeBeforeFolding prepares the old observations of a log for folding, which discards their circuit IDs. It drops
 // those that another line overrules, and makes sure that each circuit is counted once.
-func dedupeBeforeFolding(l *processLog) {
-	type sighting struct {
-		place, circuit string
-		ok             bool
-	}
-	overruled, counted := supersededObservations(l.observations), map[sighting]bool{}
+// It uses counted as scratch space.
+func dedupeBeforeFolding(l *processLog, counted map[sighting]bool) {
+	overruled := supersededObservations(l.observations)
+	clear(counted)
 	for _, k := range l.observations {
 		if k.fate == stays && k.circuit != "" {
 			counted[sighting{k.vantagePoint(), k.circuit, k.ok}] = true
