@@ -26,7 +26,7 @@ func (s *Set) ComponentNoun(kind diagnosis.Kind, program, text string) string {
 // ProgramIn returns the program that a stack trace or a message names, or "" if there is none.
 func (s *Set) ProgramIn(text string) string {
 	for _, clue := range s.clues.Programs {
-		if cachedRegexp(clue.Pattern).MatchString(text) {
+		if cachedExpr(clue.Pattern).matches(text) {
 			return clue.Program
 		}
 	}

@@ -61,6 +61,12 @@ func concatParts(re *syntax.Regexp) []*syntax.Regexp {
 	return []*syntax.Regexp{re}
 }
 
+// compiled returns the pattern for package regexp.
+func (e *expr) compiled() *regexp.Regexp {
+	e.ensureParsed()
+	return e.re()
+}
+
 // groupCount returns the number of capturing groups.
 func (e *expr) groupCount() int {
 	e.ensureParsed()

@@ -18,7 +18,7 @@ type Rewrite struct {
 // rewritten returns the result of the first rewrite that matches a simple command, or nil.
 func (i DetectedInstallation) rewritten(command, version string) *ActionForm {
 	for _, r := range i.typ.Rewrites {
-		re := cachedRegexp(anchorPattern(r.Match))
+		re := cachedExpr(anchorPattern(r.Match)).compiled()
 		at := re.FindStringSubmatchIndex(command)
 		if at != nil && (!r.Clustered || i.Clustered) && fitsKnownVersion(r.Versions, version) {
 			replacement := string(re.ExpandString(nil, r.Replace, command, at))
@@ -53,7 +53,7 @@ func (s *Set) spelledOutCall(command string) *actionCall {
 			}
 			pattern = strings.ReplaceAll(pattern, `\{`+name+`\}`, word)
 		}
-		m := cachedRegexp(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).FindStringSubmatch(command)
+		m := cachedExpr(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).compiled().FindStringSubmatch(command)
 		if len(m) > len(a.Args) {
 			return &actionCall{name: a.Name, action: a, args: m[1 : 1+len(a.Args)], redirect: m[len(m)-1]}
 		}

@@ -166,14 +166,14 @@ var jsonEscapes = strings.NewReplacer(`\"`, `"`, `\\`, `\`, `\u003c`, "<", `\u00
 // hasField reports whether the line has a field, in any log format. Only the last element of a dotted name is sought.
 func (l *LineContext) hasField(name string) bool {
 	name = regexp.QuoteMeta(name[strings.LastIndexByte(name, '.')+1:])
-	return cachedRegexp(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(l.Text)
+	return cachedExpr(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).matches(l.Text)
 }
 
 // passedStage reports whether the line proves that a stage succeeded.
 func (l *LineContext) passedStage(stage Stage) bool {
 	from := slices.Index(stages, stage)
 	return from >= 0 && slices.ContainsFunc(l.set.clues.Stages, func(t Term) bool {
-		return slices.Contains(stages[from:], Stage(t.Name)) && cachedRegexp(t.Value).MatchString(l.Text)
+		return slices.Contains(stages[from:], Stage(t.Name)) && cachedExpr(t.Value).matches(l.Text)
 	})
 }
 
@@ -211,7 +211,7 @@ func (l *LineContext) platforms() []string {
 		on = append(on, l.Installation)
 	}
 	for _, t := range l.set.clues.Platforms {
-		if l.Installation == "" && cachedRegexp(t.Value).MatchString(l.Text) {
+		if l.Installation == "" && cachedExpr(t.Value).matches(l.Text) {
 			on = append(on, t.Name)
 		}
 	}

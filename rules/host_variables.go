@@ -19,7 +19,7 @@ func (s *Set) SeparateHostVariables(steps []diagnosis.Step) {
 
 // separateVariable appends _B to a variable in the steps of the second host that uses it, _C for the third, and so on.
 func separateVariable(steps []diagnosis.Step, variable string) {
-	use := cachedRegexp(`\$\{` + variable + `\b`)
+	use := cachedExpr(`\$\{` + variable + `\b`).compiled()
 	var hosts []string
 	for i := range steps {
 		st := &steps[i]

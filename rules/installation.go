@@ -57,7 +57,7 @@ func (s *Set) InstallationDetector() *InstallationDetector {
 
 // matches reports whether text matches pattern. An empty pattern matches nothing.
 func (d *InstallationDetector) matches(pattern, text string) bool {
-	return pattern != "" && cachedRegexp(pattern).MatchString(text)
+	return pattern != "" && cachedExpr(pattern).matches(text)
 }
 
 func anchorPattern(pattern string) string { return "^(?:" + pattern + ")$" }
@@ -244,7 +244,7 @@ func (i DetectedInstallation) placeholderValue(name string) string {
 		if t.Name != name {
 			continue
 		}
-		if m := cachedRegexp(t.Value).FindStringSubmatch(i.label); m != nil {
+		if m := cachedExpr(t.Value).compiled().FindStringSubmatch(i.label); m != nil {
 			return m[1]
 		}
 	}
@@ -254,14 +254,14 @@ func (i DetectedInstallation) placeholderValue(name string) string {
 // MeansAffectedNode reports whether the run-on text of a step stands for whichever node a finding is about.
 func (s *Set) MeansAffectedNode(runOn string) bool {
 	return slices.ContainsFunc(s.installations.Targets, func(t StepTarget) bool {
-		return t.Component == "" && cachedRegexp(anchorPattern(t.RunOn)).MatchString(runOn)
+		return t.Component == "" && cachedExpr(anchorPattern(t.RunOn)).matches(runOn)
 	})
 }
 
 // RunOnKind returns the kind of component that the run-on text of a step stands for, or "".
 func (s *Set) RunOnKind(runOn string) diagnosis.Kind {
 	for _, t := range s.installations.Targets {
-		if t.RunOn != "" && cachedRegexp(anchorPattern(t.RunOn)).MatchString(runOn) {
+		if t.RunOn != "" && cachedExpr(anchorPattern(t.RunOn)).matches(runOn) {
 			return t.Component
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
@@ -23,40 +22,28 @@ type lineValues struct {
 func (v *lineValues) extract(name, text string) string {
 	plain := strings.TrimPrefix(name, ".")
 	for _, pattern := range v.Ignore {
-		text = cachedRegexp(pattern).ReplaceAllString(text, "")
+		if x := cachedExpr(pattern); x.matches(text) {
+			text = x.compiled().ReplaceAllString(text, "")
+		}
 	}
 	for _, pattern := range v.Patterns {
-		re := cachedRegexp(pattern)
-		i := re.SubexpIndex(plain)
-		if i < 0 {
+		if !strings.Contains(pattern, "<"+plain+">") {
 			continue
 		}
-		if m := re.FindStringSubmatch(text); m != nil && m[i] != "" {
-			return strings.Trim(m[i], "[]")
+		if group := cachedExpr(pattern).namedGroups(text); group != nil && group(plain) != "" {
+			return strings.Trim(group(plain), "[]")
 		}
 	}
 	if plain != name || !strings.Contains(text, name) { // the line has no field of that name
 		return ""
 	}
-	field := cachedRegexp(
+	field := cachedExpr(
 		`\b` + regexp.QuoteMeta(name) + `"?(?:=\[([^\]]+)\]|(?:: ?|=)(?:"([^"]+)"|'([^']+)'|([^\s\[\]"',)}]+)))`,
 	)
-	if m := field.FindStringSubmatch(text); m != nil {
-		return strings.Join(m[1:], "") // exactly one group matched
+	if !field.matches(text) {
+		return ""
 	}
-	return ""
-}
-
-// regexpCache holds compiled patterns by their source. There are few, and every step uses them again.
-var regexpCache sync.Map
-
-func cachedRegexp(pattern string) *regexp.Regexp {
-	re, ok := regexpCache.Load(pattern)
-	if !ok {
-		re = regexp.MustCompile(pattern)
-		regexpCache.Store(pattern, re)
-	}
-	return re.(*regexp.Regexp)
+	return strings.Join(field.compiled().FindStringSubmatch(text)[1:], "") // exactly one group matched
 }
 
 // fillFromLine expands the remediation steps in list and fills in their placeholders from value. Read-only commands

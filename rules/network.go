@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/multimatch"
 	"zlog/internal/textutil"
 )
 
@@ -173,8 +174,9 @@ func (s *Set) References(text string) []Reference {
 		text = jsonEscapes.Replace(text)
 	}
 	var out []Reference
-	for _, m := range s.network.Mentions {
-		if !strings.Contains(text, m.Hint) {
+	hits := s.hints().Find(text, nil)
+	for i, m := range s.network.Mentions {
+		if m.Hint != "" && !slices.ContainsFunc(hits, func(h multimatch.Hit) bool { return h.Owner == i }) {
 			continue
 		}
 		if get := cachedExpr(m.Pattern).namedGroups(text); get != nil {
@@ -183,4 +185,16 @@ func (s *Set) References(text string) []Reference {
 		}
 	}
 	return out
+}
+
+// newHintFinder returns a finder for the hints of the mentions, whose owners are their indexes.
+func newHintFinder(all []Mention) *multimatch.SmallFinder {
+	var hints []multimatch.Literal
+	for i, m := range all {
+		if m.Hint != "" {
+			hints = append(hints, multimatch.Literal{Text: m.Hint, Owner: i})
+		}
+	}
+	finder := multimatch.NewSmallFinder(hints)
+	return &finder
 }

@@ -140,9 +140,10 @@ func (t *reasonText) beats(end int, than *reasonText, thanEnd int) bool {
 // Operation returns the operation with the given name, or nil if there is none.
 func (s *Set) Operation(phrase string) *Operation { return s.operations[phrase] }
 
-// initLazyIndexes arranges for the message and reason indexes to be built on first use. Many commands need neither.
+// initLazyIndexes arranges for the indexes of texts to be built on first use. Many commands need none.
 func (s *Set) initLazyIndexes() {
 	s.messages = sync.OnceValue(func() *messageIndex { return newMessageIndex(s.Signatures) })
+	s.hints = sync.OnceValue(func() *multimatch.SmallFinder { return newHintFinder(s.network.Mentions) })
 	s.reasons = sync.OnceValue(func() *reasonIndex {
 		var list []*Reason
 		for _, id := range textutil.SortedKeys(s.reasonByID) {

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
@@ -68,6 +69,27 @@ func TestSimplePattern_LeavesHardTextsToRegexp(t *testing.T) {
 		}
 		if got, want := x.firstGroup(c.text), regexp.MustCompile(c.pattern).FindStringSubmatch(c.text)[1]; got != want {
 			t.Errorf("%s: got %q, want %q", c.pattern, got, want)
+		}
+	}
+}
+
+// A small alphabet makes the repeats backtrack, which random bytes rarely do.
+func TestSimplePattern_AgreesWithRegexpOnRandomPatterns(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	pick := func(n int, from ...string) (s string) {
+		for range random.IntN(n + 1) {
+			s += from[random.IntN(len(from))]
+		}
+		return s
+	}
+	steps := []string{"a", "b]", ".*?", ".+?", "[ab]*", "[^]]+", "a{1,2}?", ".{2,3}", `\b`, "$", "(?:a|b )", `\w+?`}
+	for range 2000 {
+		x, err := newExpr(pick(2, steps...) + "(" + pick(2, steps...) + ")" + pick(2, steps...))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 20 {
+			checkAgreement(t, x, pick(10, "a", "a", "b", "b]", "]", " ", "\n", "é"))
 		}
 	}
 }

@@ -21,7 +21,7 @@ type RecordFinder struct {
 	short SmallFinder // literals that are shorter than an anchor
 }
 
-// A SmallFinder finds a few literals of at least MinLiteral bytes.
+// A SmallFinder finds a few literals, which must not be empty.
 type SmallFinder struct {
 	texts  []Literal
 	filter *Filter   // nil if there are no texts
@@ -33,7 +33,7 @@ func NewSmallFinder(ls []Literal) SmallFinder {
 	var f SmallFinder
 	var texts []string
 	for _, l := range ls {
-		if len(l.Text) == MinLiteral {
+		if len(l.Text) <= MinLiteral {
 			f.tiny = append(f.tiny, l)
 		} else {
 			f.texts, texts = append(f.texts, l), append(texts, l.Text)

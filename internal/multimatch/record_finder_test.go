@@ -42,3 +42,11 @@ func TestRecordFinder_AgreesWithContains(t *testing.T) {
 		}
 	}
 }
+
+func TestSmallFinder_FindsLiteralsOfAnyLength(t *testing.T) {
+	f := NewSmallFinder([]Literal{{"->", 0}, {"aaaa", 1}, {"timed out", 2}})
+	want := []Hit{{5, 0}, {0, 1}, {7, 1}, {8, 1}, {13, 2}}
+	if got := f.Find("aaaa ->aaaaa timed out", nil); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
