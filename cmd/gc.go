@@ -11,7 +11,7 @@ const (
 	maxGCPercent = 200
 	minGCPercent = 20
 	// heapTarget is the size to which the heap may grow between collections, within those percentages.
-	heapTarget = 80 << 20
+	heapTarget = 72 << 20
 )
 
 // tuneGC makes the garbage collector favor speed while the heap is small, and memory once it is large. It sets the GC

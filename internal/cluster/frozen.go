@@ -91,9 +91,11 @@ const jointStallRecovery = 5 * time.Second
 // firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
 // resumed, or nil.
 func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
-	for _, o := range hist.mentionsOf(n) {
-		if o.At.Before(from) || o.At.After(resumed.At.Add(500*time.Millisecond)) {
-			continue
+	mentions := hist.mentionsOf(n)
+	first, _ := slices.BinarySearchFunc(mentions, from, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
+	for _, o := range mentions[first:] {
+		if o.At.After(resumed.At.Add(500 * time.Millisecond)) {
+			break
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:

@@ -335,27 +335,24 @@ func clocksComparable(a, b *Node) bool {
 // silenceBounds returns the times of the node's last line before from and its first line after to. Both are zero if it
 // has lines in between.
 func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
-	see := func(at time.Time) bool {
-		switch {
-		case !at.After(from):
-			before = event.Later(before, at)
-		case at.Before(to):
-			return false
-		case after.IsZero() || at.Before(after):
-			after = at
+	if n.lineTimes == nil {
+		for _, m := range n.matches {
+			n.lineTimes = append(n.lineTimes, m.At)
 		}
-		return true
-	}
-	for _, m := range n.matches {
-		if !see(m.At) {
-			return time.Time{}, time.Time{}
-		}
-	}
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			if !see(a.at().Add(-n.Offset)) {
-				return time.Time{}, time.Time{}
+		for _, st := range n.streams {
+			for _, a := range st.applied {
+				n.lineTimes = append(n.lineTimes, a.at().Add(-n.Offset))
 			}
+		}
+		slices.SortFunc(n.lineTimes, time.Time.Compare)
+	}
+	i := sort.Search(len(n.lineTimes), func(i int) bool { return n.lineTimes[i].After(from) })
+	if i > 0 {
+		before = n.lineTimes[i-1]
+	}
+	if i < len(n.lineTimes) {
+		if after = n.lineTimes[i]; after.Before(to) {
+			return time.Time{}, time.Time{}
 		}
 	}
 	return before, after

@@ -57,6 +57,7 @@ type Node struct {
 	matches       []*event.Match
 	significant   []*event.Match // the matches that affect the history
 	dropped       []*event.Match // the matches that report dropped log lines
+	lineTimes     []time.Time    // in order; cache for silenceBounds
 	entries       []appliedEntry // cache for sortedEntries
 	outages       []*outage      // cache for History.outages
 	gaps          []gap          // in time order
@@ -201,7 +202,7 @@ func breakLastMatchTieByText(ms []*event.Match) {
 // collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
 // can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
 func (n *Node) collectMatches() {
-	n.matches, n.dropped = nil, nil
+	n.matches, n.dropped, n.lineTimes = nil, nil, nil
 	var latest time.Time
 	all := 0
 	for _, st := range n.streams {

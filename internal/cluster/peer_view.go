@@ -105,7 +105,7 @@ func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 // wasConnected reports whether o's log shows it connected to n at a time.
 func (hist *History) wasConnected(o, n *Node, at time.Time) bool {
 	up := false
-	for _, m := range o.matches {
+	for _, m := range o.significant {
 		if m.At.After(at.Add(100 * time.Millisecond)) {
 			break
 		}

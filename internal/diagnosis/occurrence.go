@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 )
@@ -42,6 +43,17 @@ func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 		}
 	}
 	d.From, d.Until, d.Status = last.From, last.Until, last.Status
+}
+
+// Overlapping returns the part of all that overlaps the closed interval [from, to]. The occurrences must be in order and
+// disjoint, as SetOccurrences leaves them.
+func Overlapping(all []Occurrence, from, to time.Time) []Occurrence {
+	end := sort.Search(len(all), func(i int) bool { return all[i].From.After(to) })
+	first := end
+	for first > 0 && all[first-1].Overlaps(from, to) {
+		first--
+	}
+	return all[first:end]
 }
 
 // EndOccurrences records that d is over. Occurrences without a recovery end with their last line.

@@ -204,10 +204,9 @@ func (j *judge) isBrief(c *finding.Candidate) bool {
 // bestSolution returns the most confident solution, preferring those in the occurrence that c reports.
 func bestSolution(sols []*solve.Solution, c *finding.Candidate) *solve.Solution {
 	best, now := sols[0], false
+	reported := slices.IndexFunc(c.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == c.From })
 	for _, a := range sols {
-		here := slices.ContainsFunc(c.Occurrences, func(o diagnosis.Occurrence) bool {
-			return o.From == c.From && o.Overlaps(a.Span())
-		})
+		here := reported >= 0 && c.Occurrences[reported].Overlaps(a.Span())
 		if here && !now || here == now && a.Variant.Confidence.Rank() > best.Variant.Confidence.Rank() {
 			best, now = a, here
 		}
@@ -217,10 +216,17 @@ func bestSolution(sols []*solve.Solution, c *finding.Candidate) *solve.Solution 
 
 // assignNodes sets the affected nodes of c and of each of its occurrences.
 func (j *judge) assignNodes(c *finding.Candidate, sols []*solve.Solution) {
+	during := map[*diagnosis.Occurrence][]*solve.Solution{}
+	for _, a := range sols {
+		from, to := a.Span()
+		overlapping := diagnosis.Overlapping(c.Occurrences, from, to)
+		for i := range overlapping {
+			during[&overlapping[i]] = append(during[&overlapping[i]], a)
+		}
+	}
 	for i := range c.Occurrences {
 		o := &c.Occurrences[i]
-		elsewhen := func(a *solve.Solution) bool { return !o.Overlaps(a.Span()) }
-		o.Nodes = j.blamedNodes(slices.DeleteFunc(slices.Clone(sols), elsewhen))
+		o.Nodes = j.blamedNodes(during[o])
 		c.Nodes = append(c.Nodes, o.Nodes...)
 	}
 	slices.Sort(c.Nodes)
@@ -264,14 +270,14 @@ func (j *judge) collectSupport(c *finding.Candidate) {
 				break
 			}
 		}
-		for _, id := range c.Rule.Evidence {
-			for _, m := range j.Of(id) {
-				if !o.Overlaps(m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)) {
-					continue
-				}
-				if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
-					c.Supporting = append(c.Supporting, m)
-				}
+	}
+	for _, id := range c.Rule.Evidence {
+		for _, m := range j.Of(id) {
+			if len(diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))) == 0 {
+				continue
+			}
+			if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
+				c.Supporting = append(c.Supporting, m)
 			}
 		}
 	}
