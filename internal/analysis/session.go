@@ -95,6 +95,7 @@ func (a *Analyzer) newSingleSession() *Session {
 	}
 	r.History.SetTimeRange(r.from, r.to)
 	r.History.SetSeverities(a.severityOf)
+	r.History.SetSubjects(a.Rules.IsSubject)
 	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
 	return r
 }

@@ -32,6 +32,7 @@ type Builder struct {
 	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
 	applied      *appliedCounts   // shared with forks
 	severityOf   func(signature string) diagnosis.Severity
+	isSubject    func(signature, capture string) bool
 	keyBuf       []byte
 	keeper       *event.MatchCloner
 	kept         int
@@ -136,6 +137,7 @@ func NewBuilder() *Builder {
 		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.MatchCloner{},
 		reserve:    streamReserveLimit,
 		severityOf: func(string) diagnosis.Severity { return diagnosis.Error },
+		isSubject:  func(string, string) bool { return false },
 	}
 }
 
@@ -226,7 +228,7 @@ func (b *Builder) canKeepExtraMatches(s *stream) bool {
 // foldStateFor returns the fold state for m's signature and, unless coarse is set, its captures. When a stream has too
 // many states, all of them are discarded.
 func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldState {
-	key := b.foldKey(m, coarse)
+	key := b.foldKey(m, coarse, false)
 	f := s.folds[string(key)]
 	if f == nil {
 		if len(s.folds) >= maxFoldStates {
@@ -238,13 +240,14 @@ func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldStat
 	return f
 }
 
-// foldKey returns what the repeats of m have in common. It is valid until the next call.
-func (b *Builder) foldKey(m *event.Match, coarse bool) []byte {
+// foldKey returns what the repeats of m have in common. It is valid until the next call. If anyRequest is set, the
+// repeats may be about different requests.
+func (b *Builder) foldKey(m *event.Match, coarse, anyRequest bool) []byte {
 	key := append(b.keyBuf[:0], m.Signature...)
 	if !coarse {
 		key = binary.AppendVarint(key, int64(m.Wording))
 		for _, c := range m.Captures {
-			if !isVolatile(c.Key) {
+			if !isVolatile(c.Key) && (!anyRequest || !isRequestID(c.Key) || b.isSubject(m.Signature, c.Key)) {
 				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
 			}
 		}
@@ -263,6 +266,15 @@ func isStartup(what effect.Effect) bool {
 func isVolatile(capture string) bool {
 	switch capture {
 	case "index", "elapsed", "error", "previous", "next":
+		return true
+	}
+	return false
+}
+
+// isRequestID reports whether a capture is new for each attempt, so that a failure that is retried has many of them.
+func isRequestID(capture string) bool {
+	switch capture {
+	case "terminatorId", "circuitId", "connId", "token", "marker", "attempt", "attemptNumber":
 		return true
 	}
 	return false

@@ -39,7 +39,7 @@ type repeatedFailure struct {
 	series   map[string]*failureSeries // by fold keys
 }
 
-// A failureSeries holds the lines of a failure that have the same captures.
+// A failureSeries holds the lines of a failure that have the same captures, apart from the IDs of requests.
 type failureSeries struct {
 	episodes  [][]matchedLine
 	last      *event.Match
@@ -49,6 +49,9 @@ type failureSeries struct {
 
 // SetSeverities provides the severity of each signature. Without it, no failure counts as background noise.
 func (b *Builder) SetSeverities(of func(signature string) diagnosis.Severity) { b.severityOf = of }
+
+// SetSubjects provides the captures that identify what failed. Lines that differ in them are never thinned together.
+func (b *Builder) SetSubjects(is func(signature, capture string) bool) { b.isSubject = is }
 
 // thinCompleteStreams thins the streams, to which nothing more will be added, if they hold too many matches together.
 func (b *Builder) thinCompleteStreams() {
@@ -151,7 +154,7 @@ func changesState(m *event.Match) bool { return m.Effect != "" && m.Effect != ef
 
 func (b *Builder) appendFoldKeys(key []byte, line matchedLine, coarse bool) []byte {
 	for _, m := range line {
-		key = append(append(key, b.foldKey(m, coarse)...), '\n')
+		key = append(append(key, b.foldKey(m, coarse, true)...), '\n')
 	}
 	return key
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
@@ -86,6 +87,21 @@ func TestThin_FoldsSeparateLinesOnlyIfTheyAreNoiseOrSteady(t *testing.T) {
 		}
 		if folded := x.Kept() < lines; total != lines || folded != c.folded || folded && x.Kept() > minThinnedStream {
 			t.Errorf("%s: %d matches stand for %d lines", c.name, x.Kept(), total)
+		}
+	}
+}
+
+func TestThin_IgnoresRequestIDsUnlessTheyAreTheSubject(t *testing.T) {
+	for _, subject := range []bool{false, true} {
+		x := newThinningTest(diagnosis.Error)
+		x.SetSubjects(func(string, string) bool { return subject })
+		for i := range streamKeptLimit {
+			at := longLogStart.Add(time.Duration(i) * time.Second)
+			x.Add(&event.Match{Signature: "failure", Source: "a.log", Line: i + 1, Time: at, Last: at, Count: 1,
+				Level: event.LevelError, Captures: []event.Field{{Key: "terminatorId", Value: strconv.Itoa(i)}}})
+		}
+		if thinned := x.Kept() <= minThinnedStream; thinned == subject {
+			t.Errorf("the ID is the subject: %v, and %d matches were kept", subject, x.Kept())
 		}
 	}
 }

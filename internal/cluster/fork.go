@@ -11,6 +11,7 @@ import "zlog/internal/event"
 func (b *Builder) Fork(kept int, share float64, keeper *event.MatchCloner) *Builder {
 	fork := NewBuilder()
 	fork.applied, fork.severityOf, fork.keeper, fork.kept = b.applied, b.severityOf, keeper, kept
+	fork.isSubject = b.isSubject
 	fork.reserve = min(max(int(share*totalKeptLimit), minStreamReserve), streamReserveLimit)
 	return fork
 }
