@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/decide/finding"
@@ -109,9 +110,15 @@ func coincidesThroughSymptom(cause, effect *finding.Candidate) bool {
 
 func alwaysCoincide(cause, effect *finding.Candidate, onAnyNode bool) bool {
 	return every(effect.Lines, func(m *event.Match) bool {
-		return slices.ContainsFunc(cause.Lines, func(c *event.Match) bool {
-			return (onAnyNode || c.Node == m.Node) && c.Coincides(m)
+		later := sort.Search(len(cause.Lines), func(i int) bool {
+			return !m.At.IsZero() && cause.Lines[i].At.After(m.LastAt.Add(event.Simultaneous))
 		})
+		for _, c := range slices.Backward(cause.Lines[:later]) { // the nearest first
+			if (onAnyNode || c.Node == m.Node) && c.Coincides(m) {
+				return true
+			}
+		}
+		return false
 	})
 }
 
