@@ -53,7 +53,8 @@ func (s *Set) spelledOutCall(command string) *actionCall {
 			}
 			pattern = strings.ReplaceAll(pattern, `\{`+name+`\}`, word)
 		}
-		m := cachedExpr(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).compiled().FindStringSubmatch(command)
+		re := cachedExpr(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).compiled()
+		m := re.FindStringSubmatch(command)
 		if len(m) > len(a.Args) {
 			return &actionCall{name: a.Name, action: a, args: m[1 : 1+len(a.Args)], redirect: m[len(m)-1]}
 		}

@@ -57,7 +57,8 @@ func messageKey(sig *Signature, line string, refs []Reference) uint64 {
 }
 
 // errorPhrase returns the words of a line that say what went wrong: its innermost known error, or else the longest
-// fixed part of a text of its signature, which may be nil. It returns "" if there are none. low is the line in lower case.
+// fixed part of a text of its signature, which may be nil. It returns "" if there are none. low is the line in lower
+// case.
 func errorPhrase(sig *Signature, r *Reason, line, low string) string {
 	var texts []Text
 	if r != nil {

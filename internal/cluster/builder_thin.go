@@ -80,8 +80,8 @@ func (b *Builder) thin(s *stream) {
 	s.folded, s.thinnedTo = s.folded+newlyFolded, len(s.matches)
 }
 
-// dropFolded removes the folded matches from a part of s, and adds their number to folded. Once that is large, it copies
-// the others, which frees the batches that they shared.
+// dropFolded removes the folded matches from a part of s, and adds their number to folded. Once that is large, it
+// copies the others, which frees the batches that they shared.
 func (b *Builder) dropFolded(s *stream, part []*event.Match, folded *int) []*event.Match {
 	kept := slices.DeleteFunc(part, func(m *event.Match) bool {
 		if m.Count == 0 {

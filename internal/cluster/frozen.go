@@ -92,7 +92,8 @@ const jointStallRecovery = 5 * time.Second
 // resumed, or nil.
 func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
 	mentions := hist.mentionsOf(n)
-	first, _ := slices.BinarySearchFunc(mentions, from, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
+	first, _ := slices.BinarySearchFunc(mentions, from,
+		func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
 	for _, o := range mentions[first:] {
 		if o.At.After(resumed.At.Add(500 * time.Millisecond)) {
 			break

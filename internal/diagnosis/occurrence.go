@@ -45,8 +45,8 @@ func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 	d.From, d.Until, d.Status = last.From, last.Until, last.Status
 }
 
-// Overlapping returns the part of all that overlaps the closed interval [from, to]. The occurrences must be in order and
-// disjoint, as SetOccurrences leaves them.
+// Overlapping returns the part of all that overlaps the closed interval [from, to]. The occurrences must be in order
+// and disjoint, as SetOccurrences leaves them.
 func Overlapping(all []Occurrence, from, to time.Time) []Occurrence {
 	end := sort.Search(len(all), func(i int) bool { return all[i].From.After(to) })
 	first := end

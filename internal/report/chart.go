@@ -240,8 +240,8 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 	c.Lanes, c.H = append(c.Lanes, l), y+barHeight+max(9, 5+min(len(peers), maxLinkRows)*(linkHeight+1))
 }
 
-// finalStop returns the mark for a shutdown with which the logs end, and whether the chart has one. No time passes after
-// it, so the lane has no span for it.
+// finalStop returns the mark for a shutdown with which the logs end, and whether the chart has one. No time passes
+// after it, so the lane has no span for it.
 func (c *chart) finalStop(lane *diagnosis.Lane, y int) (chartBar, bool) {
 	for _, s := range slices.Backward(lane.Spans) {
 		if n := c.spec.nodes[lane.Node]; s.State == "down" || n == nil || n.LastState != "stopped" {
@@ -280,8 +280,8 @@ func (c *chart) labelBar(b chartBar, text string) {
 // linkBars returns the bars for the lost connections of a node, starting at y, and the peers that they lead to.
 func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []string) {
 	for _, k := range lane.Links {
-		tip := fmt.Sprintf("%s lost its connection to %s%s\n%s for %s",
-			lane.Node, k.Peer, linkDownReasons[k.Why], c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+		tip := fmt.Sprintf("%s lost its connection to %s%s\n%s for %s", lane.Node, k.Peer, linkDownReasons[k.Why],
+			c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
 		if k.Unknown {
 			tip += " or longer; no reconnect was logged"
 		}
@@ -381,7 +381,8 @@ func (c *chart) addTicks() {
 
 // addFold marks the gap between two segments. It has its duration if that fits beside the label of the gap before it.
 func (c *chart) addFold(before, after axisSegment) {
-	f := chartText{Text: textutil.Duration(after.from.Sub(before.to)), X: math.Round(before.right+after.left) / 2, Y: 28}
+	gap := after.from.Sub(before.to)
+	f := chartText{Text: textutil.Duration(gap), X: math.Round(before.right+after.left) / 2, Y: 28}
 	half := func(f chartText) float64 { return float64(len(f.Text)+2) * smallCharWidth / 2 }
 	taken := 0.0
 	if n := len(c.Folds); n > 0 {
