@@ -185,3 +185,15 @@ func TestIncident_ConsequencesAgreeWithTheirLines(t *testing.T) {
 		t.Error("a tunneler that could not reach a controller is reported as failing to authenticate")
 	}
 }
+
+// Hosting is not on demand, so failing to get a Bind session is an outage although no dial fails in the log.
+func TestIncident_BindSessionFailuresAreAnOutage(t *testing.T) {
+	var log strings.Builder
+	for i := range 40 {
+		fmt.Fprintf(&log, `{"error":"context deadline exceeded","level":"warning","msg":"failure creating Bind session `+
+			`to service wiki","time":"2026-03-04T08:%02d:%02d.000Z"}`+"\n", i/3, i%3*20)
+	}
+	if _, out, _ := runZlog(t, log.String(), "diagnose"); !strings.Contains(out, "go-host-offer-trouble") {
+		t.Errorf("got:\n%s", out)
+	}
+}

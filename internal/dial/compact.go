@@ -96,8 +96,7 @@ type sighting struct {
 }
 
 // dedupeBeforeFolding prepares the old observations of a log for folding, which discards their circuit IDs. It drops
-// those that another line overrules, and makes sure that each circuit is counted once.
-// It uses counted as scratch space.
+// those that another line overrules, and makes sure that each circuit is counted once. counted is scratch space.
 func dedupeBeforeFolding(l *processLog, counted map[sighting]bool) {
 	overruled := supersededObservations(l.observations)
 	clear(counted)

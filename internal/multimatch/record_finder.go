@@ -46,7 +46,7 @@ func NewSmallFinder(ls []Literal) SmallFinder {
 // Find appends every occurrence of a literal in text to out.
 func (f *SmallFinder) Find(text string, out []Hit) []Hit {
 	for _, l := range f.tiny {
-		for at := 0; ; at++ {
+		for at := 0; at < len(text); at++ {
 			skip := strings.Index(text[at:], l.Text)
 			if skip < 0 {
 				break

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -56,13 +55,13 @@ func splitAtBackticks(s string) []string {
 	return parts
 }
 
-var commandOption = regexp.MustCompile(`\s(-[\w-]{1,24})`)
+var commandOption = textutil.LazyRegexp(`\s(-[\w-]{1,24})`)
 
 // splitAtOptions splits a command so that every second part is an option. A browser would break a line at its hyphens.
 func splitAtOptions(command string) []string {
 	var parts []string
 	end := 0
-	for _, at := range commandOption.FindAllStringSubmatchIndex(command, -1) {
+	for _, at := range commandOption().FindAllStringSubmatchIndex(command, -1) {
 		parts, end = append(parts, command[end:at[2]], command[at[2]:at[3]]), at[3]
 	}
 	return append(parts, command[end:])
@@ -179,8 +178,9 @@ func HTML(w io.Writer, p Page) error {
 		v.CreatedAt = made.UTC().Format(time.DateTime)
 	}
 	v.addRows(r, a)
-	if a.Status == summary.StatusHealthy && len(r.Nodes) > 1 && (len(r.Diagnoses) > 0 || r.Interruptions != nil) {
-		a.Details = append(a.Details, unseenImpact(r))
+	interrupted := a.Status == summary.StatusHealthy && (len(r.Diagnoses) > 0 || r.Interruptions != nil)
+	if note := unseenImpact(r); interrupted && len(r.Nodes) > 1 && note != "" {
+		a.Details = append(a.Details, note)
 	}
 	v.addDiagnoses(p, r, a, pl)
 	v.addKeyEvidence(a, pl)

@@ -95,7 +95,8 @@ func leaderNote(spec *chartSpec) []string {
 		return nil
 	}
 	return []string{
-		"The first election in the logs is at " + spec.clock.At(first) + ". The earlier leader is not marked.",
+		"The first election in the logs is at " + spec.clock.At(first) + ".",
+		"If there was a leader before, it is not marked.",
 	}
 }
 

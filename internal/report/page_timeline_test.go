@@ -139,7 +139,7 @@ func TestHTML_OnlyDataLossWarningsStandOut(t *testing.T) {
 }
 
 func TestLeaderNote_OnlyIfTheFirstElectionIsLate(t *testing.T) {
-	for elected, want := range map[int]int{5: 0, 3600: 1} {
+	for elected, want := range map[int]int{5: 0, 3600: 2} {
 		span := diagnosis.Span{State: "leader", From: diagnosis.Time{Time: secondsAfterMidnight(elected)}}
 		spec := chartSpec{from: secondsAfterMidnight(0), lanes: []diagnosis.Lane{{Spans: []diagnosis.Span{span}}}}
 		if got := leaderNote(&spec); len(got) != want {

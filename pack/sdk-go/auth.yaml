@@ -303,7 +303,7 @@ signatures:
     program: sdk
     operation: dial a service
     texts:
-      - failure creating Dial session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
+      - failure creating %s session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [errorType, error]
     harmless-note: One occurrence is harmless if no failed dial follows.
