@@ -111,7 +111,11 @@ func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
 			address += ":" + ref.Port
 		}
 		// A host is usually named after the node that runs on it.
-		if label, _, _ := strings.Cut(ref.Host, "."); inv.byKey[key{kind, label}] != nil {
+		label, _, _ := strings.Cut(ref.Host, ".")
+		if node := inv.nodes[label]; node != nil && node.Kind == "" && (kind == Controller || kind == Router) {
+			inv.AddNode(kind, label)
+		}
+		if inv.byKey[key{kind, label}] != nil {
 			e = inv.alias(e, kind, label, byID)
 		}
 		e = inv.alias(e, kind, address, byAddress)

@@ -51,3 +51,14 @@ func TestWithProviders_ReachesTheRoutersOfAHost(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestAdd_HostnameGivesItsKindToTheLogNamedAfterIt(t *testing.T) {
+	inv := New()
+	node := inv.Node("ctrl2")
+	if e := inv.Add(rules.Reference{Kind: string(Controller), Host: "ctrl2.example.com"}, ""); e != node || e.Kind != Controller {
+		t.Errorf("got %+v, want the node %+v as a controller", e, node)
+	}
+	if other := inv.Node("db"); inv.Add(rules.Reference{Kind: string(Backend), Host: "db.example.com"}, "") == other {
+		t.Error("a backend server became a node")
+	}
+}

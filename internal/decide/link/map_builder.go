@@ -5,7 +5,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/inventory"
@@ -183,33 +182,13 @@ func (m *mapBuilder) hostsAndServices() (hosts, services inventory.Set) {
 	return hosts, services
 }
 
-// matchLogs gives each element that is known by its hostname the log of unknown kind that is named after that host. It
-// returns the nodes of those logs, which are no longer elements of their own.
-func (m *mapBuilder) matchLogs() inventory.Set {
-	matched := inventory.Set{}
-	for _, node := range m.inventory.Nodes().OfKind("").Sorted() {
-		for _, e := range m.entities().OfKind(inventory.Controller, inventory.Router).Sorted() {
-			if !e.Logged && !matched[node] && strings.HasPrefix(e.Name, node.Name+".") {
-				m.elements[e].Name, m.elements[e].Logged = node.Name, true
-				if own := m.elements[node]; own != nil && own.State == diagnosis.MapFailed {
-					m.elements[e].State, m.elements[e].Error = own.State, own.Error
-				}
-				matched.Add(node)
-				delete(m.elements, node)
-			}
-		}
-	}
-	return matched
-}
-
 // build returns the map, or nil if there is nothing to place the incident among.
 func (m *mapBuilder) build() *diagnosis.IncidentMap {
 	out := &diagnosis.IncidentMap{Connections: []diagnosis.MapConnection{}, Others: []diagnosis.MapGroup{}}
 	hosts, services := m.hostsAndServices()
-	matched := m.matchLogs()
 	involved := m.entities().Sorted()
 	others := map[diagnosis.MapRole]int{}
-	for e := range inventory.Union(m.inventory.Nodes(), services).Without(inventory.Union(m.entities(), matched)) {
+	for e := range inventory.Union(m.inventory.Nodes(), services).Without(m.entities()) {
 		others[m.roleOf(e, hosts)]++
 	}
 	index := map[*inventory.Entity]int{}
