@@ -197,3 +197,23 @@ func TestIncident_BindSessionFailuresAreAnOutage(t *testing.T) {
 		t.Errorf("got:\n%s", out)
 	}
 }
+
+// The timeline takes the end of an incident from its occurrence, and the answer from the finding.
+func TestIncident_OccurrenceEndsWhenItsLastFailureDoes(t *testing.T) {
+	var log strings.Builder
+	line := func(minute int, level, msg string) {
+		fmt.Fprintf(&log, `{"error":"dial tcp: lookup ctrl.example: i/o timeout","level":%q,"msg":%q,"time":"2026-03-04T%02d:%02d:00.000Z"}`+"\n",
+			level, msg, 8+minute/60, minute%60)
+	}
+	for minute := range 50 {
+		if minute < 30 {
+			line(minute, "error", "failed to check if service list update is available")
+		}
+		line(minute, "warning", "failure creating Bind session to service wiki")
+	}
+	line(200, "info", "still running")
+	_, out, _ := runZlog(t, log.String(), "timeline", "--json")
+	if strings.Contains(out, "T08:29:00") || !strings.Contains(out, "T08:49:00") {
+		t.Errorf("want the incident to end at 08:49:\n%s", out)
+	}
+}

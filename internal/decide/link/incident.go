@@ -148,8 +148,9 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 				c.ProvisionalAt = time.Time{}
 			}
 		}
-		if f := g.Lead(); g.start.Equal(f.Start) && g.Status == final(f).Status && len(f.Occurrences) == 1 ||
-			len(g.Members) == 1 && !f.Own && g.Status == final(f).Status {
+		f := g.Lead()
+		sameTimes := g.start.Equal(f.Start) && len(f.Occurrences) == 1 && g.Until.Equal(final(f).Until.Time)
+		if g.Status == final(f).Status && (sameTimes || len(g.Members) == 1 && !f.Own) {
 			occurrences = append(occurrences, f.Occurrences...)
 		} else {
 			g.Nodes = final(f).Nodes
