@@ -84,7 +84,7 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	st.Index = n.appliedIndexAt(at)
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
-		st.Role, st.Why, st.Certainty = "follower", "applying Raft log entries", "inferred"
+		st.Role, st.Why, st.Certainty = "follower", "has applied Raft log entries", "inferred"
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
