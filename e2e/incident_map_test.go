@@ -179,7 +179,10 @@ func TestIncident_ConsequencesAgreeWithTheirLines(t *testing.T) {
 	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "site-uplink-down"))
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
 	if i < 0 || r.Diagnoses[i].Until.Sub(r.Diagnoses[i].From.Time).Minutes() < 50 {
-		t.Error("want a link that was down for the 50 minutes of the outage")
+		t.Fatal("want a link that was down for the 50 minutes of the outage")
+	}
+	if summary := r.Diagnoses[i].Summary; !strings.Contains(summary, " link outages in all") {
+		t.Errorf("the finding covers several links, but says only: %s", summary)
 	}
 	if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-login-refused" }) {
 		t.Error("a tunneler that could not reach a controller is reported as failing to authenticate")

@@ -2,9 +2,11 @@ package dial
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"zlog/internal/connection"
@@ -158,7 +160,28 @@ func (n *Network) LinkOutageFacts(logs NodeResolver) []*event.Match {
 			}
 		}
 	}
+	noteConcurrentOutages(out)
 	return out
+}
+
+// noteConcurrentOutages adds to each fact about a link that came back how many others were down with it. They form one
+// finding, whose text describes only one link.
+func noteConcurrentOutages(facts []*event.Match) {
+	over := slices.DeleteFunc(slices.Clone(facts),
+		func(f *event.Match) bool { return f.Signature != "fact:link-lost" || f.Capture("now") != "no" })
+	slices.SortStableFunc(over, event.ByTime)
+	for len(over) > 0 {
+		n, end := 1, over[0].LastAt
+		for ; n < len(over) && !over[n].At.After(end); n++ {
+			end = event.Later(end, over[n].LastAt)
+		}
+		all := fmt.Sprintf("There were %d link outages in all, and the last ended at %s.", n, end.UTC().Format("15:04"))
+		for i := 0; n > 1 && i < n; i++ {
+			value := strings.TrimSpace(over[i].Capture("cut") + " " + all)
+			over[i].Captures = append(over[i].Captures, event.Field{Key: "all", Value: value})
+		}
+		over = over[n:]
+	}
 }
 
 // flappingStart returns the index of the outage at which a link began to flap, or -1 if it is not flapping.

@@ -245,8 +245,8 @@ diagnoses:
     kind: transient
     severity: info
     summary: >-
-      The link from {link.from|one router} to {link.to|another} was down from {link.since} to {link.until}. {link.cut|
-      }
+      The link from {link.from|one router} to {link.to|another} was down from {link.since} to {link.until}.
+      {link.all,link.cut| }
     cause: One of the routers, or the network between them, was unavailable.
     remedy:
       - do: Match any reports of dropped connections to this window. No repair is needed.
