@@ -25,8 +25,6 @@ type Failure struct {
 	Lines       []*event.Match
 	Occurrences []diagnosis.Occurrence
 	Start, Last time.Time
-	// The first and last time of some earlier lines that were left out, because a long pause follows them.
-	StrayStart, StrayLast time.Time
 
 	Layer              rules.Layer
 	Class              rules.Class

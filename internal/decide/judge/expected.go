@@ -82,22 +82,6 @@ func (l *lifecycle) idleBetween(from, to time.Time) time.Duration {
 	return total
 }
 
-// endBeforeLoneFailure ends an episode that fell silent before its last idle period, if only one attempt failed after
-// that. One failure does not show that the outage went on for the hours in between.
-func (l *lifecycle) endBeforeLoneFailure(e *episode) {
-	if e.end != bySilence {
-		return
-	}
-	parts := l.splitAtIdle(*e)
-	if len(parts) < 2 {
-		return
-	}
-	before, resumed := parts[len(parts)-2].last, parts[len(parts)-1].from
-	if resumed.Sub(before) > event.Unrelated && e.last.Sub(resumed) <= event.Simultaneous && before.After(e.from) {
-		e.last, e.until = before, before
-	}
-}
-
 // splitAtIdle returns the parts of an episode in which the program ran. The time in which a client logged nothing does
 // not count toward a problem, so it must not count toward an interruption either.
 func (l *lifecycle) splitAtIdle(e episode) []episode {

@@ -20,17 +20,3 @@ func TestInterruptions_IdleTimeDoesNotCount(t *testing.T) {
 		t.Errorf("got %+v, want 2 interruptions, the longest 90s", got)
 	}
 }
-
-func TestEpisode_LoneFailureAfterIdleTimeDoesNotExtendIt(t *testing.T) {
-	at := func(second int) time.Time { return time.Date(2026, 6, 12, 21, 0, second, 0, time.UTC) }
-	for last, want := range map[int]int{12000: 600, 12060: 12060} {
-		e := episode{from: at(0), last: at(last), until: at(last), end: bySilence}
-		for _, second := range []int{0, 600, 12000, last} {
-			e.lines = append(e.lines, &event.Match{At: at(second), LastAt: at(second)})
-		}
-		l := &lifecycle{idle: []interval{{at(605), at(12000)}}}
-		if l.endBeforeLoneFailure(&e); !e.until.Equal(at(want)) {
-			t.Errorf("with its last failure at %d s, it ends at %v", last, e.until)
-		}
-	}
-}

@@ -183,7 +183,6 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	for i := range problems {
 		problems[i].subject = subject
 		j.setFinalStatus(&problems[i])
-		j.sv.lifecycle(j.node).endBeforeLoneFailure(&problems[i].episode)
 	}
 	return problems, brief
 }

@@ -137,7 +137,6 @@ func dropStrayLines(f *finding.Failure) bool {
 	for i := len(f.Lines) / strayShare; i > 0; i-- {
 		first := f.Lines[i].At
 		if first.Sub(f.Lines[i-1].LastAt) > max(lag, strayGap*gaps[len(gaps)/2]) && first.After(f.Start) {
-			f.StrayStart, f.StrayLast = f.Start, f.Lines[i-1].LastAt
 			f.Start, f.Lines = first, f.Lines[i:]
 			f.Occurrences = slices.Clone(f.Occurrences)
 			for len(f.Occurrences) > 1 && f.Occurrences[0].Last.Before(first) {

@@ -40,10 +40,6 @@ func newGroup(members ...*finding.Failure) *group {
 	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })
 	for _, f := range dated {
 		g.last = event.Later(g.last, f.Last)
-		// Lines are not stray if another failure begins with them.
-		if !f.StrayStart.IsZero() && f.StrayStart.Before(g.start) && g.start.Sub(f.StrayLast) <= together {
-			g.start = f.StrayStart
-		}
 	}
 	for _, f := range g.Members {
 		if f.Layer.Depth() <= max(lead.Layer.Depth(), rules.TrustLayer.Depth()) {

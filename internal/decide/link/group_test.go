@@ -164,13 +164,3 @@ func TestDropStrayLines(t *testing.T) {
 		}
 	}
 }
-
-func TestNewGroup_StartsWithStrayLinesOnlyIfAnotherFailureDoes(t *testing.T) {
-	for stray, want := range map[string]string{"29": "29", "5": "30"} {
-		all := parseFailures("api api 30-90 t1>c1; bind bind 55-90 t1>s1")
-		all[1].StrayStart, all[1].StrayLast = minute(stray), minute(stray)
-		if g := newGroup(all...); !g.start.Equal(minute(want)) {
-			t.Errorf("with stray lines at minute %s, the incident starts at %v", stray, g.start)
-		}
-	}
-}
