@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -107,5 +108,31 @@ func TestQuorumLoss_CrashIsNotItsConsequence(t *testing.T) {
 	}
 	if h := r.Diagnoses[0].Headline; !strings.Contains(h, "quorum") || !strings.Contains(h, "ctrl2 and ctrl3") {
 		t.Error(h)
+	}
+}
+
+// A member can be removed only by a leader, so the step that restores one comes first.
+func TestSteps_LeaderIsRestoredBeforeAnAddressIsCorrected(t *testing.T) {
+	var log strings.Builder
+	line := func(second int, level, fields string) {
+		fmt.Fprintf(&log, `{"level":%q,%s,"time":"2026-03-04T08:%02d:%02d.000Z"}`+"\n", level, fields, second/60, second%60)
+	}
+	line(0, "info", `"msg":"starting ziti-controller","nodeId":"alpha","revision":"a","version":"v1.6.8"`)
+	line(0, "info", `"msg":"entering leader state"`)
+	line(1, "info", `"msg":"updating configuration","command":0,"server-id":"beta","server-addr":"beta:6262",`+
+		`"servers":"[{Suffrage:Voter ID:alpha Address:tls:alpha:6262} {Suffrage:Voter ID:beta Address:beta:6262}]"`)
+	line(4, "warning", `"msg":"failed to contact","server-id":"beta"`)
+	line(4, "warning", `"msg":"failed to contact quorum of nodes, stepping down"`)
+	for second := 5; second < 200; second += 5 {
+		line(second, "info", `"msg":"entering candidate state","term":3`)
+		line(second, "error", `"address":"beta:6262","error":"address (beta:6262) not parsed","msg":"unable to get or connect raft peer channel"`)
+		line(second, "error", `"error":"address (beta:6262) not parsed","msg":"failed to make requestVote RPC",`+
+			`"target":{"Suffrage":0,"ID":"beta","Address":"beta:6262"}`)
+		line(second+4, "warning", `"msg":"Election timeout reached, restarting election"`)
+	}
+	_, out, _ := runZlog(t, log.String(), "diagnose")
+	rebuild, correct := strings.Index(out, "To get a leader"), strings.Index(out, "Once the cluster has a leader")
+	if rebuild < 0 || correct < rebuild {
+		t.Errorf("got:\n%s", out)
 	}
 }

@@ -62,13 +62,25 @@ func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Candidate, r *rule
 	m := set.Describe(nil, r, rules.LineContext{Text: lines[i].Text}, lines[i].Capture)
 	if cause, _ := rules.SplitCauses(m); len(m.Causes) > 0 && m.Causes[0].Confirmed {
 		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + r.Summary
-		d.Cause, d.Remediation = m.Summary+" "+cause, slices.Concat(m.Steps, d.Remediation)
+		first, then := m.Steps, d.Remediation
+		if hasStepFor(c.Rule, lines[i].Text) { // the rule knows what must happen before the mistake can be corrected
+			first, then = then, first
+		}
+		d.Cause, d.Remediation = m.Summary+" "+cause, slices.Concat(first, then)
 		line := buildEvidence(c.Scope, lines[i:i+1])[0]
 		line.Key = true
 		d.Evidence = append(slices.DeleteFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 			return e.Source == line.Source && e.Line == line.Line
 		}), line)
 	}
+}
+
+// hasStepFor reports whether a rule has a step that applies only to some words of a line.
+func hasStepFor(rule *rules.Diagnosis, line string) bool {
+	return slices.ContainsFunc(rule.Remedy.Get(), func(s rules.RemediationStep) bool {
+		return s.If != nil &&
+			slices.ContainsFunc(s.If.Text, func(words string) bool { return strings.Contains(line, words) })
+	})
 }
 
 // incidentValues returns the placeholders of a headline that are about an incident.
