@@ -204,7 +204,7 @@ func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 				}
 			}
 			reported[o.id] = true
-			cause := map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[o.cause()]
+			cause := o.describeCause()
 			at := ""
 			if o.addr != "" {
 				at = " (" + o.addr + ")"

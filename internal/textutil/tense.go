@@ -1,4 +1,4 @@
-package summary
+package textutil
 
 import (
 	"slices"
@@ -14,9 +14,9 @@ var conjunctions = []string{
 	"after", "and", "because", "before", "but", "if", "or", "so", "that", "until", "when", "which", "while",
 }
 
-// pastTense returns a title with its auxiliary verb in the past tense. The error after a colon stays as it is. So does
+// PastTense returns a title with its auxiliary verb in the past tense. The error after a colon stays as it is. So does
 // a title with a conjunction, which may have a second verb that would no longer agree.
-func pastTense(title string) string {
+func PastTense(title string) string {
 	clause, _, _ := strings.Cut(title, ": ")
 	words := strings.Split(clause, " ")
 	i := slices.IndexFunc(words, func(w string) bool { return pastAuxiliaries[w] != "" })

@@ -1,4 +1,4 @@
-package summary
+package textutil
 
 import (
 	"cmp"
@@ -13,7 +13,7 @@ func TestPastTense(t *testing.T) {
 		"Dial failed: service has no terminators":                   "",
 		"Tunneler crashes when a cluster member has no API version": "",
 	} {
-		if got := pastTense(title); got != cmp.Or(want, title) {
+		if got := PastTense(title); got != cmp.Or(want, title) {
 			t.Errorf("%q became %q", title, got)
 		}
 	}

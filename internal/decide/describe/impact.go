@@ -59,7 +59,7 @@ func failingAPIClients(c *finding.Candidate) string {
 			continue
 		}
 		if len(clients) == 1 || !strings.Contains(op.Failure, " its ") {
-			failure := pick(c, op.Failure, strings.Replace(op.Failure, "cannot ", "could not ", 1))
+			failure := pick(c, op.Failure, textutil.PastTense(op.Failure))
 			return listNames(clients.Names()) + " " + failure + "."
 		}
 	}

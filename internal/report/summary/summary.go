@@ -228,7 +228,7 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
 		}
 		if row.Status == StatusResolved && row.Title != d.Headline { // a headline has its own tense
-			row.Title = pastTense(row.Title)
+			row.Title = textutil.PastTense(row.Title)
 		}
 		if s := join(", ", details...); s != "" {
 			row.Title += " (" + s + ")"
