@@ -181,8 +181,8 @@ func TestIncident_ConsequencesAgreeWithTheirLines(t *testing.T) {
 	if i < 0 || r.Diagnoses[i].Until.Sub(r.Diagnoses[i].From.Time).Minutes() < 50 {
 		t.Fatal("want a link that was down for the 50 minutes of the outage")
 	}
-	if summary := r.Diagnoses[i].Summary; !strings.Contains(summary, " link outages in all") {
-		t.Errorf("the finding covers several links, but says only: %s", summary)
+	if headline := r.Diagnoses[i].Headline; strings.Count(headline, "→") != 2 {
+		t.Errorf("the finding covers two links, but says: %s", headline)
 	}
 	if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-login-refused" }) {
 		t.Error("a tunneler that could not reach a controller is reported as failing to authenticate")

@@ -2,11 +2,9 @@ package dial
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"zlog/internal/connection"
@@ -160,25 +158,31 @@ func (n *Network) LinkOutageFacts(logs NodeResolver) []*event.Match {
 			}
 		}
 	}
-	noteConcurrentOutages(out)
+	listOverlappingOutages(out)
 	return out
 }
 
-// noteConcurrentOutages adds to each fact about a link that came back how many others were down with it. They form one
-// finding, whose text describes only one link.
-func noteConcurrentOutages(facts []*event.Match) {
+// listOverlappingOutages adds to the facts about outages that overlapped and ended which links they cover and for what
+// period. Such outages are one occurrence of a finding.
+func listOverlappingOutages(facts []*event.Match) {
+	const maxListed = 3
 	over := slices.DeleteFunc(slices.Clone(facts),
 		func(f *event.Match) bool { return f.Signature != "fact:link-lost" || f.Capture("now") != "no" })
 	slices.SortStableFunc(over, event.ByTime)
 	for len(over) > 0 {
-		n, end := 1, over[0].LastAt
-		for ; n < len(over) && !over[n].At.After(end); n++ {
-			end = event.Later(end, over[n].LastAt)
+		n, last := 0, over[0]
+		links := map[string]bool{}
+		for ; n < len(over) && !over[n].At.After(last.LastAt); n++ {
+			if links[over[n].Capture("from")+" → "+over[n].Capture("to")] = true; over[n].LastAt.After(last.LastAt) {
+				last = over[n]
+			}
 		}
-		all := fmt.Sprintf("There were %d link outages in all, and the last ended at %s.", n, end.UTC().Format("15:04"))
+		shared := sortedFields(map[string]string{
+			"overlaps": "yes", "first": over[0].Capture("since"), "last": last.Capture("until"),
+			"links": textutil.AndAtMost(textutil.SortedKeys(links), maxListed, "others"),
+		})
 		for i := 0; n > 1 && i < n; i++ {
-			value := strings.TrimSpace(over[i].Capture("cut") + " " + all)
-			over[i].Captures = append(over[i].Captures, event.Field{Key: "all", Value: value})
+			over[i].Captures = append(over[i].Captures, shared...)
 		}
 		over = over[n:]
 	}

@@ -246,7 +246,7 @@ diagnoses:
     severity: info
     summary: >-
       The link from {link.from|one router} to {link.to|another} was down from {link.since} to {link.until}.
-      {link.all,link.cut| }
+      {link.cut| }
     cause: One of the routers, or the network between them, was unavailable.
     remedy:
       - do: Match any reports of dropped connections to this window. No repair is needed.
@@ -257,4 +257,12 @@ diagnoses:
       - cause: One of the routers restarted.
         check: its log shows a startup at that time.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    when: [{confidence: certain, steps: [{see: "fact:link-lost", as: link, where: {now: "no"}}]}]
+    when:
+      - name: several links
+        confidence: certain
+        headline: "Router links were down: {link.links}"
+        summary: >-
+          Several outages of router links overlapped ({link.links}). The first began at {link.first}, and the last ended
+          at {link.last}.
+        steps: [{see: "fact:link-lost", as: link, where: {now: "no", overlaps: "yes"}}]
+      - {name: one link, confidence: certain, steps: [{see: "fact:link-lost", as: link, where: {now: "no"}}]}
