@@ -121,7 +121,7 @@ func foldMoments(in []*moment) []*moment {
 			}
 			joined = true
 			if own {
-				o.Count++
+				o.Count += m.Count
 			} else {
 				nodes := append(strings.Split(o.Node, ", "), m.Node)
 				slices.Sort(nodes)

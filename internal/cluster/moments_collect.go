@@ -30,6 +30,10 @@ func (hist *History) collectMoments() []*moment {
 	for _, n := range hist.Nodes {
 		runs := hist.estimateLifetimes(n)
 		for i := range runs {
+			if isFailedStart(n, runs, i) {
+				l.addFailedStart(n, runs, i)
+				continue
+			}
 			l.addStart(n, runs, i)
 			l.addExit(n, runs, i)
 		}
@@ -44,6 +48,21 @@ func (hist *History) collectMoments() []*moment {
 	hist.addRaftEventMoments(&l)
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return l
+}
+
+// isFailedStart reports whether the node's i-th process has no event other than its failure to start.
+func isFailedStart(n *Node, runs []estimatedLifetime, i int) bool {
+	r := runs[i]
+	return r.Failed && r.Start == nil && (!r.hasFirstLine || i == 0 || isController(n))
+}
+
+// addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
+func (l *momentList) addFailedStart(n *Node, runs []estimatedLifetime, i int) {
+	if i > 0 && isFailedStart(n, runs, i-1) && runs[i].From.Sub(runs[i-1].To) <= event.Related {
+		(*l)[len(*l)-1].Count++
+		return
+	}
+	l.add(alarming, runs[i].From, n.Name, "failed to start", runs[i].End).Kind = diagnosis.ProcessExited
 }
 
 // addStart adds the start of the node's i-th process, if the log shows it.
@@ -70,8 +89,6 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 			what += " after " + formatParsableDuration(r.From.Sub(previous.To))
 		}
 		l.add(routine, r.From, n.Name, what, r.lastStartupLine).Kind = diagnosis.ProcessStarted
-	case r.Failed:
-		l.add(alarming, r.From, n.Name, "failed to start", r.End).Kind = diagnosis.ProcessExited
 	case r.hasFirstLine && !isController(n):
 		l.add(detail, r.From, n.Name, "started", r.lastStartupLine).Kind = diagnosis.ProcessStarted
 	}
@@ -81,10 +98,7 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
-	case r.Exit == ExitLogEnd,
-		r.Exit == ExitInGap,
-		r.Exit == ExitPanic && r.Failed,
-		r.Exit == ExitSilent && i == len(runs)-1:
+	case r.Exit == ExitLogEnd, r.Exit == ExitInGap, r.Exit == ExitSilent && i == len(runs)-1:
 		return
 	case r.Exit == ExitClean:
 		weight = routine

@@ -9,6 +9,7 @@ operations:
   - {name: start a controller, layer: process, failure: cannot start, success: [edge-initialized]}
   - {name: start a router, layer: process, failure: cannot start, success: [router-reached-controller]}
   - {name: start a tunneler, layer: process, failure: cannot start, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: start zrok, layer: process, failure: cannot start, success: [zrok-started]}
   - {name: run a router, layer: process, failure: failed while running, success: [router-reached-controller]}
   - {name: run a tunneler, layer: process, failure: failed while running, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: run a router's tunneler, layer: process, failure: cannot run its built-in tunneler, success: [host-registered]}

@@ -158,6 +158,8 @@ signatures:
     layer: process
     severity: error
     program: zrok
+    operation: start zrok
+    effect: start-failed
     texts:
       - 'An error occurred (open /dev/tty: no such device or address)'
       - 'An error occurred (could not open a new TTY: open /dev/tty'
@@ -169,6 +171,27 @@ signatures:
       match:
         - '{"level":"error","msg":"An error occurred (open /dev/tty: no such device or address)"}'
         - '{"level":"error","msg":"An error occurred (could not open a new TTY: open /dev/tty: no such file or directory)"}'
+
+  - id: zrok-started
+    title: zrok share or access started
+    category: process
+    severity: info
+    program: zrok
+    when: # zrok/cmd/zrok/sharePublic.go, shareReserved.go and accessPrivate.go
+      - {msg: {prefix: access your zrok share}}
+      - {msg: {prefix: use this command to access your zrok share}}
+      - {msg: {prefix: allow other to access your share}}
+      - {msg: {prefix: access the zrok share at}}
+    effect: router-starting
+    meaning: With `--headless`, zrok logs this once, when it is ready for requests.
+    samples:
+      match:
+        - '{"level":"info","msg":"access your zrok share: https://demo.share.example.com","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"use this command to access your zrok share: zrok access private demo","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"allow other to access your share with the following command: zrok access private demo","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"access the zrok share at the following endpoint: http://127.0.0.1:9191","time":"2026-04-02T08:00:00.000Z"}'
+      no-match:
+        - '{"level":"info","msg":"using existing backend target: http://127.0.0.1:3000","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: zrok-not-enabled
     title: zrok environment is not enabled
