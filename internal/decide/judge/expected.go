@@ -21,7 +21,8 @@ type lifecycle struct {
 	idle   []interval  // when it was stopped or its host was asleep; in order and disjoint
 }
 
-// minSleep is how long the log of a client must pause before its host is assumed to have been asleep.
+// minSleep is how long the log of a tunneler must pause before its host is assumed to have been asleep. Other clients
+// are often servers, which log nothing while all is well.
 const minSleep = 15 * time.Minute
 
 // lifecycle returns the starts and pauses of a node.
@@ -51,8 +52,7 @@ func (j *judge) findLifecycles() map[string]*lifecycle {
 			l.addIdle(cmp.Or(stopped[m.Node], m.At.Add(-m.Silence)), m.At)
 			delete(stopped, m.Node)
 		default:
-			kind := j.Node(m.Node).Kind
-			if m.Silence >= minSleep && (kind == diagnosis.Tunneler || kind == diagnosis.Client) {
+			if m.Silence >= minSleep && j.Node(m.Node).Kind == diagnosis.Tunneler {
 				l.addIdle(m.At.Add(-m.Silence), m.At)
 			}
 		}

@@ -1,0 +1,51 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+// zrokLine returns a JSON line of zrok, some time after 08:00.
+func zrokLine(after time.Duration, level, message string) string {
+	return fmt.Sprintf(`{"func":"main.(*sharePublicCommand).run","file":"/src/zrok/cmd/zrok/sharePublic.go:1",`+
+		`"level":%q,"msg":%q,"time":%q}`+"\n",
+		level, message, time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC).Add(after).Format(time.RFC3339))
+}
+
+func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
+	const ready = "access your zrok share: https://demo.share.example.com"
+	log := zrokLine(0, "info", ready) + zrokLine(time.Hour, "info", ready)
+	for i := range 6 {
+		log += zrokLine(2*time.Hour+time.Duration(i)*30*time.Second, "error",
+			"An error occurred (open /dev/tty: no such device or address)")
+	}
+	log += zrokLine(3*time.Hour, "info", ready) + zrokLine(4*time.Hour, "info", "[] -> GET /")
+
+	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:30"); !strings.Contains(out, "down") {
+		t.Errorf("want a process that is down:\n%s", out)
+	}
+	_, out, _ := runZlog(t, log, "timeline")
+	if strings.Count(out, "failed to start") != 1 || !strings.Contains(out, "failed to start (×") {
+		t.Errorf("want the failed starts in one row:\n%s", out)
+	}
+	if d := diagnoseJSON(t, log).Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Hour() != 11 {
+		t.Errorf("%s is %s until %v, want resolved by the last start", d.ID, d.Status, d.Until)
+	}
+}
+
+// A server that logs nothing while all is well has not been asleep.
+func TestViews_QuietApplicationHasRecovered(t *testing.T) {
+	const failure = "failed to check if service list update is available"
+	log := zrokLine(0, "info", "access your zrok share: https://demo.share.example.com")
+	for minute := 60; minute <= 90; minute++ {
+		log += zrokLine(time.Duration(minute)*time.Minute, "error", failure)
+	}
+	log += zrokLine(6*time.Hour, "error", failure) + zrokLine(9*time.Hour, "info", "[] -> GET /")
+	if d := diagnoseJSON(t, log).Diagnoses[0]; d.Until.Format("15:04") != "09:30" {
+		t.Errorf("%s ends at %v, want 09:30", d.ID, d.Until)
+	}
+}
