@@ -49,9 +49,10 @@ func Run(in Input, r *diagnosis.Result) {
 	report := in.Evidence.Check(candidates.LogsForChecks(in.Whole, slices.Concat(listed...)), time.Now)
 	checks := candidates.FromChecks(in.Whole, report.Outcomes)
 
+	brief := make([]judge.BriefFailures, len(in.Clusters))
 	for i, s := range in.Clusters {
-		judged, brief := judge.Run(s, listed[i])
-		r.Interruptions = r.Interruptions.Merge(brief)
+		var judged []*finding.Candidate
+		judged, brief[i] = judge.Run(s, listed[i])
 		doubts = append(doubts, finding.OfKind(judged, finding.Doubt)...)
 		all = append(all,
 			slices.DeleteFunc(judged, func(c *finding.Candidate) bool { return c.Kind == finding.Doubt })...)
@@ -60,7 +61,10 @@ func Run(in Input, r *diagnosis.Result) {
 
 	linked := link.Run(append(all, checks...))
 	found := linked.Found
-	r.Interruptions = r.Interruptions.Merge(linked.Interruptions)
+	r.Interruptions = linked.Interruptions
+	for _, failures := range brief {
+		r.Interruptions = r.Interruptions.Merge(failures.Summarize(found))
+	}
 
 	rank.Sort(found, func(c **finding.Candidate) *diagnosis.Diagnosis { return &(*c).Diagnosis })
 

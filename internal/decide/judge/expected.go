@@ -155,29 +155,3 @@ func (w *expectedEventWindows) explains(e *episode) bool {
 	}
 	return peer != "" && slices.ContainsFunc(w.restarts[peer], contains)
 }
-
-// summarizeInterruptions returns the summary of brief episodes, or nil if there are none. Isolated lines are not
-// interruptions.
-func summarizeInterruptions(brief []episode) *diagnosis.Interruptions {
-	var sum *diagnosis.Interruptions
-	brief = slices.DeleteFunc(brief, func(e episode) bool { return e.end == stillOpen && e.last.Equal(e.from) })
-	for i := range brief {
-		brief[i].last = event.Later(brief[i].last, brief[i].until)
-	}
-	slices.SortStableFunc(brief, byStart)
-	for _, run := range splitAtGaps(brief, 0) {
-		e := mergeEpisodes(run)
-		if e.last.Sub(e.from) < time.Second {
-			continue
-		}
-		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.last.Sub(e.from).Milliseconds(),
-			First: diagnosis.Time{Time: e.from}, Last: diagnosis.Time{Time: e.last}}
-		for _, m := range e.lines {
-			one.Signatures = append(one.Signatures, m.Signature)
-		}
-		slices.Sort(one.Signatures)
-		one.Signatures = slices.Compact(one.Signatures)
-		sum = sum.Merge(one)
-	}
-	return sum
-}

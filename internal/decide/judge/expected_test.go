@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
 
@@ -16,7 +18,22 @@ func TestInterruptions_IdleTimeDoesNotCount(t *testing.T) {
 		e.lines = append(e.lines, &event.Match{Signature: "timeout", At: at(second), LastAt: at(second)})
 	}
 	l := &lifecycle{idle: []interval{{at(30), at(12000)}}}
-	if got := summarizeInterruptions(l.splitAtIdle(e)); got.Count != 2 || got.Longest() != 90*time.Second {
+	if got := BriefFailures(l.splitAtIdle(e)).Summarize(nil); got.Count != 2 || got.Longest() != 90*time.Second {
 		t.Errorf("got %+v, want 2 interruptions, the longest 90s", got)
+	}
+}
+
+func TestInterruptions_LeaveOutPartsOfIncidents(t *testing.T) {
+	at := func(minute int) diagnosis.Time {
+		return diagnosis.Time{Time: time.Date(2026, 6, 12, 21, minute, 0, 0, time.UTC)}
+	}
+	burst := func(node string, from, last int) episode {
+		return episode{from: at(from).Time, last: at(last).Time, end: bySilence, lines: []*event.Match{{Node: node}}}
+	}
+	c := &finding.Candidate{Incident: &finding.Incident{}, Diagnosis: diagnosis.Diagnosis{Nodes: []string{"host"},
+		Occurrences: []diagnosis.Occurrence{{From: at(10), Last: at(30), Until: at(30), Status: diagnosis.Resolved}}}}
+	brief := BriefFailures{burst("host", 1, 2), burst("host", 12, 16), burst("other", 20, 22)}
+	if got := brief.Summarize([]*finding.Candidate{c}); got.Count != 2 || got.Longest() != 2*time.Minute {
+		t.Errorf("got %+v, want 2 interruptions, the longest 2m", got)
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"zlog/internal/decide/finding"
-	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 )
@@ -25,9 +24,9 @@ type judge struct {
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
 }
 
-// Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and a summary
-// of the brief failures that recovered, which is nil if there were none.
-func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, *diagnosis.Interruptions) {
+// Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
+// failures that ended.
+func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, BriefFailures) {
 	j := &judge{Scope: s}
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.expected = newExpectedEventWindows(j, found)
@@ -48,7 +47,7 @@ func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, *dia
 		j.resolveByLaterRun(c)
 	}
 	j.brief = slices.DeleteFunc(j.brief, func(e episode) bool { return event.Later(e.last, e.until).Before(s.Since) })
-	return out, summarizeInterruptions(j.brief)
+	return out, j.brief
 }
 
 // Checks judges failed evidence checks. They describe the present state, so they have no times of their own.
