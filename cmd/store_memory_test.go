@@ -237,15 +237,15 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 	if err := os.WriteFile(file, []byte(b.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	want := analyzeFiles(t, []string{file}).Result
+	want := analyzeFiles(t, []string{file}).History.Matches
 	a, got := loadStore(t, newMemoryStore(t, []string{file}))
 	o, err := a.Analyze(t.Context(), got.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	x, y := strings.ReplaceAll(fmt.Sprintf("%+v", want.Signatures), file, "ctrl1"), fmt.Sprintf("%+v", o.Result.Signatures)
-	if x != y || len(want.Signatures) != 1 || want.Signatures[0].Count != 1 {
-		t.Errorf("files: %s\nstore: %s", x, y)
+	// An applied entry is kept as a match only after a pause.
+	if got := o.History.Matches; len(want) != 1 || len(got) != 1 || got[0].Silence != want[0].Silence {
+		t.Errorf("files: %+v\nstore: %+v", want, got)
 	}
 }
 

@@ -76,6 +76,9 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 		!set.IsOnDemand(c.Signature.Operation) && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related) {
 		d.Summary = describeRecurrence(c) + " " + d.Summary
 	}
+	if c.AlsoFollows {
+		d.Summary += " It also occurred as part of another incident."
+	}
 }
 
 // peerOf returns the controller or router that c fails to connect to. Its name and its kind are empty unless they are
@@ -103,6 +106,9 @@ func describeRecurrence(c *finding.Candidate) string {
 		failure = "The last occurrence" // the status line counts the occurrences, and this their episodes
 	}
 	span := textutil.Duration(p.Last.Sub(p.From))
+	if c.Status == diagnosis.Resolved && !p.From.Before(c.From.Time) && pattern != diagnosis.Periodic {
+		span = textutil.Duration(c.Until.Sub(c.From.Time)) // as in the status line, which includes its consequences
+	}
 	subject := ""
 	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
 	if names := strings.ToLower(strings.Join(p.Captures, " ")); p.Subject != "" &&

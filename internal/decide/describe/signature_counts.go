@@ -7,6 +7,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 	"zlog/rules"
 )
 
@@ -18,7 +19,8 @@ func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis
 		explainedBy := explainers(s, found)
 		for _, m := range s.Matches {
 			t := by[m.Signature]
-			if !m.At.IsZero() && m.LastAt.Before(s.Since) {
+			// Few of the applied Raft entries are kept as matches, so their count would be wrong.
+			if !m.At.IsZero() && m.LastAt.Before(s.Since) || m.Effect == effect.Applied {
 				continue
 			}
 			if t == nil {

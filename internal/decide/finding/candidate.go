@@ -69,6 +69,8 @@ type Candidate struct {
 	// Set by link.
 	Origin   *Candidate // the finding that explains it
 	Incident *Incident  // the incident that it leads and is reported with; nil if it leads none
+	// AlsoFollows is set if it leads some incidents and is a consequence in others, which its occurrences leave out.
+	AlsoFollows bool
 }
 
 // Recurrence describes how brief failures add up to a problem.

@@ -55,6 +55,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	for _, c := range problems {
 		if led := keep(in[c], func(g *group) bool { return g.Lead().Of == c }); len(led) > 0 {
 			lead(c, led, severities)
+			c.AlsoFollows = len(led) < len(in[c])
 			g := reported(led)
 			c.Map, g.Dialers = n.mapOf(g)
 			c.Impact = impactOf(&g.Incident)
