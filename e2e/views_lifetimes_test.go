@@ -49,3 +49,28 @@ func TestViews_QuietApplicationHasRecovered(t *testing.T) {
 		t.Errorf("%s ends at %v, want 09:30", d.ID, d.Until)
 	}
 }
+
+func TestViews_RestartWithoutShutdownLine(t *testing.T) {
+	var log string
+	for hour := range 3 {
+		start := time.Duration(hour) * time.Hour
+		log += zrokLine(start, "info", "access your zrok share: https://demo.share.example.com") +
+			zrokLine(start+time.Hour-time.Second, "info", "[] -> GET /")
+	}
+	r := diagnoseJSON(t, log)
+	if r.Nodes[0].Starts != 3 {
+		t.Errorf("got %d starts, want 3", r.Nodes[0].Starts)
+	}
+	for _, s := range r.Timeline.Lanes[0].Spans {
+		if s.State != "up" {
+			t.Errorf("the log has lines throughout, but the lane has %+v", s)
+		}
+	}
+}
+
+func TestViews_RemovedMemberFollowsNobody(t *testing.T) {
+	_, out, _ := runZlog(t, "", "state", "--at", "2026-11-22 19:32:35", "testdata/logs/two-bootstrapped-join")
+	if !strings.Contains(out, "ctrl2: removed from the cluster at 19:32:32") {
+		t.Error(out)
+	}
+}

@@ -51,7 +51,7 @@ func (hist *History) findGaps() {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n) && !n.Lifetimes[0].hasFirstLine &&
+		if comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n) && n.Lifetimes[0].firstLine == nil &&
 			n.First.Sub(begin) > longSilence {
 			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
 		}

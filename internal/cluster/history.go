@@ -82,7 +82,7 @@ type ProcessLifetime struct {
 	Blank   *event.Match // the line that shows it started without Raft state, or nil
 	Failed  bool         // it failed during startup
 
-	hasFirstLine    bool         // the log includes its very first line
+	firstLine       *event.Match // its very first line, if the log includes that
 	lastStartupLine *event.Match // its last startup line
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 }

@@ -200,14 +200,17 @@ func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) 
 		if i == 0 && n.First.Before(from) && !n.First.IsZero() {
 			from = n.First
 		}
-		out = append(out, newSpan(from, r.To, "up", "", exitDescriptions[r.Exit]))
+		why := exitDescriptions[r.Exit]
+		if r.Exit == ExitSilent && !isController(n) { // not every client's shutdown line is known
+			why = "exited"
+		}
+		out = append(out, newSpan(from, r.To, "up", "", why))
 		next, state := end, "down"
 		if i+1 < len(runs) {
 			next = runs[i+1].From
 		} else if r.Exit == ExitLogEnd && !dead {
 			state = "unseen"
 		}
-		why := exitDescriptions[r.Exit]
 		if r.Exit == ExitLogEnd && dead {
 			why = exitSeenByPeers
 		}
@@ -215,7 +218,7 @@ func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) 
 			why = "log ends"
 		}
 		if r.exitUnknown {
-			state, why = "unseen", "exited at some point without logging a shutdown"
+			state, why = "unseen", "exited at an unknown time"
 		}
 		if next.Sub(r.To) > 100*time.Millisecond {
 			out = append(out, newSpan(r.To, next, state, "", why))

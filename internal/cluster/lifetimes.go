@@ -15,6 +15,9 @@ import (
 // last lines.
 const maxSnapshotExitDelay = 15 * time.Second
 
+// maxStartupPause is the longest time between two startup lines of one process, such as those for two identities.
+const maxStartupPause = 10 * time.Second
+
 // findLifetimes divides the node's log into process lifetimes.
 func (n *Node) findLifetimes() {
 	n.hasController = slices.ContainsFunc(n.matches, func(m *event.Match) bool {
@@ -27,8 +30,10 @@ func (n *Node) findLifetimes() {
 			if run != nil {
 				run.endBefore(m)
 			}
-			firstLine := m.Effect == effect.Starting || startup && m.Effect == effect.RouterStarting
-			run = &ProcessLifetime{From: m.At, hasFirstLine: firstLine}
+			run = &ProcessLifetime{From: m.At}
+			if m.Effect == effect.Starting || startup && m.Effect == effect.RouterStarting {
+				run.firstLine = m
+			}
 			n.Lifetimes = append(n.Lifetimes, run)
 		}
 		if m.Effect != effect.ServiceStarted || run.Exit == "" { // that line is about the next process
@@ -48,9 +53,12 @@ func (n *Node) findLifetimes() {
 }
 
 // isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
-// ending with the one that has its ID.
+// ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely.
 func (l *ProcessLifetime) isSupersededBy(m *event.Match) bool {
-	return (l.Start != nil || l.Exit != "") && !l.isDuplicateStartup(m)
+	last := l.lastStartupLine
+	repeats := m.Effect == effect.RouterStarting && last != nil && last.Signature == m.Signature &&
+		last.Wording == m.Wording && m.At.Sub(last.LastAt) > maxStartupPause
+	return (l.Start != nil || l.Exit != "" || repeats) && !l.isDuplicateStartup(m)
 }
 
 // endBefore completes the lifetime, given the first line of the next process.
@@ -63,6 +71,8 @@ func (l *ProcessLifetime) endBefore(next *event.Match) {
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
 		l.To = event.Later(l.To, next.At.Add(-next.Silence))
+	} else if next.Effect == effect.RouterStarting && l.Exit == ExitSilent { // few of its lines match anything
+		l.To = next.At
 	}
 }
 
@@ -220,7 +230,7 @@ func (hist *History) addRouterRestartFacts(n *Node) {
 		return
 	}
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
-		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.hasFirstLine {
+		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.firstLine != nil {
 			away := fields("away", formatParsableDuration(next.From.Sub(prev.End.At)))
 			extendFact(hist.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
 		}

@@ -104,19 +104,19 @@ func (hist *History) foldedMoments() []*moment {
 const foldWindow = 10 * time.Second
 
 // foldMoments merges repeats on one node into a count, and identical moments on several nodes into one. It does not
-// merge moments if that would reorder a node's events by more than the clocks' accuracy of one second. A merged
-// moment has the time of its first node, and says how much later the others followed.
+// merge moments if that would reorder a node's events. A merged moment has the time of its first node, and says how
+// much later the others followed, if that is more than the clocks' accuracy of one second.
 func foldMoments(in []*moment) []*moment {
 	out, spread := in[:0], map[*moment]time.Duration{}
 	for _, m := range in {
-		joined, since := false, foldWindow
-		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < since; i-- {
+		joined := false
+		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < foldWindow; i-- {
 			o := out[i]
 			own := o.Node == m.Node || slices.Contains(strings.Split(o.Node, ", "), m.Node)
+			if o.What != m.What && own && !o.Time.Equal(m.Time.Time) {
+				break
+			}
 			if o.What != m.What {
-				if own {
-					since = time.Second
-				}
 				continue
 			}
 			joined = true

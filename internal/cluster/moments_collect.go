@@ -53,7 +53,7 @@ func (hist *History) collectMoments() []*moment {
 // isFailedStart reports whether the node's i-th process has no event other than its failure to start.
 func isFailedStart(n *Node, runs []estimatedLifetime, i int) bool {
 	r := runs[i]
-	return r.Failed && r.Start == nil && (!r.hasFirstLine || i == 0 || isController(n))
+	return r.Failed && r.Start == nil && (r.firstLine == nil || i == 0 || isController(n))
 }
 
 // addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
@@ -83,14 +83,14 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 			what += " after " + formatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
-	case r.hasFirstLine && i > 0 && !isController(n):
+	case r.firstLine != nil && i > 0 && !isController(n):
 		what := "restarted"
 		if previous := runs[i-1]; previous.Exit != ExitSilent { // otherwise the time of the exit is unknown
 			what += " after " + formatParsableDuration(r.From.Sub(previous.To))
 		}
-		l.add(routine, r.From, n.Name, what, r.lastStartupLine).Kind = diagnosis.ProcessStarted
-	case r.hasFirstLine && !isController(n):
-		l.add(detail, r.From, n.Name, "started", r.lastStartupLine).Kind = diagnosis.ProcessStarted
+		l.add(routine, r.From, n.Name, what, r.firstLine).Kind = diagnosis.ProcessStarted
+	case r.firstLine != nil && !isController(n):
+		l.add(detail, r.From, n.Name, "started", r.firstLine).Kind = diagnosis.ProcessStarted
 	}
 }
 
@@ -99,6 +99,8 @@ func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
 	case r.Exit == ExitLogEnd, r.Exit == ExitInGap, r.Exit == ExitSilent && i == len(runs)-1:
+		return
+	case r.Exit == ExitSilent && !isController(n): // many clients never log a shutdown
 		return
 	case r.Exit == ExitClean:
 		weight = routine

@@ -44,7 +44,7 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 		{"a started; b started; a founded; b founded", "a, b started, all within 1s; a, b founded, all within 1s"},
 		{"a founded; b started; b founded", "a founded; b started; b founded"}, // b cannot bootstrap before it starts
 		{"a leads; a stops; a leads", "a leads; a stops; a leads"},
-		{"a fails; +b follows; +b fails", "a, b fails; b follows"}, // the order within a second is unknown
+		{"a fails; +b follows; +b fails", "a fails; b follows; b fails"},
 		{"a started; b founded; c started", "a, c started, all within 2s; b founded"},
 	} {
 		if got := fold(strings.Split(x.in, "; ")...); got != x.want {

@@ -156,7 +156,7 @@ func (l *ProcessLifetime) openedStorage(n *Node) bool {
 // endsDuringStartup reports whether the log of l, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
 func (l *ProcessLifetime) endsDuringStartup(n *Node) bool {
-	if n.Last.Sub(l.From) >= maxStorageOpenDelay || l.Start == nil && len(n.Lifetimes) < 2 && !l.hasFirstLine {
+	if n.Last.Sub(l.From) >= maxStorageOpenDelay || l.Start == nil && len(n.Lifetimes) < 2 && l.firstLine == nil {
 		return false
 	}
 	clustered, open := false, false

@@ -85,11 +85,16 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
 		st.Role, st.Why, st.Certainty = "follower", "has applied Raft log entries", "inferred"
+		st.Source, st.Line = "", 0 // of its startup
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}
+	if mb := hist.removalOf(n.ID, at); mb != nil && st.Role == "follower" {
+		st.Why = "removed from the cluster at " + timeSeenFrom(mb.at, at)
+		st.Source, st.Line = mb.match.Source, mb.match.Line
+	}
 	runs := hist.estimateLifetimes(n)
-	if len(runs) > 1 && runs[0].Start == nil && !runs[0].hasFirstLine && at.Before(runs[1].From) {
+	if len(runs) > 1 && runs[0].Start == nil && runs[0].firstLine == nil && at.Before(runs[1].From) {
 		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
 	}
 	markGoneIfExited(&st, runs, at)
@@ -113,6 +118,22 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 		st.Why += "; as of its last log line at " + timeSeenFrom(n.Last, at)
 	}
 	return st
+}
+
+// removalOf returns the change that removed a member, unless it was added again by the given time.
+func (hist *History) removalOf(id string, at time.Time) (removal *membership) {
+	for i := range hist.memberships {
+		switch mb := &hist.memberships[i]; {
+		case mb.at.After(at):
+			return removal
+		case mb.match == nil || mb.match.Effect != effect.MembersChanged:
+		case slices.ContainsFunc(mb.servers, func(sv server) bool { return sv.id == id }):
+			removal = nil
+		case id != "" && mb.match.Capture("member") == id:
+			removal = mb
+		}
+	}
+	return removal
 }
 
 // replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the

@@ -34,7 +34,7 @@ func (hist *History) View() View {
 	for _, n := range hist.Nodes {
 		starts := 0
 		for _, r := range n.Lifetimes {
-			if r.Start != nil || r.Failed || !n.hasController && r.hasFirstLine {
+			if r.Start != nil || r.Failed || !n.hasController && r.firstLine != nil {
 				starts++
 			}
 		}
