@@ -168,7 +168,8 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 		if i == p.cur {
 			cursor = len(out)
 		}
-		left := formatClock(o.Time.Time) + "  " + m.renderInNodeColor(o.Node, fitWidth(sanitize(o.Node), nw)) + "  "
+		name := fitWidth(sanitize(o.Node), max(nw, min(width(sanitize(o.Node)), w/3))) // a list of nodes may overflow
+		left := formatClock(o.Time.Time) + "  " + m.renderInNodeColor(o.Node, name) + "  "
 		text := sanitize(o.What)
 		if o.Count > 1 {
 			text += " " + m.symbols.times + textutil.Thousands(o.Count)

@@ -214,6 +214,11 @@ type Node struct {
 	Sources       []string `json:"sources"`
 }
 
+// ClockCompared reports whether ClockOffsetMS was measured against other nodes.
+func (n *Node) ClockCompared() bool {
+	return n.ClockOffsetMS != 0 || strings.HasPrefix(n.Clock, "in sync")
+}
+
 // Role is the relation of a finding to the other findings in a report.
 type Role string
 

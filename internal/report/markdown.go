@@ -183,12 +183,18 @@ func (m *markdownBuilder) writeNodes(nodes []diagnosis.Node) {
 	if len(nodes) == 0 {
 		return
 	}
-	m.printf("| Node | Last state | Address | Version | Starts | Clock offset |\n")
+	m.printf("| Node | Last logged state | Address | Version | Starts | Clock offset |\n")
 	m.printf("| --- | --- | --- | --- | ---: | ---: |\n")
 	for _, n := range nodes {
-		m.printf("| %s | %s | %s | %s | %d | %d ms |\n",
-			escapeCell(n.Name), escapeCell(n.LastState), escapeCell(n.Address), escapeCell(n.Version), n.Starts,
-			n.ClockOffsetMS)
+		state, offset := n.LastState, "not compared"
+		if state == "unknown" {
+			state = "none"
+		}
+		if n.ClockCompared() {
+			offset = fmt.Sprintf("%d ms", n.ClockOffsetMS)
+		}
+		m.printf("| %s | %s | %s | %s | %d | %s |\n",
+			escapeCell(n.Name), escapeCell(state), escapeCell(n.Address), escapeCell(n.Version), n.Starts, offset)
 	}
 	m.printf("\n")
 	m.endSection("the nodes")

@@ -131,7 +131,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 		}
 	}
 	if len(recovered) > 0 {
-		t.heading("Routine events and brief interruptions", "")
+		t.heading("Routine events and brief failures", "")
 	}
 	for _, d := range recovered {
 		cite := d.ID
@@ -162,10 +162,10 @@ func (t *textReport) timeline() {
 		}
 		lead := "  " + textutil.Pad(t.cite.time(m.Time), t.cite.timeWidth) + "  "
 		if nodeWidth > 0 {
-			lead += textutil.Pad(textutil.Clip(textutil.Escape(m.Node), nodeWidth), nodeWidth) + "  "
+			lead += textutil.Pad(textutil.Escape(m.Node), nodeWidth) + "  "
 		}
 		if t.width-textutil.Width(lead) < 24 {
-			t.line(span{textutil.Clip(lead, t.width), dim})
+			t.line(span{textutil.Clip(strings.TrimRight(lead, " "), t.width), dim})
 			lead = "    "
 		}
 		t.wrapped(span{lead, dim}, what, plain)

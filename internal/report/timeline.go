@@ -27,7 +27,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
-		if n.ClockOffsetMS == 0 && strings.HasPrefix(n.Clock, "not compared") {
+		if !n.ClockCompared() {
 			uncompared = append(uncompared, textutil.Escape(n.Name))
 		}
 	}
@@ -42,6 +42,10 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 			writeHanging(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.",
 				textutil.Escape(n.Name), offset), width)
 		}
+	}
+	merged := func(m diagnosis.Moment) bool { return !m.IsIncident() && strings.Contains(m.Node, ", ") }
+	if slices.ContainsFunc(moments, merged) {
+		writeHanging(w, "", "A row for several nodes has the time of the first.", width)
 	}
 	if len(uncompared) > 0 && len(all) > 1 {
 		writeHanging(w, "", "Times are not corrected for clock skew on "+strings.Join(uncompared, ", ")+".", width)

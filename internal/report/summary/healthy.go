@@ -112,10 +112,10 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 		textutil.Duration(longest))
 }
 
-// interruptionNote sums up the brief failures that recovered. It sets them apart from any findings, which it does not
+// interruptionNote sums up the brief failures that ended. It sets them apart from any findings, which it does not
 // count.
 func interruptionNote(r *diagnosis.Result) []string {
-	i, kind := r.Interruptions, "interruption"
+	i, kind := r.Interruptions, "burst"
 	if i == nil {
 		return nil
 	}
@@ -125,13 +125,13 @@ func interruptionNote(r *diagnosis.Result) []string {
 	if len(r.Diagnoses) > 0 {
 		kind = "other " + kind
 	}
-	switch subject := textutil.Count(i.Count, kind, kind+"s"); {
+	switch subject := textutil.Count(i.Count, kind, kind+"s") + " of failures"; {
 	case i.Longest() < time.Second:
-		return []string{subject + " recovered."}
+		return []string{subject + " ended."}
 	case i.Count == 1:
-		return []string{subject + " recovered after " + textutil.Duration(i.Longest()) + "."}
+		return []string{subject + " ended after " + textutil.Duration(i.Longest()) + "."}
 	default:
-		return []string{subject + " recovered; the longest lasted " + textutil.Duration(i.Longest()) + "."}
+		return []string{subject + " ended; the longest lasted " + textutil.Duration(i.Longest()) + "."}
 	}
 }
 
