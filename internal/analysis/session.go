@@ -94,18 +94,9 @@ func (a *Analyzer) newSingleSession() *Session {
 		r.to = a.Until.at
 	}
 	r.History.SetTimeRange(r.from, r.to)
-	r.History.SetSeverities(a.severityOf)
-	r.History.SetSubjects(a.Rules.IsSubject)
+	r.History.SetSignatureTraits(a.Rules)
 	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
 	return r
-}
-
-// severityOf returns the severity of a signature. A saved history may name one that is no longer in the rules.
-func (a *Analyzer) severityOf(signature string) diagnosis.Severity {
-	if sig := a.Rules.Signature(signature); sig != nil {
-		return sig.Severity
-	}
-	return diagnosis.Error
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.

@@ -31,8 +31,7 @@ type Builder struct {
 	commandIDs   map[string]int32 // command type ID by type name, with and without package qualifiers
 	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
 	applied      *appliedCounts   // shared with forks
-	severityOf   func(signature string) diagnosis.Severity
-	isSubject    func(signature, capture string) bool
+	signatures   SignatureTraits
 	keyBuf       []byte
 	keeper       *event.MatchCloner
 	kept         int
@@ -135,9 +134,7 @@ func NewBuilder() *Builder {
 	return &Builder{
 		streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0}, commandNames: []string{""},
 		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.MatchCloner{},
-		reserve:    streamReserveLimit,
-		severityOf: func(string) diagnosis.Severity { return diagnosis.Error },
-		isSubject:  func(string, string) bool { return false },
+		reserve: streamReserveLimit, signatures: defaultTraits{},
 	}
 }
 
@@ -247,7 +244,7 @@ func (b *Builder) foldKey(m *event.Match, coarse, anyRequest bool) []byte {
 	if !coarse {
 		key = binary.AppendVarint(key, int64(m.Wording))
 		for _, c := range m.Captures {
-			if !isVolatile(c.Key) && (!anyRequest || !isRequestID(c.Key) || b.isSubject(m.Signature, c.Key)) {
+			if !isVolatile(c.Key) && (!anyRequest || !isRequestID(c.Key) || b.signatures.IsSubject(m.Signature, c.Key)) {
 				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
 			}
 		}

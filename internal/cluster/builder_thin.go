@@ -17,6 +17,7 @@ import (
 //   - An episode keeps its first lines and a sample of the rest. Its start, end and count stay exact.
 //   - A failure below error severity that has hundreds of episodes is background noise. Its brief, isolated episodes
 //     become one match per day.
+//   - A message that no decision depends on has no episodes. Its lines are folded by day, but not across a restart.
 //
 // Recent lines, rare failures, successes and changes of the cluster's state are left alone.
 
@@ -24,6 +25,7 @@ const (
 	maxUnthinnedTotal = 30_000 // matches in all streams, beyond which even those under streamKeptLimit are thinned
 	minThinnedStream  = 2_000  // matches that a stream may keep regardless
 	recentMatches     = 500    // of a stream, which are not thinned
+	rareCountedLimit  = 50     // replaces rareSignatureLimit for lines that are only counted
 	noiseSpan         = 24 * time.Hour
 	// noisePause is longer than OpenZiti's slowest retries, so lines this far apart are not taken for one failure.
 	noisePause = 6 * time.Minute
@@ -35,23 +37,37 @@ type matchedLine []*event.Match
 // A repeatedFailure holds the lines of a stream that match the same signatures.
 type repeatedFailure struct {
 	severity diagnosis.Severity // the highest of the signatures'
+	counted  bool               // all of the signatures are only counted
 	lines    int
 	series   map[string]*failureSeries // by fold keys
 }
 
 // A failureSeries holds the lines of a failure that have the same captures, apart from the IDs of requests.
 type failureSeries struct {
-	episodes  [][]matchedLine
-	last      *event.Match
-	pause     time.Duration // before last
-	successes int           // the number of possible successes in the stream before last
+	episodes [][]matchedLine
+	last     *event.Match
+	pause    time.Duration // before last
+	ends     int           // the number of lines in the stream before last that can end an episode
 }
 
-// SetSeverities provides the severity of each signature. Without it, no failure counts as background noise.
-func (b *Builder) SetSeverities(of func(signature string) diagnosis.Severity) { b.severityOf = of }
+// SignatureTraits tells how much of a signature's lines must be kept. *rules.Set implements it.
+type SignatureTraits interface {
+	SeverityOf(signature string) diagnosis.Severity
+	// IsSubject reports whether a capture identifies what failed. Lines that differ in it are not thinned together.
+	IsSubject(signature, capture string) bool
+	// IsOnlyCounted reports whether the episodes of the signature do not matter.
+	IsOnlyCounted(signature string) bool
+}
 
-// SetSubjects provides the captures that identify what failed. Lines that differ in them are never thinned together.
-func (b *Builder) SetSubjects(is func(signature, capture string) bool) { b.isSubject = is }
+// defaultTraits makes every signature a serious failure without a subject.
+type defaultTraits struct{}
+
+func (defaultTraits) SeverityOf(string) diagnosis.Severity { return diagnosis.Error }
+func (defaultTraits) IsSubject(string, string) bool        { return false }
+func (defaultTraits) IsOnlyCounted(string) bool            { return false }
+
+// SetSignatureTraits describes the signatures. Without it, no failure counts as background noise.
+func (b *Builder) SetSignatureTraits(traits SignatureTraits) { b.signatures = traits }
 
 // thinCompleteStreams thins the streams, to which nothing more will be added, if they hold too many matches together.
 func (b *Builder) thinCompleteStreams() {
@@ -108,10 +124,14 @@ func (b *Builder) groupFailures(ms []*event.Match) map[string]*repeatedFailure {
 			warns[m.Signature] = true
 		}
 	}
-	failures, successes := map[string]*repeatedFailure{}, 0
+	failures, successes, startups := map[string]*repeatedFailure{}, 0, 0
 	var key []byte
 	for line := range splitIntoLines(ms) {
-		if slices.ContainsFunc(line, func(m *event.Match) bool { return !warns[m.Signature] || isStartup(m.Effect) }) {
+		if slices.ContainsFunc(line, func(m *event.Match) bool { return isStartup(m.Effect) }) {
+			startups++
+			continue
+		}
+		if slices.ContainsFunc(line, func(m *event.Match) bool { return !warns[m.Signature] }) {
 			successes++
 			continue
 		}
@@ -121,7 +141,7 @@ func (b *Builder) groupFailures(ms []*event.Match) map[string]*repeatedFailure {
 		key = b.appendFoldKeys(key[:0], line, true)
 		f := failures[string(key)]
 		if f == nil {
-			f = &repeatedFailure{severity: b.highestSeverity(line), series: map[string]*failureSeries{}}
+			f = b.newRepeatedFailure(line)
 			failures[string(key)] = f
 		}
 		key = b.appendFoldKeys(key[:0], line, f.severity == diagnosis.Info) // their captures tend to be unique IDs
@@ -131,7 +151,11 @@ func (b *Builder) groupFailures(ms []*event.Match) map[string]*repeatedFailure {
 			f.series[string(key)] = series
 		}
 		f.lines++
-		series.add(line, successes)
+		if f.counted {
+			series.addToDay(line, startups)
+		} else {
+			series.add(line, successes+startups)
+		}
 	}
 	return failures
 }
@@ -159,19 +183,24 @@ func (b *Builder) appendFoldKeys(key []byte, line matchedLine, coarse bool) []by
 	return key
 }
 
-func (b *Builder) highestSeverity(line matchedLine) diagnosis.Severity {
-	highest := diagnosis.Info
+func (b *Builder) newRepeatedFailure(line matchedLine) *repeatedFailure {
+	f := &repeatedFailure{severity: diagnosis.Info, counted: true, series: map[string]*failureSeries{}}
 	for _, m := range line {
-		if s := b.severityOf(m.Signature); s.Rank() > highest.Rank() {
-			highest = s
+		if s := b.signatures.SeverityOf(m.Signature); s.Rank() > f.severity.Rank() {
+			f.severity = s
 		}
+		f.counted = f.counted && b.signatures.IsOnlyCounted(m.Signature)
 	}
-	return highest
+	return f
 }
 
-// fold reduces the lines to rareSignatureLimit, or as far as the number of episodes allows.
+// fold reduces the lines to the limit for rare ones, or as far as the number of episodes allows.
 func (f *repeatedFailure) fold() {
-	if f.lines <= rareSignatureLimit {
+	limit := rareSignatureLimit
+	if f.counted {
+		limit = rareCountedLimit
+	}
+	if f.lines <= limit {
 		return
 	}
 	episodes := 0
@@ -180,9 +209,9 @@ func (f *repeatedFailure) fold() {
 	}
 	for _, series := range f.series {
 		for _, lines := range series.episodes {
-			foldEpisode(lines, max(1, rareSignatureLimit/episodes))
+			foldEpisode(lines, max(1, limit/episodes))
 		}
-		if episodes > rareSignatureLimit && f.severity.Rank() < diagnosis.Error.Rank() {
+		if episodes > rareSignatureLimit && !f.counted && f.severity.Rank() < diagnosis.Error.Rank() {
 			foldNoise(series.episodes)
 		}
 	}
@@ -190,19 +219,29 @@ func (f *repeatedFailure) fold() {
 
 // add appends a line to the last episode, or starts another after a success or a pause. Lines that repeat at a steady
 // pace, such as those of a health check, may pause for longer.
-func (s *failureSeries) add(line matchedLine, successes int) {
+func (s *failureSeries) add(line matchedLine, ends int) {
 	m, continues := line[0], false
 	if s.last != nil {
 		pause := m.Time.Sub(s.last.Last).Abs()
 		steady := pause <= noisePause && (pause-s.pause).Abs() <= time.Second
-		continues = (pause <= foldPause || steady) && successes == s.successes && !isSparse(s.last) && !isSparse(m)
+		continues = (pause <= foldPause || steady) && ends == s.ends && !isSparse(s.last) && !isSparse(m)
 		s.pause = pause
 	}
+	s.append(line, ends, continues)
+}
+
+// addToDay is like add, but an episode is up to a day in the life of one process.
+func (s *failureSeries) addToDay(line matchedLine, startups int) {
+	s.append(line, startups, s.last != nil && startups == s.ends &&
+		line[0].Last.Sub(s.episodes[len(s.episodes)-1][0][0].Time).Abs() <= noiseSpan)
+}
+
+func (s *failureSeries) append(line matchedLine, ends int, continues bool) {
 	if !continues {
 		s.episodes = append(s.episodes, nil)
 	}
 	last := &s.episodes[len(s.episodes)-1]
-	*last, s.last, s.successes = append(*last, line), m, successes
+	*last, s.last, s.ends = append(*last, line), line[0], ends
 }
 
 // isSparse reports whether m stands for lines that are too far apart to be one failure.

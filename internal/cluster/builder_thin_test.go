@@ -7,19 +7,26 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 // A thinningTest adds lines to one stream. Those of the signature "success" are at info level, and others are errors.
 type thinningTest struct {
 	*Builder
-	now time.Time
+	now                time.Time
+	severity           diagnosis.Severity
+	subject, isCounted bool
 }
 
 func newThinningTest(severity diagnosis.Severity) *thinningTest {
-	b := NewBuilder()
-	b.SetSeverities(func(string) diagnosis.Severity { return severity })
-	return &thinningTest{b, longLogStart}
+	x := &thinningTest{Builder: NewBuilder(), now: longLogStart, severity: severity}
+	x.SetSignatureTraits(x)
+	return x
 }
+
+func (x *thinningTest) SeverityOf(string) diagnosis.Severity { return x.severity }
+func (x *thinningTest) IsSubject(string, string) bool        { return x.subject }
+func (x *thinningTest) IsOnlyCounted(string) bool            { return x.isCounted }
 
 func (x *thinningTest) addAfter(pause time.Duration, signature string) {
 	x.now = x.now.Add(pause)
@@ -91,10 +98,35 @@ func TestThin_FoldsSeparateLinesOnlyIfTheyAreNoiseOrSteady(t *testing.T) {
 	}
 }
 
+func TestThin_FoldsCountedLinesByDayWithinOneProcess(t *testing.T) {
+	const lines = streamKeptLimit
+	for _, counted := range []bool{false, true} {
+		x := newThinningTest(diagnosis.Warning)
+		x.isCounted = counted
+		for i := range lines {
+			x.addAfter(time.Duration(3+i%3)*time.Minute, "failure")
+			if i%1000 == 0 {
+				x.Add(&event.Match{Signature: "start", Effect: effect.RouterStarting, Source: "a.log", Line: x.seq + 1,
+					Time: x.now, Last: x.now, Count: 1})
+			}
+		}
+		total, last := 0, time.Time{}
+		for _, m := range x.order[0].matches {
+			if m.Time.Before(last) || m.Last.Sub(m.Time) > noiseSpan {
+				t.Fatalf("the match from %v to %v is too long, or overlaps one until %v", m.Time, m.Last, last)
+			}
+			total, last = total+m.Count, m.Last
+		}
+		if thinned := x.Kept() <= minThinnedStream; thinned != counted || total != lines+lines/1000 {
+			t.Errorf("only counted: %v, and %d matches stand for %d lines", counted, x.Kept(), total)
+		}
+	}
+}
+
 func TestThin_IgnoresRequestIDsUnlessTheyAreTheSubject(t *testing.T) {
 	for _, subject := range []bool{false, true} {
 		x := newThinningTest(diagnosis.Error)
-		x.SetSubjects(func(string, string) bool { return subject })
+		x.subject = subject
 		for i := range streamKeptLimit {
 			at := longLogStart.Add(time.Duration(i) * time.Second)
 			x.Add(&event.Match{Signature: "failure", Source: "a.log", Line: i + 1, Time: at, Last: at, Count: 1,

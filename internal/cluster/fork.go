@@ -10,8 +10,7 @@ import "zlog/internal/event"
 // not be in use by another goroutine.
 func (b *Builder) Fork(kept int, share float64, keeper *event.MatchCloner) *Builder {
 	fork := NewBuilder()
-	fork.applied, fork.severityOf, fork.keeper, fork.kept = b.applied, b.severityOf, keeper, kept
-	fork.isSubject = b.isSubject
+	fork.applied, fork.signatures, fork.keeper, fork.kept = b.applied, b.signatures, keeper, kept
 	fork.reserve = min(max(int(share*totalKeptLimit), minStreamReserve), streamReserveLimit)
 	return fork
 }
