@@ -29,8 +29,9 @@ func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
 		t.Errorf("want a process that is down:\n%s", out)
 	}
 	_, out, _ := runZlog(t, log, "timeline")
-	if strings.Count(out, "failed to start") != 1 || !strings.Contains(out, "failed to start (×") {
-		t.Errorf("want the failed starts in one row:\n%s", out)
+	if strings.Count(out, "failed to start") != 1 || !strings.Contains(out, "failed to start (×") ||
+		!strings.Contains(out, "restarted after 1h\n") {
+		t.Errorf("want the failed starts in one row, and the whole downtime:\n%s", out)
 	}
 	if d := diagnoseJSON(t, log).Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Hour() != 11 {
 		t.Errorf("%s is %s until %v, want resolved by the last start", d.ID, d.Status, d.Until)

@@ -312,7 +312,8 @@ func (m *Model) paletteItems(notes bool) []promptItem {
 			{"filter, search", "since:10m (last 10 minutes)  until:19:40"},
 			{"timeline", s.leader + " leader  " + s.follower + " running  " + s.disconnected + " connection down"},
 			{"timeline", s.candidate + " no leader  " + s.down + " down  " + s.incident + " incident"},
-			{"log", s.critical + " error  " + s.warning + " warning  " + s.evidence + " evidence  " + s.mark + " mark"},
+			{"log", s.critical + " error  " + s.warning + " warning  " + s.bullet + " info  " + s.dot + " other"},
+			{"log", s.evidence + " evidence  " + s.mark + " mark"},
 			{"mouse", "drag to select text; F2 enables clicks and scrolling"},
 		} {
 			here = append(here, promptItem{

@@ -97,12 +97,10 @@ func plural(n int, one string) string { return textutil.Count(n, one, one+"s") }
 
 func formatBytes(n int64) string {
 	switch {
-	case n >= 1<<30:
-		return fmt.Sprintf("%.1f GB", float64(n)/(1<<30))
-	case n >= 1<<20:
-		return fmt.Sprintf("%.1f MB", float64(n)/(1<<20))
-	case n >= 1<<10:
-		return fmt.Sprintf("%.0f KB", float64(n)/(1<<10))
+	case n >= 1e9:
+		return fmt.Sprintf("%.1f GB", float64(n)/1e9)
+	case n >= 1e3:
+		return textutil.Size(n)
 	}
 	return fmt.Sprintf("%d B", n)
 }

@@ -111,12 +111,20 @@ func (p *timePage) draw(m *Model, w, h int) []string {
 	if h < 12 {
 		nodes = nil
 	}
-	out := []string{m.legend(w), m.heading("Events", "", w)}
+	out := []string{m.legend(w), m.heading("Events", m.sharedTimeNote(), w)}
 	out = append(out, p.drawEvents(m, w, h-len(out)-len(nodes), m.bodyTop+len(out))...)
 	for len(out) < h-len(nodes) {
 		out = append(out, "")
 	}
 	return append(out, nodes...)
+}
+
+// sharedTimeNote explains the time of an event on several nodes, if there is one.
+func (m *Model) sharedTimeNote() string {
+	if diagnosis.AnyMerged(m.latest.Events) {
+		return "several nodes: time of the first"
+	}
+	return ""
 }
 
 // legend explains the symbols that occur in the lanes.

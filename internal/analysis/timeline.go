@@ -18,7 +18,7 @@ func (o *Outcome) Timeline() []diagnosis.Moment {
 	events := append([]diagnosis.Moment{}, o.History.Moments()...)
 	for _, d := range slices.Concat(o.Result.Incidents()) {
 		events = append(events, o.precedingChanges(d, events)...)
-		events = append(events, incidentEvents(d)...)
+		events = append(events, o.incidentEvents(d)...)
 	}
 	slices.SortStableFunc(events, func(a, b diagnosis.Moment) int { return a.Time.Compare(b.Time.Time) })
 	return events
@@ -123,7 +123,7 @@ func (o *Outcome) hostsOf(services []string, entities []diagnosis.Entity) []stri
 }
 
 // incidentEvents returns the start of each occurrence of d, and its resolution if the logs show one.
-func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
+func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 	var events []diagnosis.Moment
 	for _, oc := range occurrencesOf(d) {
 		nodes := oc.Nodes
@@ -140,8 +140,12 @@ func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 		}
 		events = append(events, e)
 		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
+			end := "Resolved: "
+			if oc.Until.Equal(oc.Last.Time) && o.Rules.Diagnosis(d.ID) == nil { // no line shows a recovery
+				end = "Failures stopped: "
+			}
 			events = append(events, diagnosis.Moment{
-				Time: oc.Until, Node: e.Node, What: "Resolved: " + e.What, Count: 1, Kind: diagnosis.IncidentResolved,
+				Time: oc.Until, Node: e.Node, What: end + e.What, Count: 1, Kind: diagnosis.IncidentResolved,
 			})
 		}
 	}

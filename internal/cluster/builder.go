@@ -244,7 +244,8 @@ func (b *Builder) foldKey(m *event.Match, coarse, anyRequest bool) []byte {
 	if !coarse {
 		key = binary.AppendVarint(key, int64(m.Wording))
 		for _, c := range m.Captures {
-			if !isVolatile(c.Key) && (!anyRequest || !isRequestID(c.Key) || b.signatures.IsSubject(m.Signature, c.Key)) {
+			ignored := anyRequest && isRequestID(c.Key) && !b.signatures.IsSubject(m.Signature, c.Key)
+			if !isVolatile(c.Key) && !ignored {
 				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
 			}
 		}

@@ -44,7 +44,8 @@ func (hist *History) estimateLifetimes(n *Node) []estimatedLifetime {
 			continue
 		}
 		if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
-			l.exitUnknown = next.Sub(l.To) > time.Minute
+			// A client's startup line may not be its first, so it need not have been down before that line.
+			l.exitUnknown = next.Sub(l.To) > time.Minute || !isController(n) && next.After(l.To)
 		} else if lost.Sub(l.To) > maxExitDetectionDelay {
 			l.To = lost
 		}

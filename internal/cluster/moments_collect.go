@@ -56,6 +56,15 @@ func isFailedStart(n *Node, runs []estimatedLifetime, i int) bool {
 	return r.Failed && r.Start == nil && (r.firstLine == nil || i == 0 || isController(n))
 }
 
+// lastToRun returns the last of some processes that did not fail to start, or the first if all did.
+func lastToRun(n *Node, runs []estimatedLifetime) estimatedLifetime {
+	i := len(runs) - 1
+	for i > 0 && isFailedStart(n, runs, i) {
+		i--
+	}
+	return runs[i]
+}
+
 // addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
 func (l *momentList) addFailedStart(n *Node, runs []estimatedLifetime, i int) {
 	if i > 0 && isFailedStart(n, runs, i-1) && runs[i].From.Sub(runs[i-1].To) <= event.Related {
@@ -79,13 +88,14 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 		if runs[i-1].Exit == ExitClean {
 			weight = routine
 		}
-		if downtime := r.From.Sub(runs[i-1].To); downtime > 0 && !runs[i-1].exitUnknown && runs[i-1].Exit != ExitInGap {
+		previous := lastToRun(n, runs[:i])
+		if downtime := r.From.Sub(previous.To); downtime > 0 && !previous.exitUnknown && previous.Exit != ExitInGap {
 			what += " after " + formatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.firstLine != nil && i > 0 && !isController(n):
 		what := "restarted"
-		if previous := runs[i-1]; previous.Exit != ExitSilent { // otherwise the time of the exit is unknown
+		if previous := lastToRun(n, runs[:i]); previous.Exit != ExitSilent { // otherwise its exit has no time
 			what += " after " + formatParsableDuration(r.From.Sub(previous.To))
 		}
 		l.add(routine, r.From, n.Name, what, r.firstLine).Kind = diagnosis.ProcessStarted

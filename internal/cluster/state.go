@@ -212,15 +212,23 @@ func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
 	return index
 }
 
-// markGoneIfExited marks st as gone if at falls between an unclean exit and the next start.
+// markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
+// time of that exit is unknown.
 func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
+		if r.Exit == ExitSilent && r.To.Equal(next.From) && !at.Before(r.From) && at.Before(r.To) {
+			st.Certainty = "inferred"
+			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
+		}
 		if r.Exit == ExitClean || !r.To.Before(at) || !next.From.After(at) {
 			continue
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
 		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeSeenFrom(next.From, at)
+		if next.Failed && next.Start == nil && next.firstLine == nil {
+			st.Why = exitDescriptions[r.Exit] + "; failed to start again at " + timeSeenFrom(next.From, at)
+		}
 		if r.exitUnknown {
 			st.Role, st.Certainty = "unknown", "unknown"
 			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +

@@ -1,6 +1,10 @@
 package diagnosis
 
-import "time"
+import (
+	"slices"
+	"strings"
+	"time"
+)
 
 // Timeline shows the state of each node over time, after correcting for clock offsets.
 type Timeline struct {
@@ -112,3 +116,9 @@ const (
 
 // IsIncident reports whether the moment is the start or resolution of a finding rather than an event on a node.
 func (m *Moment) IsIncident() bool { return m.Kind == IncidentStarted || m.Kind == IncidentResolved }
+
+// AnyMerged reports whether one of the moments stands for the same event on several nodes.
+func AnyMerged(moments []Moment) bool {
+	return slices.ContainsFunc(moments,
+		func(m Moment) bool { return !m.IsIncident() && strings.Contains(m.Node, ", ") })
+}

@@ -345,7 +345,7 @@ func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		func(s diagnosis.Signature) bool { return s.AliasOf != "" })
 	h.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
 	if all := len(r.Events) + r.OmittedEvents; all > len(h.Events) {
-		h.EventsNote = fmt.Sprintf("Showing %d of %s events. Run zlog timeline to see all of them.", len(h.Events),
+		h.EventsNote = fmt.Sprintf("Showing %d of %s key events. Run zlog timeline for all events.", len(h.Events),
 			textutil.Thousands(all))
 	}
 	h.SourcesNote = truncationNote(len(r.Sources), len(h.Sources), "sources")

@@ -43,7 +43,7 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 		writeHanging(w, "", textutil.Escape(basis), width)
 		for _, in := range s.Incidents {
 			text := fmt.Sprintf(involvementFormats[in.Part], in.Finding)
-			writeHanging(w, "  ✘ ", textutil.Escape(text+" since "+timeOnDay(in.From, at)), width)
+			writeHanging(w, "  ✘ ", textutil.Escape(text+", which began at "+timeOnDay(in.From, at)), width)
 		}
 		for _, l := range s.Links {
 			if text := describeLink(l); text != "" && s.Role != "stopped" && s.Role != "gone" {

@@ -173,7 +173,7 @@ func (t *textReport) timeline() {
 	if t.r.OmittedEvents > 0 {
 		t.wrapped(
 			indentBy(2),
-			"Run zlog timeline for "+textutil.Count(t.r.OmittedEvents, "more event", "more events")+".",
+			"Run zlog timeline for at least "+textutil.Count(t.r.OmittedEvents, "more event", "more events")+".",
 			dim,
 		)
 	}

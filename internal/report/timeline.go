@@ -43,8 +43,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 				textutil.Escape(n.Name), offset), width)
 		}
 	}
-	merged := func(m diagnosis.Moment) bool { return !m.IsIncident() && strings.Contains(m.Node, ", ") }
-	if slices.ContainsFunc(moments, merged) {
+	if diagnosis.AnyMerged(moments) {
 		writeHanging(w, "", "A row for several nodes has the time of the first.", width)
 	}
 	if len(uncompared) > 0 && len(all) > 1 {

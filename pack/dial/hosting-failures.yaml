@@ -91,7 +91,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: At the time of these dials, no tunneler or application was hosting {dial.services}. {dial.whom}
-    resolved-summary: No tunneler or application was hosting {dial.services}. {dial.changed| }
+    resolved-summary: No host had a terminator for {dial.services}. {dial.changed| }
     cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
     remedy:
       - do: If the hosting tunneler or application is not running, start it.

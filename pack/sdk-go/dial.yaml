@@ -214,6 +214,9 @@ signatures:
     operation: connect to an edge router
     when: # the message is the bare error: sdk-golang/ziti/ziti.go
       - {func: .connectEdgeRouter, level: error, msg: {not: failed to parse url}}
+    unless: # a closure of that function probes the established connection
+      - {msg: {prefix: latency timeout after}}
+      - {msg: latency probe}
     capture: {router: router}
     retried: {subject: [router]}
     meaning: The client is authenticated, but cannot dial or host through this router.
@@ -247,6 +250,7 @@ signatures:
         - '{"file":"github.com/openziti/sdk-golang@v1.1.0/ziti/ziti.go:1500","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error","msg":"dial tcp 198.51.100.7:3022: connect: connection refused","router":"edge1","time":"2026-11-22T03:00:04.000Z"}'
       no-match:
         - '{"file":"github.com/openziti/sdk-golang@v1.1.0/ziti/ziti.go:1500","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error","msg":"failed to parse url[x]","time":"2026-11-22T03:00:04.000Z"}'
+        - '{"func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter.func1.3","level":"error","msg":"latency timeout after [10s]","time":"2026-11-22T03:00:04.000Z"}'
 
   - id: sdk-controllers-not-listed
     title: Client could not list the cluster's controllers
