@@ -80,6 +80,16 @@ func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	return limits
 }
 
+// noteApproximateSources adds a notice to the sources whose matches exceeded the history's limits.
+func noteApproximateSources(sources []diagnosis.Source, approximate map[string]bool) {
+	for i := range sources {
+		if s := &sources[i]; approximate[s.Name] && s.Notice == "" {
+			s.Notice = "too many separate failures to keep, so later times and statuses may be wrong. " +
+				"Export a shorter period of the logs."
+		}
+	}
+}
+
 func sourceLabel(name string) string {
 	if name == "-" {
 		return "the input"

@@ -14,6 +14,7 @@ import (
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
 func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := sess.analyzer, sess.buildHistory()
+	noteApproximateSources(all, sess.History.ApproximateSources())
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
 		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),

@@ -80,6 +80,7 @@ type stream struct {
 	supervisor   bool                  // the source has no OpenZiti records, only supervisor output such as systemd's
 	// the last startup line was folded, so the lines that follow belong to no known process
 	startupFolded bool
+	lostEpisodes  bool // a limit was reached, and separate episodes were folded into one match
 	first         time.Time
 	last          time.Time
 }
@@ -177,13 +178,14 @@ func (b *Builder) Add(m *event.Match) {
 		span = math.MaxInt64 // from here on, repeats are only counted
 	}
 	// A line that follows a pause begins a new episode, which must not be folded into an earlier one.
-	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause && b.canKeepExtraMatches(s)
-	if since := m.Time.Sub(f.since).Abs(); since > span || resumes {
+	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause
+	if since := m.Time.Sub(f.since).Abs(); since > span || resumes && b.canKeepExtraMatches(s) {
 		f.since, f.kept = m.Time, 0
 	}
 	if f.last != nil && (f.kept >= keep || s.startupFolded && !isStartup(m.Effect)) {
 		f.last.Count++
 		f.last.Last = m.Time
+		s.lostEpisodes = s.lostEpisodes || resumes
 		s.startupFolded = s.startupFolded || isStartup(m.Effect)
 		return
 	}
@@ -276,6 +278,17 @@ func isRequestID(capture string) bool {
 		return true
 	}
 	return false
+}
+
+// ApproximateSources returns the sources that had too many episodes to keep them apart.
+func (b *Builder) ApproximateSources() map[string]bool {
+	sources := map[string]bool{}
+	for _, s := range b.order {
+		if s.lostEpisodes {
+			sources[s.key.source] = true
+		}
+	}
+	return sources
 }
 
 // AddSource records the summary of a source that has been read completely.

@@ -158,8 +158,11 @@ func TestFork_KeepsItsShareOfTheTotal(t *testing.T) {
 	const forks = 4
 	x := newThinningTest(diagnosis.Error)
 	x.Builder = x.Fork(0, 1.0/forks, &event.MatchCloner{})
-	for range streamReserveLimit {
+	for i := range streamReserveLimit {
 		x.addAfter(time.Hour, "failure") // each is an episode
+		if exact := x.Kept() == i+1; x.ApproximateSources()["a.log"] == exact {
+			t.Fatalf("%d of %d episodes were kept, and the approximate sources are %v", x.Kept(), i+1, x.ApproximateSources())
+		}
 	}
 	if x.Kept() > totalKeptLimit/forks+foldKeep {
 		t.Errorf("%d matches were kept", x.Kept())

@@ -39,13 +39,17 @@ func (mc *MatchCloner) Clone(m *Match) *Match {
 	}
 	c.Captures, mc.captures = mc.captures[:n:n], mc.captures[n:]
 	for i, f := range m.Captures {
-		if at := strings.Index(c.Text, f.Value); at >= 0 { // most values appear in the line as they are
-			c.Captures[i] = Field{f.Key, c.Text[at : at+len(f.Value)]}
-		} else {
-			c.Captures[i] = Field{f.Key, mc.cloneString(f.Value)}
-		}
+		c.Captures[i] = Field{f.Key, findOrClone(c.Text, f.Value, mc.cloneString)}
 	}
 	return c
+}
+
+// findOrClone returns value as a part of text, where most values appear as they are, or else a clone of it.
+func findOrClone(text, value string, clone func(string) string) string {
+	if at := strings.Index(text, value); at >= 0 {
+		return text[at : at+len(value)]
+	}
+	return clone(value)
 }
 
 func (mc *MatchCloner) cloneString(s string) string {
@@ -63,7 +67,7 @@ func (m *Match) Clone() *Match {
 	c.Text = strings.Clone(m.Text)
 	c.Captures = slices.Clone(m.Captures)
 	for i := range c.Captures {
-		c.Captures[i].Value = strings.Clone(c.Captures[i].Value)
+		c.Captures[i].Value = findOrClone(c.Text, c.Captures[i].Value, strings.Clone)
 	}
 	return &c
 }

@@ -92,7 +92,9 @@ func (l *Logs) Times(ids, same []string) map[string][]time.Time {
 		}
 		for _, m := range matches {
 			v := SubjectKey(m, same)
-			out[v] = append(out[v], m.At, m.LastAt)
+			if out[v] = append(out[v], m.At); !m.LastAt.Equal(m.At) {
+				out[v] = append(out[v], m.LastAt)
+			}
 			// In a very large log, one match stands for hours of lines about any subject. Assume an even spread.
 			if span := m.LastAt.Sub(m.At); span > maxUnfoldedSpan {
 				v = SubjectKey(&event.Match{Node: m.Node}, same)
