@@ -116,12 +116,12 @@ func (b *Builder) dropFolded(s *stream, part []*event.Match, folded *int) []*eve
 }
 
 // groupFailures groups the lines that may be folded into failures, series and episodes. A signature that has not
-// matched a warning or an error may be a success.
+// matched a warning or an error may be a success, unless it is only counted.
 func (b *Builder) groupFailures(ms []*event.Match) map[string]*repeatedFailure {
-	warns := map[string]bool{}
+	foldable := map[string]bool{}
 	for _, m := range ms {
-		if m.Level >= event.LevelWarning {
-			warns[m.Signature] = true
+		if known, seen := foldable[m.Signature]; !seen || !known && m.Level >= event.LevelWarning {
+			foldable[m.Signature] = m.Level >= event.LevelWarning || b.signatures.IsOnlyCounted(m.Signature)
 		}
 	}
 	failures, successes, startups := map[string]*repeatedFailure{}, 0, 0
@@ -131,7 +131,7 @@ func (b *Builder) groupFailures(ms []*event.Match) map[string]*repeatedFailure {
 			startups++
 			continue
 		}
-		if slices.ContainsFunc(line, func(m *event.Match) bool { return !warns[m.Signature] }) {
+		if slices.ContainsFunc(line, func(m *event.Match) bool { return !foldable[m.Signature] }) {
 			successes++
 			continue
 		}
