@@ -38,15 +38,25 @@ func (j *judge) judgeRule(c *finding.Candidate) {
 		c.EndOccurrences()
 	}
 	j.assignNodes(c, sols)
-	var required []*event.Match
+	var required, previous []*event.Match
 	for _, a := range sols {
-		required = append(required, a.Evidence...)
+		required, previous = append(required, withoutPrefix(a.Evidence, previous)...), a.Evidence
 	}
 	c.Lines = event.Logged(required...)
 	c.SummarizeLines()
 	if j.collectSupport(c); c.Transient && c.Rule.Layer != "" && j.keptFailing(c.Supporting) {
 		c.Transient, c.Severity = false, diagnosis.Error
 	}
+}
+
+// withoutPrefix returns the lines of a solution that follow those it shares with the previous one. Thousands of
+// solutions may differ only in their last step.
+func withoutPrefix(lines, previous []*event.Match) []*event.Match {
+	n := 0
+	for n < min(len(lines), len(previous)) && lines[n] == previous[n] {
+		n++
+	}
+	return lines[n:]
 }
 
 // keptFailing reports whether the lines during a planned event show errors for longer than a retry takes, as when a
@@ -82,11 +92,12 @@ func solutions(c *finding.Candidate) []*solve.Solution {
 func ruleOccurrences(c *finding.Candidate) [][]diagnosis.Occurrence {
 	var out [][]diagnosis.Occurrence
 	for _, p := range c.Subjects {
-		var failures []episode
+		failures := make([]episode, 0, len(p.Solutions))
+		var previous []*event.Match
 		for _, a := range p.Solutions {
 			var e episode
 			if e.from, e.last = a.Span(); c.Rule.Retried != nil {
-				e.lines = a.Required
+				e.lines, previous = withoutPrefix(a.Required, previous), a.Required
 			}
 			if !e.from.IsZero() {
 				failures = append(failures, e)
