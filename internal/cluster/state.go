@@ -85,7 +85,7 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
 		st.Role, st.Why, st.Certainty = "follower", "has applied Raft log entries", "inferred"
-		st.Source, st.Line = "", 0 // of its startup
+		st.Source, st.Line = "", 0 // its startup line does not show this
 	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
 		st.Role = "running"
 	}

@@ -1,0 +1,38 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestLimits_AnswerSaysWhenEpisodesWereMerged(t *testing.T) {
+	skipIfShort(t)
+	for episodes, want := range map[int]bool{1_000: false, 60_000: true} {
+		var log strings.Builder
+		for i := range episodes {
+			log.WriteString(zrokLine(time.Duration(i)*7*time.Minute, "error",
+				"An error occurred (open /dev/tty: no such device or address)"))
+		}
+		_, out, _ := runZlog(t, log.String())
+		if strings.Contains(unwrap(out), "too many separate failures") != want {
+			t.Errorf("with %d episodes:\n%s", episodes, out)
+		}
+	}
+}
+
+func TestLimits_OnlyUnusedSignaturesAreOnlyCounted(t *testing.T) {
+	set := builtInPack(t)
+	for id, want := range map[string]bool{
+		"tls-handshake-failed":  true,
+		"idle-circuits-checked": true,
+		"tls-not-tls":           false, // a diagnosis requires it
+		"terminator-created":    false, // it ends episodes
+		"conn-reset":            false, // it has an effect
+		"zrok-no-terminal":      false, // it is a finding
+	} {
+		if set.Signature(id) == nil || set.IsOnlyCounted(id) != want {
+			t.Errorf("%s: want %v", id, want)
+		}
+	}
+}
