@@ -75,3 +75,20 @@ func TestViews_RemovedMemberFollowsNobody(t *testing.T) {
 		t.Error(out)
 	}
 }
+
+func TestViews_SilenceBetweenRequestsIsNoRecovery(t *testing.T) {
+	const failure = "error proxying: dial tcp 127.0.0.1:3000: connect: connection refused"
+	log := zrokLine(0, "info", "access your zrok share: https://demo.share.example.com")
+	for _, start := range []time.Duration{time.Hour, 6 * time.Hour} {
+		for minute := range 20 {
+			log += zrokLine(start+time.Duration(minute)*time.Minute, "error", failure)
+		}
+	}
+	log += zrokLine(12*time.Hour, "info", "[] -> GET /")
+	if d := diagnoseJSON(t, log).Diagnoses[0]; !strings.Contains(d.Summary, "may have lasted longer") {
+		t.Errorf("%s: %s", d.ID, d.Summary)
+	}
+	if _, out, _ := runZlog(t, log, "timeline"); strings.Contains(out, "Resolved") {
+		t.Error(out)
+	}
+}

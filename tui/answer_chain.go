@@ -183,7 +183,11 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 	var facts []string
 	if len(c.m.result.Nodes) > 1 &&
 		slices.ContainsFunc(nodes, func(n string) bool { return !strings.Contains(title, n) }) {
-		facts = append(facts, sanitize(nodeList(nodes)))
+		where := nodeList(nodes)
+		if l != c.root && len(nodes) > max(2, len(d.Nodes)) {
+			where = "lines from " + where
+		}
+		facts = append(facts, sanitize(where))
 	}
 	if rootOngoing := c.root.finding.Status == diagnosis.Ongoing; d.Status == diagnosis.Ongoing && !rootOngoing {
 		facts = append(facts, "ongoing")

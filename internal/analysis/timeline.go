@@ -142,7 +142,7 @@ func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
 			end := "Resolved: "
 			if oc.Until.Equal(oc.Last.Time) && o.Rules.Diagnosis(d.ID) == nil { // no line shows a recovery
-				end = "Failures stopped: "
+				end = "Last failure of this occurrence: "
 			}
 			events = append(events, diagnosis.Moment{
 				Time: oc.Until, Node: e.Node, What: end + e.What, Count: 1, Kind: diagnosis.IncidentResolved,

@@ -234,8 +234,8 @@ func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Tim
 			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
 				timeSeenFrom(next.From, at)
 		}
-		if next.Start != nil {
-			st.Source, st.Line = next.Start.Source, next.Start.Line
+		if start := cmp.Or(next.Start, next.firstLine); start != nil {
+			st.Source, st.Line = start.Source, start.Line
 		}
 	}
 }

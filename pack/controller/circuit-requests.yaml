@@ -20,7 +20,7 @@ signatures:
     harmless:
       - {after: [dial-router-disconnected], within: 2m} # the hosting application moves to another router
     retried: {subject: [serviceId], success: [terminator-created]}
-    meaning: No router, tunneler or application was hosting the service when it was dialed.
+    meaning: No router, tunneler or application had a terminator for the service when it was dialed.
     causes:
       - cause: The hosting tunneler or application is stopped or not connected to an edge router.
         check: run `ziti edge list service terminators NAME`.

@@ -90,7 +90,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: At the time of these dials, no tunneler or application was hosting {dial.services}. {dial.whom}
+    summary: At the time of these dials, no host had a terminator for {dial.services}. {dial.whom}
     resolved-summary: No host had a terminator for {dial.services}. {dial.changed| }
     cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
     remedy:

@@ -76,6 +76,11 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 		!set.IsOnDemand(c.Signature.Operation) && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related) {
 		d.Summary = describeRecurrence(c) + " " + d.Summary
 	}
+	// Nothing fails while nobody makes a request, so a silence is weak evidence of a recovery.
+	if o := c.Occurrences; len(o) > 1 && o[0].Until.Equal(o[0].Last.Time) && !c.Periodic &&
+		set.IsOnDemand(c.Signature.Operation) {
+		d.Summary += " No success was logged right after the first occurrence, so it may have lasted longer."
+	}
 	if c.AlsoFollows {
 		d.Summary += " It also occurred as part of another incident."
 	}
