@@ -28,6 +28,10 @@ func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
 	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:30"); !strings.Contains(out, "down") {
 		t.Errorf("want a process that is down:\n%s", out)
 	}
+	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:01:10"); !strings.Contains(unwrap(out),
+		"failed to start again at 10:01:30") {
+		t.Errorf("want the next attempt as a failed start:\n%s", out)
+	}
 	_, out, _ := runZlog(t, log, "timeline")
 	if strings.Count(out, "failed to start") != 1 || !strings.Contains(out, "failed to start (×") ||
 		!strings.Contains(out, "restarted after 1h\n") {

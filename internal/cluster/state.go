@@ -97,7 +97,7 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	if len(runs) > 1 && runs[0].Start == nil && runs[0].firstLine == nil && at.Before(runs[1].From) {
 		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
 	}
-	markGoneIfExited(&st, runs, at)
+	n.markGoneIfExited(&st, runs, at)
 	for _, g := range n.gaps {
 		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.from, at) + " to " +
@@ -214,7 +214,7 @@ func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
 
 // markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
 // time of that exit is unknown.
-func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
+func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
 		if r.Exit == ExitSilent && r.To.Equal(next.From) && !at.Before(r.From) && at.Before(r.To) {
@@ -226,7 +226,7 @@ func markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Tim
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
 		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeSeenFrom(next.From, at)
-		if next.Failed && next.Start == nil && next.firstLine == nil {
+		if isFailedStart(n, runs, i) {
 			st.Why = exitDescriptions[r.Exit] + "; failed to start again at " + timeSeenFrom(next.From, at)
 		}
 		if r.exitUnknown {
