@@ -49,7 +49,9 @@ signatures:
     meaning: >-
       The CLI fetches `/.well-known/est/cacerts` before logging in, and that request failed.
     causes:
-      - cause: The response was empty, as it is on a port that serves the management API without the client API.
+      - cause: >- # controller/webapis/management-api.go
+          The response was empty, so this port does not serve the bundle. Older controllers serve it only with the
+          client API; 1.1.15 and later also do with the management API.
         if: {text: [input data is empty]}
       - cause: A proxy or a different server is responding at this address.
         check: '`curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80` should print base64 data.'
