@@ -149,17 +149,19 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 		in              *processLog
 		service, client string
 	}
-	out, next := map[*observation]bool{}, map[caller]*observation{}
+	out, unpaired := map[*observation]bool{}, map[caller][]*observation{} // later failures, the earliest last
 	for _, k := range slices.Backward(observations) {
 		if k.refuted || failed[k.circuit] && k.ok != established[k.circuit] {
 			out[k] = true
 		}
 		if k.loggedBy == "host" && !k.folded { // a host logs no circuit IDs
 			c := caller{k.log, k.service, k.client}
-			if after := next[c]; k.ok && after != nil && !after.ok && after.time.Sub(k.time) < routerWait {
-				out[k] = true
+			switch later := unpaired[c]; {
+			case !k.ok:
+				unpaired[c] = append(later, k)
+			case len(later) > 0 && later[len(later)-1].time.Sub(k.time) < routerWait:
+				out[k], unpaired[c] = true, later[:len(later)-1]
 			}
-			next[c] = k
 		}
 	}
 	return out

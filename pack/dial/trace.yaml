@@ -373,6 +373,41 @@ signatures:
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[billing], client[anna] client requested source IP 10.9.9.9 is not allowed'
       no-match: ['(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed']
 
+  # A zrok share does not name its service in these two lines. See cmd/zrok2/sharePublic.go and
+  # endpoints/proxy/backend.go.
+  - id: dial-came-to-zrok-share
+    title: zrok share received a request
+    category: dial
+    severity: info
+    effect: dial
+    when: [{func: {prefix: 'main.(*share'}, msg: {regex: '^\[[^\]]*\] -> [A-Z]+ '}, hint: 'main.(*share'}]
+    capture:
+      at: {text: host}
+      went: {text: ok}
+    harmless-note: This is a routine message.
+    meaning: zrok will now pass the request to the share's target.
+    samples:
+      match: ['{"func":"main.(*sharePublicCommand).shareLocal","level":"info","msg":"[203.0.113.7] -\u003e GET /","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"func":"main.(*accessPrivateCommand).accessLocal","level":"info","msg":"[] -\u003e GET /","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-failed-at-zrok-target
+    title: zrok share could not pass a request to its target
+    category: dial
+    severity: info
+    effect: dial
+    when: [{func: newReverseProxy, msg: {prefix: 'error proxying: '}}]
+    unless: [{msg: context canceled}]
+    capture:
+      at: {text: host}
+      went: {text: failed}
+      why: {shared: dial-why}
+      server: {field: msg, regex: 'dial tcp (\S+): '}
+    harmless-note: One failure is expected while the target restarts.
+    meaning: The request crossed the overlay and failed on the last hop.
+    samples:
+      match: ['{"func":"github.com/openziti/zrok/endpoints/proxy.newReverseProxy.func2","level":"error","msg":"error proxying: dial tcp 127.0.0.1:8080: connect: connection refused","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"func":"github.com/openziti/zrok/endpoints/proxy.newReverseProxy.func2","level":"error","msg":"error proxying: context canceled","time":"2026-04-02T08:00:00.000Z"}']
+
   - id: dial-failed-at-tunnel-server
     title: Hosting tunneler could not connect to the backend server
     category: dial

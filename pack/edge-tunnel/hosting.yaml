@@ -139,7 +139,7 @@ signatures:
       client: client
       address: address
       server: {field: msg, regex: 'connect to (?:tcp:|udp:)?(\S+:\d+) failed'}
-    retried: {subject: [address]}
+    retried: {subject: [service]}
     meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server} fails.
     resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
     causes:
@@ -191,7 +191,7 @@ signatures:
       - 'hosted_service[%s], client[%s]: getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s],getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, client, address]
-    retried: {subject: [address]}
+    retried: {subject: [service]}
     meaning: The DNS lookup failed on the hosting side, so the dial was rejected.
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.

@@ -345,21 +345,28 @@ signatures:
     texts:
       - 'error proxying: %s' # zrok/endpoints/proxy/backend.go
       - 'error dialing ''%s'': %s' # zrok/endpoints/tcpTunnel/backend.go
-    capture: [address, error]
+    capture:
+      address: address
+      error: error
+      server: {field: msg, regex: 'dial (?:tcp|udp) (\S+:\d+): '}
     harmless-note: '`context canceled` only means that the visitor disconnected first.'
     harmless:
       - {when: {text: context canceled}}
     retried: {}
     meaning: >-
-      A request arrived through the share, but the connection to the backend failed. The visitor gets `502 Bad
+      Requests arrive through the share, but the connection to {server|the backend} fails. Visitors get `502 Bad
+      Gateway` or a closed connection.
+    resolved-meaning: >-
+      Requests arrived through the share, but the connection to {server|the backend} failed. Visitors got `502 Bad
       Gateway` or a closed connection.
     causes:
       - cause: This is a frontend or `zrok access`, and the share is not running.
         if: {text: [terminators]}
       - cause: This is the metrics bridge, and it cannot connect to its AMQP broker.
         if: {text: ["dialing 'amqp"]}
-      - cause: The backend is not running or listens on a different port.
+      - cause: Nothing accepted connections on that port.
         check: run `ss -ltn`.
+        if: {text: [connection refused, actively refused], not-text: ["dialing 'amqp"]}
         stage: connect
       - cause: The target is `localhost`, which refers to zrok's own host or container.
         stage: connect
@@ -368,11 +375,14 @@ signatures:
         if: {text: [terminators]}
       - do: Start the AMQP broker, or correct its URL in the `bridge` section of the controller's configuration.
         if: {text: ["dialing 'amqp"]}
-      - do: Check that the backend is listening on the target port.
+      - do: Check that a process is listening on {server|the target port}.
         command: '@show-ports'
-        run-on: the zrok host
-        stage: connect
-      - do: Start the backend, or share the correct address. In a container, `localhost` is the container itself.
+        run-on: the backend's host
+        if: {text: [connection refused, actively refused], not-text: ["dialing 'amqp"]}
+      - do: If none is, find out from the backend's own log why it stopped, and start it.
+        if: {text: [connection refused, actively refused], not-text: ["dialing 'amqp"]}
+      - do: >-
+          If the backend has a different address, share that one. In a container, `localhost` is the container itself.
         run-on: the zrok host
         if: {not-text: [terminators, "dialing 'amqp"]}
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/decide/finding"
+	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 )
@@ -22,12 +23,14 @@ type judge struct {
 	lifecycles map[string]*lifecycle         // cache for lifecycle
 	restarts   []time.Time                   // cache for restartTimes
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
+
+	outages map[string]map[string][]dial.Outage // cache for hostOutages
 }
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
 // failures that ended.
 func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, BriefFailures) {
-	j := &judge{Scope: s}
+	j := &judge{Scope: s, outages: map[string]map[string][]dial.Outage{}}
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.expected = newExpectedEventWindows(j, found)
 	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))

@@ -3,9 +3,11 @@ package judge
 import (
 	"math"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
 	"zlog/internal/event"
 )
 
@@ -81,15 +83,51 @@ func poissonTail(mean float64, n int) float64 {
 	return 1 - below
 }
 
-// findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
-// the log records successes. It returns those problems and the remaining episodes.
-func (j *retryJudge) findPersistent(episodes []episode, successes []time.Time) (problems []problem, rest []episode) {
-	if !j.provable || len(j.sv.Times(j.success, nil)[j.node]) == 0 {
-		return nil, episodes
+// A recoveryFunc returns the first success after a failure, or the zero time if there is none. ok is false if the log
+// would not show a success.
+type recoveryFunc func(failure time.Time) (success time.Time, ok bool)
+
+// recoveries returns the recoveryFunc for the failures of one subject, given its success lines.
+func (j *retryJudge) recoveries(ms []*event.Match, successes []time.Time) recoveryFunc {
+	if j.provable && len(j.sv.Times(j.success, nil)[j.node]) > 0 {
+		return func(failure time.Time) (time.Time, bool) {
+			success, _ := firstBetween(successes, failure, time.Time{})
+			return success, true
+		}
 	}
+	var outages []dial.Outage
+	service := ms[0].Capture("service")
+	if j.atHost && !slices.ContainsFunc(ms, func(m *event.Match) bool { return m.Capture("service") != service }) {
+		outages = j.sv.hostOutages(j.node)[service]
+	}
+	return func(failure time.Time) (time.Time, bool) {
+		i := sort.Search(len(outages), func(i int) bool { return !outages[i].Last.Before(failure) })
+		if i == len(outages) || outages[i].From.After(failure) {
+			return time.Time{}, false
+		}
+		return outages[i].Recovered, true
+	}
+}
+
+// hostOutages returns the periods in which every dial that reached a node failed there, by service.
+func (j *judge) hostOutages(node string) map[string][]dial.Outage {
+	if _, known := j.outages[node]; !known && j.Dials != nil {
+		_, end := j.Span(node)
+		j.outages[node] = j.Dials.HostOutages(node, end)
+	}
+	return j.outages[node]
+}
+
+// findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
+// the log would show one. It returns those problems and the remaining episodes.
+func (j *retryJudge) findPersistent(episodes []episode, recovery recoveryFunc) (problems []problem, rest []episode) {
 	for len(episodes) > 0 {
-		n := len(episodes)
-		success, recovered := firstBetween(successes, episodes[0].last, time.Time{})
+		success, ok := recovery(episodes[0].last)
+		if !ok {
+			rest, episodes = append(rest, episodes[0]), episodes[1:]
+			continue
+		}
+		n, recovered := len(episodes), !success.IsZero()
 		if recovered {
 			n, _ = slices.BinarySearchFunc(episodes, episode{from: success}, byStart)
 			n = max(n, 1)
@@ -97,6 +135,9 @@ func (j *retryJudge) findPersistent(episodes []episode, successes []time.Time) (
 		if all := mergeEpisodes(episodes[:n]); n >= minPersistentEpisodes && all.last.Sub(all.from) > j.limit {
 			if recovered && !success.Before(all.last) {
 				all.until, all.end = success, bySuccess
+				if j.atHost && success.Sub(all.last) > backoffGap { // the server came back at some time before that dial
+					all.until = all.last
+				}
 			}
 			problems = append(problems, problem{episode: all, pattern: diagnosis.Persistent, count: n})
 		} else {

@@ -32,6 +32,7 @@ type retryPolicy struct {
 	onDemand bool
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
+	atHost   bool                     // it is a host's failure to reach a backend server
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
@@ -41,7 +42,7 @@ type retryPolicy struct {
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
 	if a := s.Operation(sig.Operation); a != nil {
-		p.success = a.Success
+		p.success, p.atHost = a.Success, p.onDemand && a.Layer == rules.BackendLayer
 	}
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
 		return p
@@ -168,7 +169,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	episodes := slices.DeleteFunc(tl.groupIntoEpisodes(episodePerMatch(ms)),
 		func(e episode) bool { return j.expected(&e) })
 	total := len(episodes)
-	problems, episodes = j.findPersistent(episodes, tl.successes)
+	problems, episodes = j.findPersistent(episodes, j.recoveries(ms, tl.successes))
 	gap := seriesGap
 	if j.onDemand {
 		gap = demandPatience
