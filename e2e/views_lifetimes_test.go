@@ -42,6 +42,57 @@ func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
 	}
 }
 
+// zrok prints its fatal errors without a timestamp, and only a reserved share logs a line before it is ready.
+func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
+	const (
+		ready   = "access your zrok share: https://demo.share.example.com"
+		target  = "sharing target: 'http://127.0.0.1:3000'"
+		refused = "[ERROR]: unable to create share (unable to create share: [POST /share][401] shareUnauthorized)\n"
+	)
+	log := zrokLine(0, "info", ready) +
+		zrokLine(time.Hour, "error", "error shutting down 'demo': error deleting share: EOF") +
+		zrokLine(time.Hour+time.Minute, "info", ready) +
+		strings.Replace(zrokLine(2*time.Hour, "info", target), "00Z", "00.250Z", 1) +
+		"[ERROR]: An error occurred (open /dev/tty: no such device or address)\n" + strings.Repeat(refused, 20) +
+		zrokLine(3*time.Hour, "info", target) + zrokLine(3*time.Hour+time.Minute, "info", ready) +
+		zrokLine(4*time.Hour, "info", "[] -> GET /")
+
+	for at, want := range map[string]string{
+		"09:00:30": "stopped", "10:30:00": "restarted at 11:00:00", "11:00:30": "started at 11:00:00",
+		"11:30:00": "started at 11:00:00",
+	} {
+		if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 "+at); !strings.Contains(unwrap(out), want) {
+			t.Errorf("want %q at %s:\n%s", want, at, out)
+		}
+	}
+	if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(out, "10:00:00.250  failed to start (×21)\n") {
+		t.Errorf("want all failed starts in one row:\n%s", out)
+	}
+	if got := diagnoseJSON(t, log).Nodes[0].Starts; got != 24 {
+		t.Errorf("got %d starts, want 24", got)
+	}
+}
+
+func TestViews_LineWithoutTimestampHasOnlyALowerBound(t *testing.T) {
+	for _, last := range []string{
+		"panic: runtime error: index out of range [3] with length 3\n",
+		"[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n",
+	} {
+		log := zrokLine(0, "info", "[] -> GET /") + last
+		if _, out, _ := runZlog(t, log); !strings.Contains(out, "≥08:00:00") ||
+			!strings.Contains(out, "seen once, after 2 Apr 08:00:00") {
+			t.Errorf("want a lower bound:\n%s", out)
+		}
+		if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(unwrap(out), diagnosis.UntimedNote) {
+			t.Errorf("want a note on the time:\n%s", out)
+		}
+		log += zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
+		if _, out, _ := runZlog(t, log, "timeline"); strings.Contains(unwrap(out), "1h"+diagnosis.UntimedNote) {
+			t.Errorf("the next line has its own time:\n%s", out)
+		}
+	}
+}
+
 // A server that logs nothing while all is well has not been asleep.
 func TestViews_QuietApplicationHasRecovered(t *testing.T) {
 	const failure = "failed to check if service list update is available"

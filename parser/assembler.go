@@ -318,6 +318,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 			st.program.records = 0
 		}
 		st.at, st.silence = a.resolveTime(st, s.at, wrapperTime)
+		st.untimed = isBorrowed(st.at, s.at, wrapperTime)
 		a.fingerprint.add(st.at, head)
 		a.appendEmbeddedLines(st, rest, m)
 		a.limitMemory(st)

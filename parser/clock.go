@@ -70,6 +70,11 @@ func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 	return s
 }
 
+// isBorrowed reports whether the time at, which resolve returned for own and wrap, is that of an earlier record.
+func isBorrowed(at, own, wrap timestamp) bool {
+	return own.clock == event.ClockNone && wrap.clock == event.ClockNone && at.clock != event.ClockNone
+}
+
 // hasAbsoluteTime reports whether a record can be timed without counting seconds since midnight or startup: its own
 // timestamp is not of that kind, or its wrapper supplies the time wrap.
 func hasAbsoluteTime(own, wrap timestamp) bool {

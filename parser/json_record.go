@@ -67,6 +67,7 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrapperTime
 		return
 	}
 	a.fillJSONEvent(st, p, at, silence, m, torn)
+	a.ev.Untimed = isBorrowed(at, s.at, wrapperTime)
 	a.setProgram(&a.ev, st, learn)
 	if emit {
 		a.emit(&a.ev)
@@ -87,7 +88,7 @@ func (a *recordAssembler) fillJSONEvent(
 	}
 	ev.Line, ev.Lines, ev.Cut, ev.Torn, ev.Silence = m.line, m.lines, m.cutBytes, torn, silence
 	ev.Time, ev.Clock, ev.Text = at.time(), at.clock, a.eventText(trimNewline(p))
-	ev.Marks, ev.Marked = m.marks, m.marksComplete
+	ev.Marks, ev.Marked, ev.Untimed = m.marks, m.marksComplete, false
 	ev.Level, ev.Msg, ev.Func, ev.File, ev.Fields = event.LevelUnknown, "", "", "", a.fields[:0]
 	a.json.text = a.json.text[:0]
 	a.json.parseRecord(ev)

@@ -43,6 +43,7 @@ type stream struct {
 	inStacks      bool  // the dump's stack traces have started
 	remaining     int   // bytes that continuation lines may still add
 	at            timestamp
+	untimed       bool // at is the time of an earlier record
 	silence       time.Duration
 
 	partials []partialLine // split lines that are still missing fragments
@@ -146,6 +147,7 @@ func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	*ev = event.Event{
 		Source: source, Line: st.line, Lines: st.lines, Stream: st.name, Time: st.at.time(), Clock: st.at.clock,
 		Fields: ev.Fields[:0], Cut: st.cutBytes, Silence: st.silence, Marks: st.marks, Marked: st.marksComplete,
+		Untimed: st.untimed,
 	}
 	if reuseBuffers {
 		ev.Text = unsafeString(st.text)

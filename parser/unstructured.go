@@ -75,6 +75,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		Marked: m.marksComplete,
 		Loose:  true,
 
+		Untimed: isBorrowed(at, timestamp{}, wrapperTime),
 		Program: program,
 	}
 	a.emit(&a.ev)

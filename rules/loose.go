@@ -7,9 +7,8 @@ import (
 )
 
 // Output from a shell, a package script or systemd often names the cause, although it is not a log record; see
-// event.Event.Loose. But such text may also be someone's notes, which use the same words. So it never affects the
-// cluster history, and a signature matches it only if the message is long and stands alone rather than inside a
-// sentence:
+// event.Event.Loose. But such text may also be someone's notes, which use the same words. So a signature matches it
+// only if the message is long and stands alone rather than inside a sentence:
 //
 //	start.sh: line 24: source: /boot/zrok2-bootstrap.bash: is a directory        matches
 //	unable to create share (unable to load environment; did you 'zrok enable'?)  matches

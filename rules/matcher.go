@@ -22,7 +22,7 @@ type Matcher struct {
 	set        *Set
 	found      []multimatch.Hit
 	candidates []int
-	bugs       []textMatch
+	also       []textMatch
 	matches    []event.Match
 	out        []*event.Match
 	patterns   map[int]*messagePattern // by index, compiled on first use
@@ -136,7 +136,7 @@ func (m *Matcher) add(sig *Signature, wording int, e *event.Event, n int) int {
 // error chain than the text that explains the record best.
 const InnermostCapture = "innermost"
 
-// matchTexts adds the known bugs that e matches and the signature whose text explains it best. n is the number of
+// matchTexts adds the signature whose text explains e best, and those that match alongside it. n is the number of
 // matches so far, and the result is the new number.
 func (m *Matcher) matchTexts(e *event.Event, n int) int {
 	x := m.selectText(e)
@@ -153,9 +153,9 @@ func (m *Matcher) matchTexts(e *event.Event, n int) int {
 		n = m.add(sig, wording, e, n)
 		return true
 	}
-	for i := range x.bugs {
-		bug := &x.bugs[i]
-		if addOnce(bug.signature, -1-bug.index) && x.best.messagePattern != nil && x.wraps(&x.best, bug) {
+	for i := range x.also {
+		other := &x.also[i]
+		if addOnce(other.signature, -1-other.index) && x.best.messagePattern != nil && x.wraps(&x.best, other) {
 			m.matches[n-1].Captures = append(m.matches[n-1].Captures, event.Field{Key: InnermostCapture, Value: "true"})
 		}
 	}
@@ -252,7 +252,7 @@ func anyHolds(tests []Condition, e *event.Event) bool {
 func setLocation(m *event.Match, e *event.Event) {
 	m.Source, m.Stream = e.Source, e.Stream
 	m.Line, m.Time, m.Last, m.Clock, m.Level, m.Silence = e.Line, e.Time, e.Time, e.Clock, e.Level, e.Silence
-	m.Text, m.Count = clipRecord(e.Text), 1
+	m.Text, m.Count, m.Untimed = clipRecord(e.Text), 1, e.Untimed
 	m.Node, m.At, m.LastAt, m.Because, m.Seq = "", time.Time{}, time.Time{}, nil, 0
 }
 

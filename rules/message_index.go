@@ -150,12 +150,13 @@ type textSelector struct {
 	*event.Event
 	set  *Set
 	best textMatch // its pattern is nil if there is none yet
-	bugs []textMatch
+	// also holds the matches that do not compete with best: known bugs, and messages that only record an effect.
+	also []textMatch
 }
 
-// selectText returns the text that explains a record best, and the known bugs that the record matches.
+// selectText returns the text that explains a record best, and those that match alongside it.
 func (m *Matcher) selectText(e *event.Event) textSelector {
-	x := textSelector{Event: e, set: m.set, bugs: m.bugs[:0]}
+	x := textSelector{Event: e, set: m.set, also: m.also[:0]}
 	for _, st := range m.messagesIn(e.Msg) {
 		if m.set.canAppearIn(st.program, e.Program) {
 			x.consider(st, e.Msg, 0)
@@ -183,7 +184,7 @@ func (m *Matcher) selectText(e *event.Event) textSelector {
 			x.consider(m.pattern(h.Owner), "", -1)
 		}
 	}
-	m.bugs = x.bugs
+	m.also = x.also
 	return x
 }
 
@@ -224,9 +225,9 @@ func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 	if st.short && st.file != "" && s.File == "" && !strings.HasPrefix(value, st.parts[0]) {
 		return
 	}
-	switch {
-	case s.set.Signatures[st.signature].Bug != nil:
-		s.bugs = append(s.bugs, c)
+	switch sig := s.set.Signatures[st.signature]; {
+	case sig.Bug != nil, sig.Effect != "" && sig.Severity == diagnosis.Info:
+		s.also = append(s.also, c)
 	case s.best.messagePattern == nil || s.beats(&c, &s.best):
 		s.best = c
 	}

@@ -62,12 +62,13 @@ func leastInformative(rows []summary.EvidenceLine) int {
 // addQuotes adds the evidence of l in aligned columns after indent. parent is the key of the row that folds it.
 func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 	rows, d := c.quotesOf(l), l.finding
-	places, placeWidth, timeWidth := make([]string, len(rows)), 0, 0
+	places, times, placeWidth, timeWidth := make([]string, len(rows)), make([]string, len(rows)), 0, 0
 	for i, q := range rows {
 		if q.Source != "" && c.w >= minPlaceWidth {
 			places[i] = truncateLeft(c.m.formatLocation(q.Source, q.Line), c.w/4) + "  "
 		}
-		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(c.clock.At(q.Time)))
+		times[i] = q.Qualify(c.clock.At(q.Time))
+		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(times[i]))
 	}
 	context := strings.Join(append([]string{summary.Title(d), d.Summary, d.Cause}, d.Nodes...), " ")
 	heaviest, note, lines := -1, "", c.size.linesPerQuote
@@ -87,7 +88,7 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 		} else if q.Note != "" {
 			note = q.Note
 		}
-		lead := indent + fitWidth(places[i], placeWidth) + fitWidth(c.clock.At(q.Time), timeWidth) + "  "
+		lead := indent + fitWidth(places[i], placeWidth) + fitWidth(times[i], timeWidth) + "  "
 		u := answerItem{key: key, parent: parent, time: q.Time, source: q.Source, line: q.Line, ignorePattern: d.ID}
 		for _, text := range c.formatQuote(q, lead, context, lines) {
 			u.lines = append(u.lines, c.m.styles.dim.Render(lead)+text)

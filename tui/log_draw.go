@@ -213,6 +213,9 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 	if w < 100 { // the message matters more than the milliseconds
 		when = fitWidth(formatClockSeconds(e.Time), len("15:04:05"))
 	}
+	if e.Untimed {
+		when = fitWidth("", width(when))
+	}
 	left := when + sign
 	level, style := m.levelSymbol(e.Level.String())
 	if lanes := m.answer.lanes; len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {

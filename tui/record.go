@@ -73,6 +73,9 @@ func (m *Model) recordDetailLines(e *event.Event, w int) []string {
 	plain := m.styles.plain.Render
 	level := m.styles.level(e.Level).Render(levelName(e.Level))
 	head := formatTimestamp(e.Time) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
+	if e.Untimed {
+		head = "after " + head
+	}
 	s.lines = append(s.lines, " "+head)
 	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
 	for _, f := range e.Fields {

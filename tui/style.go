@@ -171,7 +171,7 @@ func (m *Model) toASCII(s string) string {
 }
 
 var asciiReplacer = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v",
-	"↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".", "✔", "+", "✘", "X", "×", "x", "≥", ">=", "’", "'")
+	"↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".", "✔", "+", "✘", "X", "×", "x", "≥", ">", "’", "'")
 
 // nodeColors are the ANSI colors that are legible on light and dark backgrounds and do not signal a problem.
 var nodeColors = []string{"6", "5", "4", "2"}

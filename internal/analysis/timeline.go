@@ -137,6 +137,9 @@ func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 		if i := slices.IndexFunc(d.Evidence,
 			func(v diagnosis.Evidence) bool { return v.Time.Equal(oc.From.Time) }); i >= 0 {
 			e.Source, e.Line = d.Evidence[i].Source, d.Evidence[i].Line
+			if d.Evidence[i].Untimed {
+				e.What += diagnosis.UntimedNote
+			}
 		}
 		events = append(events, e)
 		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
@@ -145,7 +148,7 @@ func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 				end = "Last failure of this occurrence: "
 			}
 			events = append(events, diagnosis.Moment{
-				Time: oc.Until, Node: e.Node, What: end + e.What, Count: 1, Kind: diagnosis.IncidentResolved,
+				Time: oc.Until, Node: e.Node, What: end + d.TitleOf(&oc), Count: 1, Kind: diagnosis.IncidentResolved,
 			})
 		}
 	}

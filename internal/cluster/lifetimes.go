@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strconv"
 	"time"
 
@@ -53,12 +54,14 @@ func (n *Node) findLifetimes() {
 }
 
 // isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
-// ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely.
+// ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely, and
+// come after the lines of a process that is still starting or has failed to.
 func (l *ProcessLifetime) isSupersededBy(m *event.Match) bool {
 	last := l.lastStartupLine
-	repeats := m.Effect == effect.RouterStarting && last != nil && last.Signature == m.Signature &&
-		last.Wording == m.Wording && m.At.Sub(last.LastAt) > maxStartupPause
-	return (l.Start != nil || l.Exit != "" || repeats) && !l.isDuplicateStartup(m)
+	startsOver := l.isRouterOrClient() &&
+		(m.Effect == effect.Starting || m.Effect == effect.StartFailed ||
+			last.Signature == m.Signature && last.Wording == m.Wording && m.At.Sub(last.LastAt) > maxStartupPause)
+	return (l.Start != nil || l.Exit != "" || startsOver) && !l.isDuplicateStartup(m)
 }
 
 // endBefore completes the lifetime, given the first line of the next process.
@@ -71,10 +74,17 @@ func (l *ProcessLifetime) endBefore(next *event.Match) {
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
 		l.To = event.Later(l.To, next.At.Add(-next.Silence))
-	} else if next.Effect == effect.RouterStarting && l.Exit == ExitSilent { // few of its lines match anything
-		l.To = next.At
+	} else if l.Exit == ExitSilent && (next.Effect == effect.RouterStarting || l.isRouterOrClient()) {
+		l.To = next.At // few of its lines match anything
 	}
 }
+
+func (l *ProcessLifetime) isRouterOrClient() bool {
+	return l.lastStartupLine != nil && l.lastStartupLine.Effect == effect.RouterStarting
+}
+
+// isFailedStart reports whether the process has no event other than its failure to start.
+func (l *ProcessLifetime) isFailedStart() bool { return l.Failed && l.Start == nil }
 
 func (l *ProcessLifetime) endsAfterSnapshot() bool {
 	return l.lastSnapshot != nil && l.To.Sub(l.lastSnapshot.At) < maxSnapshotExitDelay
@@ -115,7 +125,8 @@ func (l *ProcessLifetime) noteStartupOrExit(m *event.Match) {
 // happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
 func (l *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
 	f := l.lastStartupLine
-	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text && m.Time.Nanosecond() != 0
+	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text &&
+		m.Time.Nanosecond() != 0 && !m.Untimed
 }
 
 // extendLifetimesToEntries extends each process lifetime to cover the Raft log entries that the process applied, which
@@ -144,6 +155,17 @@ func (n *Node) lifetimeAt(t time.Time) *ProcessLifetime {
 		}
 	}
 	return at
+}
+
+// isFirstLine reports whether m is the first line of one of the node's processes.
+func (n *Node) isFirstLine(m *event.Match) bool {
+	i := sort.Search(len(n.Lifetimes), func(i int) bool { return !n.Lifetimes[i].From.Before(m.At) })
+	for ; i < len(n.Lifetimes) && n.Lifetimes[i].From.Equal(m.At); i++ {
+		if n.Lifetimes[i].firstLine == m {
+			return true
+		}
+	}
+	return false
 }
 
 // ranThroughout reports whether one process of the node is known to have run for the whole period.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -30,7 +31,7 @@ func (hist *History) collectMoments() []*moment {
 	for _, n := range hist.Nodes {
 		runs := hist.estimateLifetimes(n)
 		for i := range runs {
-			if isFailedStart(n, runs, i) {
+			if runs[i].isFailedStart() {
 				l.addFailedStart(n, runs, i)
 				continue
 			}
@@ -50,28 +51,27 @@ func (hist *History) collectMoments() []*moment {
 	return l
 }
 
-// isFailedStart reports whether the node's i-th process has no event other than its failure to start.
-func isFailedStart(n *Node, runs []estimatedLifetime, i int) bool {
-	r := runs[i]
-	return r.Failed && r.Start == nil && (r.firstLine == nil || i == 0 || isController(n))
-}
-
-// lastToRun returns the last of some processes that did not fail to start, or the first if all did.
-func lastToRun(n *Node, runs []estimatedLifetime) estimatedLifetime {
+// lastToRun returns the index of the last of some processes that did not fail to start, or 0 if all did.
+func lastToRun(runs []estimatedLifetime) int {
 	i := len(runs) - 1
-	for i > 0 && isFailedStart(n, runs, i) {
+	for i > 0 && runs[i].isFailedStart() {
 		i--
 	}
-	return runs[i]
+	return i
 }
 
 // addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
 func (l *momentList) addFailedStart(n *Node, runs []estimatedLifetime, i int) {
-	if i > 0 && isFailedStart(n, runs, i-1) && runs[i].From.Sub(runs[i-1].To) <= event.Related {
-		(*l)[len(*l)-1].Count++
+	if i > 0 && runs[i-1].isFailedStart() && runs[i].From.Sub(runs[i-1].To) <= event.Related {
+		(*l)[len(*l)-1].Count += runs[i].End.Count
 		return
 	}
-	l.add(alarming, runs[i].From, n.Name, "failed to start", runs[i].End).Kind = diagnosis.ProcessExited
+	r, what := runs[i], "failed to start"
+	if cmp.Or(r.firstLine, r.End).Untimed {
+		what += diagnosis.UntimedNote
+	}
+	m := l.add(alarming, r.From, n.Name, what, r.End)
+	m.Kind, m.Count = diagnosis.ProcessExited, r.End.Count
 }
 
 // addStart adds the start of the node's i-th process, if the log shows it.
@@ -88,15 +88,19 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 		if runs[i-1].Exit == ExitClean {
 			weight = routine
 		}
-		previous := lastToRun(n, runs[:i])
+		previous := runs[lastToRun(runs[:i])]
 		if downtime := r.From.Sub(previous.To); downtime > 0 && !previous.exitUnknown && previous.Exit != ExitInGap {
 			what += " after " + formatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.firstLine != nil && i > 0 && !isController(n):
 		what := "restarted"
-		if previous := lastToRun(n, runs[:i]); previous.Exit != ExitSilent { // otherwise its exit has no time
-			what += " after " + formatParsableDuration(r.From.Sub(previous.To))
+		last := lastToRun(runs[:i])
+		if runs[last].Exit == ExitSilent { // its exit has no time, but the next process may have failed to start
+			last++
+		}
+		if last < i {
+			what += " after " + formatParsableDuration(r.From.Sub(runs[last].To))
 		}
 		l.add(routine, r.From, n.Name, what, r.firstLine).Kind = diagnosis.ProcessStarted
 	case r.firstLine != nil && !isController(n):
@@ -120,6 +124,8 @@ func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	what := exitDescriptions[r.Exit]
 	if r.exitUnknown {
 		what = "stopped logging, and later exited without logging a shutdown"
+	} else if r.End != nil && r.End.Untimed && r.To.Equal(r.End.At) {
+		what += diagnosis.UntimedNote
 	}
 	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }

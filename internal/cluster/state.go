@@ -166,8 +166,8 @@ func (n *Node) roleAfter(m *event.Match, current string, at time.Time) (role, wh
 	switch m.Effect {
 	case effect.Started:
 		return "starting", "started at " + timeSeenFrom(m.At, at)
-	case effect.RouterStarting:
-		if !n.hasController {
+	case effect.Starting, effect.RouterStarting:
+		if !n.hasController && n.isFirstLine(m) {
 			return "running", "started at " + timeSeenFrom(m.At, at)
 		}
 	case effect.RouterStopping:
@@ -226,7 +226,7 @@ func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, a
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
 		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeSeenFrom(next.From, at)
-		if isFailedStart(n, runs, i) {
+		if next.isFailedStart() {
 			st.Why = exitDescriptions[r.Exit] + "; failed to start again at " + timeSeenFrom(next.From, at)
 		}
 		if r.exitUnknown {

@@ -34,7 +34,9 @@ func (hist *History) View() View {
 	for _, n := range hist.Nodes {
 		starts := 0
 		for _, r := range n.Lifetimes {
-			if r.Start != nil || r.Failed || !n.hasController && r.firstLine != nil {
+			if r.Failed {
+				starts += r.End.Count
+			} else if r.Start != nil || !n.hasController && r.firstLine != nil {
 				starts++
 			}
 		}

@@ -95,6 +95,9 @@ type Moment struct {
 	Kind MomentKind `json:"kind,omitempty"`
 }
 
+// UntimedNote ends the description of a Moment whose line has no timestamp.
+const UntimedNote = " (time of the previous line)"
+
 // Source holds the statistics of one input. Lines = Events + Continuation + Blank + Unparsed, where a multi-line record
 // counts as one event plus continuation lines.
 type Source struct {
@@ -373,9 +376,19 @@ type Evidence struct {
 	// the words of Text that name the error, which a shortened quote must keep
 	Phrase string `json:"phrase,omitempty"`
 	Key    bool   `json:"key,omitempty"` // shows the cause or the recovery, rather than a symptom
+	// Untimed means that the line has no timestamp. Time is that of the line before it, and only a lower bound.
+	Untimed bool `json:"untimed,omitempty"`
 	// Message is the same for lines of one signature that come from one log statement and name the same entities.
 	// It is 0 if Count includes other messages.
 	Message uint64 `json:"-"`
+}
+
+// Qualify returns at, the formatted time of e, marked as a lower bound if the line has no timestamp.
+func (e *Evidence) Qualify(at string) string {
+	if e.Untimed {
+		return "≥" + at
+	}
+	return at
 }
 
 // Signature summarizes the log lines that matched one signature rule.

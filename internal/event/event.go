@@ -44,6 +44,8 @@ type Event struct {
 	// enough to report (see parser.Options).
 	Silence time.Duration
 	Torn    bool // the record is incomplete: it is malformed and on the first or last line of its source
+	// Untimed reports that the line has no timestamp, so that Time is the previous record's and only a lower bound.
+	Untimed bool
 	// Marks holds the ID of each Mark that the prefilter found in the raw line, in any order. It is meaningful only if
 	// Marked is set.
 	Marks  []int
@@ -51,8 +53,8 @@ type Event struct {
 	Cut    int // number of bytes dropped because they exceeded the size limit
 
 	// Loose reports that the event is unstructured text rather than a log record, such as output from a shell, a
-	// package script or systemd. Text and Msg hold its lines. It has no level, and it has a time only if its wrapper
-	// does.
+	// package script or systemd. Text and Msg hold its lines. It has no level, and it has a time of its own only if
+	// its wrapper does.
 	Loose bool
 
 	// Program is the OpenZiti component that wrote the record, such as controller, router or tunnel. It is empty if

@@ -22,6 +22,7 @@ type Match struct {
 	At        time.Time // Time corrected for the node's estimated clock offset; set with Node
 	Clock     TimestampKind
 	Level     Level
+	Untimed   bool `json:",omitempty"` // see Event.Untimed
 	Text      string
 	Silence   time.Duration
 	Count     int       // number of consecutive occurrences, at least 1

@@ -210,9 +210,8 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			for _, l := range about.Evidence {
 				if l.Source != "" {
 					f.quoted[lineKey(l.Source, l.Line)] = i == 0 // only the first is sure to fit
-					fmt.Fprintf(&lines, "%s %s%s %s\n", f.cite.location(l.Source, l.Line), f.cite.clock.At(l.Time),
-						countSuffix(l.Count),
-						briefMessage(l.Text))
+					fmt.Fprintf(&lines, "%s %s%s %s\n", f.cite.location(l.Source, l.Line),
+						l.Qualify(f.cite.clock.At(l.Time)), countSuffix(l.Count), briefMessage(l.Text))
 				}
 			}
 			if lines.Len() > 0 {

@@ -261,7 +261,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		for j, e := range evidence {
 			pe := pageEvidence{
 				Evidence: e, Text: cmp.Or(ReadableMessage(e.Text), e.Label), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
-				At: pl.location(e.Source, e.Line), Clock: pl.time(e.Time),
+				At: pl.location(e.Source, e.Line), Clock: e.Qualify(pl.time(e.Time)),
 			}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})

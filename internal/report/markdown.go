@@ -160,7 +160,8 @@ func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 		if l.Source != "" {
 			at = m.cite.location(l.Source, l.Line)
 		}
-		m.printf("| %s | %s | %s |\n", escapeCell(at), escapeCell(a.Clock.At(l.Time)), escapeCell(m.cite.quote(&l)))
+		m.printf("| %s | %s | %s |\n", escapeCell(at), escapeCell(l.Qualify(a.Clock.At(l.Time))),
+			escapeCell(m.cite.quote(&l)))
 	}
 	for _, u := range a.Unrecognized[:min(len(a.Unrecognized), mdMaxUnrecognized)] {
 		m.printf("| %s | %s | %s ×%s |\n",
@@ -293,7 +294,7 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis) {
 	if len(d.Evidence) > 0 {
 		m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
 			for _, e := range d.Evidence[:min(len(d.Evidence), mdMaxEvidence)] {
-				m.printf("%s %s, %s", escapeMarkdown(m.cite.time(e.Time)), escapeMarkdown(e.Node),
+				m.printf("%s %s, %s", escapeMarkdown(e.Qualify(m.cite.time(e.Time))), escapeMarkdown(e.Node),
 					escapeMarkdown(m.cite.location(e.Source, e.Line)))
 				if e.Count > 1 {
 					m.printf(" ×%s", textutil.Thousands(e.Count))

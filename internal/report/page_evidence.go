@@ -31,7 +31,7 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 	}
 	for i := range a.Evidence {
 		l := &a.Evidence[i]
-		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: a.Clock.At(l.Time), Before: l.Description}
+		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: l.Qualify(a.Clock.At(l.Time)), Before: l.Description}
 		if l.Source != "" {
 			row.At, row.To = pl.location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
 			row.Note, row.Count, row.Before = l.Note, l.Count, shortQuote(l, a.Headline+" "+a.Explanation)

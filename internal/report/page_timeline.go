@@ -155,7 +155,7 @@ func storyChart(r *diagnosis.Result, a *summary.Answer, s *story) chartSpec {
 		if e.Source != "" && !e.Time.IsZero() {
 			spec.evidence = append(spec.evidence, chartEvidence{
 				node: e.Node, ref: fmt.Sprintf("p%d", i+1), time: e.Time.Time,
-				tip: a.Clock.At(e.Time) + " " + textutil.Clip(ReadableMessage(e.Text), 160),
+				tip: e.Qualify(a.Clock.At(e.Time)) + " " + textutil.Clip(ReadableMessage(e.Text), 160),
 			})
 		}
 	}

@@ -62,9 +62,13 @@ func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *citationFormatt
 	s.steps = append(s.steps, storyStep{Phase: phaseStart, What: "The incident began", time: from})
 	s.addEvents(r, cite, phaseDuring, from, until)
 	if s.span.Status == diagnosis.Resolved {
-		s.steps = append(s.steps, storyStep{
-			Phase: phaseRecovery, What: "Resolved after " + textutil.Duration(until.Sub(from)), time: until,
-		})
+		what := "Resolved after "
+		isSignature := slices.ContainsFunc(r.Signatures, func(sig diagnosis.Signature) bool { return sig.ID == d.ID })
+		if isSignature && until.Equal(s.span.Last.Time) { // no line shows a recovery
+			what = "Last failure, after "
+		}
+		s.steps = append(s.steps,
+			storyStep{Phase: phaseRecovery, What: what + textutil.Duration(until.Sub(from)), time: until})
 		s.addEvents(r, cite, phaseAfter, until, until.Add(followingEventWindow))
 	}
 	for i := range s.steps {

@@ -61,6 +61,6 @@ func (tw *termWriter) flush(w io.Writer, o TextOptions) error {
 }
 
 // asciiReplacer replaces zlog's symbols with ASCII characters of the same width.
-var asciiReplacer = strings.NewReplacer("✔", "+", "✘", "x", "●", "o", "·", "-", "×", "x", "…", "~",
+var asciiReplacer = strings.NewReplacer("✔", "+", "✘", "x", "●", "o", "·", "-", "×", "x", "≥", ">", "…", "~",
 	"→", ">", "←", "<", "–", "-",
 	"’", "'", "“", `"`, "”", `"`, "│", "|")

@@ -83,8 +83,8 @@ func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 
 func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 	row := evidenceRow{
-		place: t.cite.location(e.Source, e.Line), time: at, message: parseMessage(e.Text), count: e.Count,
-		phrase: e.Phrase, note: e.Note,
+		place: t.cite.location(e.Source, e.Line), time: e.Qualify(at), message: parseMessage(e.Text),
+		count: e.Count, phrase: e.Phrase, note: e.Note,
 	}
 	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
 	if slices.ContainsFunc(t.r.Nodes, sharesSource) {

@@ -3,7 +3,7 @@ version: 1
 
 diagnoses:
   - id: router-restarted
-    title: Router or tunneler restarted cleanly
+    title: Router or client restarted cleanly
     program: any
     kind: transient
     severity: info

@@ -10,6 +10,7 @@ operations:
   - {name: start a router, layer: process, failure: cannot start, success: [router-reached-controller]}
   - {name: start a tunneler, layer: process, failure: cannot start, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: start zrok, layer: process, failure: cannot start, success: [zrok-started]}
+  - {name: look up a reserved zrok share, layer: process, failure: cannot find its reserved share, success: [zrok-starting]}
   - {name: run a router, layer: process, failure: failed while running, success: [router-reached-controller]}
   - {name: run a tunneler, layer: process, failure: failed while running, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: run a router's tunneler, layer: process, failure: cannot run its built-in tunneler, success: [host-registered]}
@@ -79,5 +80,5 @@ operations:
   - {name: set up interception, layer: process, failure: cannot set up interception}
   - {name: resolve DNS names, layer: dial, failure: cannot resolve DNS names}
   - {name: receive load balancer traffic, layer: dial, failure: cannot receive load balancer traffic}
-  - {name: share with zrok, layer: dial, failure: cannot serve a zrok share}
+  - {name: share with zrok, layer: dial, failure: cannot serve a zrok share, success: [zrok-started]}
   - {name: handle an SDK event, layer: dial, failure: cannot handle an SDK event}

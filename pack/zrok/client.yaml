@@ -172,6 +172,47 @@ signatures:
         - '{"level":"error","msg":"An error occurred (open /dev/tty: no such device or address)"}'
         - '{"level":"error","msg":"An error occurred (could not open a new TTY: open /dev/tty: no such file or directory)"}'
 
+  - id: zrok-starting
+    title: zrok began to start a reserved share
+    category: process
+    severity: info
+    program: zrok
+    when:
+      - {msg: {prefix: "sharing target: '"}} # zrok/cmd/zrok/shareReserved.go, until 1.1.11
+    effect: starting
+    meaning: This is the first line that `zrok share reserved` logs.
+    samples:
+      match: ['{"level":"info","msg":"sharing target: ''http://127.0.0.1:3000''","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"using existing backend target: http://127.0.0.1:3000","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: zrok-start-failed
+    title: zrok exited before its share was ready
+    category: process
+    severity: info
+    program: zrok
+    texts: # zrok/tui/error.go exits after it prints the label
+      - '[ERROR]: unable to create share'
+    effect: start-failed
+    meaning: The error in parentheses is the reason.
+    samples:
+      match: ['{"level":"error","msg":"[ERROR]: unable to create share (invalid backend mode)"}']
+
+  - id: zrok-stopping
+    title: zrok share was shutting down
+    category: process
+    severity: info
+    program: zrok
+    when: # zrok/cmd/zrok2/sharePublic.go and sharePrivate.go; a shutdown without an error is logged at debug level
+      - {func: {prefix: 'main.(*share'}, msg: {prefix: "error shutting down '"}}
+      - {func: {prefix: 'main.(*share'}, msg: {prefix: "shutting down '"}}
+    effect: router-stopping
+    meaning: zrok deletes its share and exits.
+    samples:
+      match:
+        - '{"func":"main.(*sharePublicCommand).shutdown","level":"error","msg":"error shutting down ''demo'': EOF","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"func":"main.(*sharePublicCommand).shutdown","level":"debug","msg":"shutting down ''demo''","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"func":"main.(*sharePublicCommand).shutdown","level":"debug","msg":"shutdown complete","time":"2026-04-02T08:00:00.000Z"}']
+
   - id: zrok-started
     title: zrok share or access started
     category: process
@@ -285,6 +326,30 @@ signatures:
         command: zrok2 status; zrok2 overview
         run-on: the zrok host
         if: {not-text: ['[401]', Unauthorized]}
+
+  - id: zrok-reserved-share-missing
+    title: 'zrok exited: the reserved share does not exist'
+    category: commands
+    layer: process
+    severity: error
+    program: zrok
+    operation: look up a reserved zrok share
+    effect: start-failed
+    texts:
+      - 'unable to retrieve reserved share ([GET /detail/share/{shareToken}][404] getShareDetailNotFound' # zrok/cmd/zrok/shareReserved.go, until 1.1.11
+    meaning: The zrok controller has no share with the token that was given to `zrok share reserved`.
+    causes:
+      - cause: The token is mistyped, or the share was released.
+        check: run `zrok overview`.
+      - cause: The share belongs to another account.
+    steps:
+      - do: List the account's shares, and compare their tokens with the one in the command.
+        command: zrok overview
+        run-on: the zrok host
+      - do: If the share is not listed, reserve it again with `zrok reserve`.
+        run-on: the zrok host
+    samples:
+      match: ['{"level":"error","msg":"unable to retrieve reserved share ([GET /detail/share/{shareToken}][404] getShareDetailNotFound)"}']
 
   - id: zrok-share-without-frontend
     title: 'zrok share creation failed: frontend or account not found'

@@ -29,6 +29,8 @@ type File struct {
 	sourceLines []uint32
 	reversed    bool  // sourceLines is descending; see RenumberReversed
 	lastTime    int64 // timestamp of the last record
+
+	untimed map[uint32]bool // by line: see event.Event.Untimed, for which a record has no room
 }
 
 // Open adds the log file at path to the index. The parser must read it through Reader, which records line offsets.
@@ -157,6 +159,12 @@ func (f *File) Add(e *event.Event, before int) {
 		r.at = e.Time.UnixMilli()
 	}
 	f.lastTime = r.at
+	if e.Untimed {
+		if f.untimed == nil {
+			f.untimed = map[uint32]bool{}
+		}
+		f.untimed[r.line] = true
+	}
 	if f.count%chunkSize == 0 {
 		c := &chunk{file: f, first: f.count, latest: noTime}
 		f.chunks = append(f.chunks, uint32(len(x.chunks)))

@@ -137,6 +137,7 @@ func (idx *Index) head(id uint32) event.Event {
 	if r.at != noTime {
 		e.Time, e.Clock = time.UnixMilli(r.at).UTC(), event.ClockLocal
 	}
+	e.Untimed = f.untimed[r.line]
 	return e
 }
 

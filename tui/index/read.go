@@ -78,6 +78,7 @@ func (f *File) loadEvents(ids []uint32, positions []int, out []event.Event) {
 			e = h
 		default:
 			e.Source, e.Line, e.Lines, e.Time, e.Clock = h.Source, h.Line, h.Lines, h.Time, h.Clock
+			e.Untimed = h.Untimed
 			if h.Stream != "" {
 				e.Stream = h.Stream
 			}

@@ -33,6 +33,7 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	d.Error, d.Role = f.Error, cmp.Or(c.Role, diagnosis.RootCause)
 	d.Evidence = []diagnosis.Evidence{{
 		Source: g.Source, Line: g.Line, Time: g.First, Node: g.Node, Text: g.Text, Count: g.Count, Last: g.Last,
+		Untimed: g.Untimed,
 	}}
 	var sentences []string
 	if operation := strings.TrimSuffix(f.Operation, "."); operation != "" && operation != "An error occurred" {

@@ -180,6 +180,8 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return join(" · ", "resolved", until(d.Until))
 	case from == "+0s" && until(d.Last) == from && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
 		return "seen at startup"
+	case d.SeenOnce() && d.Evidence[0].Untimed:
+		return "seen once, after " + from
 	case d.SeenOnce():
 		return join(", ", "seen once", from)
 	case from == "" && d.Count > 1:
