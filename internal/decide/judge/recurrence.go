@@ -135,7 +135,7 @@ func (j *retryJudge) findPersistent(episodes []episode, recovery recoveryFunc) (
 		if all := mergeEpisodes(episodes[:n]); n >= minPersistentEpisodes && all.last.Sub(all.from) > j.limit {
 			if recovered && !success.Before(all.last) {
 				all.until, all.end = success, bySuccess
-				if j.atHost && success.Sub(all.last) > backoffGap { // the server came back at an unknown time
+				if j.atHost && success.Sub(all.last) > event.Settled { // the server came back at an unknown time
 					all.until = all.last
 				}
 			}
