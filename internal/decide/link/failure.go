@@ -122,19 +122,22 @@ func (n *network) failures(c *finding.Candidate) []*finding.Failure {
 }
 
 // dropStrayLines removes the first few lines of a failure if they precede its steady retries by a long time, and
-// reports whether it did.
+// reports whether it did. Several attempts in a row are not stray: they are retries, too.
 func dropStrayLines(f *finding.Failure) bool {
-	const minGaps, strayShare, strayGap = 8, 5, 10
+	const minGaps, strayShare, strayGap, maxStrayAttempts = 8, 5, 10, 3
 	var gaps []time.Duration
+	mayDrop := 0
 	for i := 1; i < len(f.Lines); i++ {
 		if gap := f.Lines[i].At.Sub(f.Lines[i-1].LastAt); gap > event.Simultaneous {
-			gaps = append(gaps, gap)
+			if gaps = append(gaps, gap); len(gaps) <= maxStrayAttempts {
+				mayDrop = i
+			}
 		}
 	}
 	if slices.Sort(gaps); len(gaps) < minGaps {
 		return false
 	}
-	for i := len(f.Lines) / strayShare; i > 0; i-- {
+	for i := min(mayDrop, len(f.Lines)/strayShare); i > 0; i-- {
 		first := f.Lines[i].At
 		if first.Sub(f.Lines[i-1].LastAt) > max(lag, strayGap*gaps[len(gaps)/2]) && first.After(f.Start) {
 			f.Start, f.Lines = first, f.Lines[i:]

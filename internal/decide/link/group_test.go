@@ -152,15 +152,19 @@ func TestNewGroup_LateFailureDoesNotLead(t *testing.T) {
 }
 
 func TestDropStrayLines(t *testing.T) {
-	for first, want := range map[int]string{0: "60", 55: "55"} {
-		f := parseFailures(fmt.Sprintf("a edge %d-80 t1>r1", first))[0]
+	for _, tc := range []struct {
+		first, attempts int // before the steady retries from minute 60
+		want            string
+	}{{0, 1, "60"}, {0, 3, "60"}, {55, 1, "55"}, {0, 5, "0"}} {
+		f := parseFailures(fmt.Sprintf("a edge %d-90 t1>r1", tc.first))[0]
 		f.Lines[0].LastAt = f.Start
-		for m := 60; m <= 80; m++ {
-			at := minute(strconv.Itoa(m))
-			f.Lines = append(f.Lines, &event.Match{At: at, LastAt: at})
+		for m := tc.first + 1; m <= 90; m++ {
+			if at := minute(strconv.Itoa(m)); m < tc.first+tc.attempts || m >= 60 {
+				f.Lines = append(f.Lines, &event.Match{At: at, LastAt: at})
+			}
 		}
-		if dropStrayLines(f); !f.Start.Equal(minute(want)) {
-			t.Errorf("first line at minute %d: starts at %v, want minute %s", first, f.Start, want)
+		if dropStrayLines(f); !f.Start.Equal(minute(tc.want)) {
+			t.Errorf("%+v: starts at %v", tc, f.Start)
 		}
 	}
 }
