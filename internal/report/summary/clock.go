@@ -164,6 +164,12 @@ func startOf(d *diagnosis.Diagnosis) diagnosis.Time {
 	return d.From
 }
 
+// startsUntimed reports whether the start of d is only a lower bound, because its first line has no timestamp.
+func startsUntimed(d *diagnosis.Diagnosis) bool {
+	i := slices.IndexFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Time.Equal(startOf(d).Time) })
+	return i >= 0 && d.Evidence[i].Untimed
+}
+
 // When describes the status and time of d, such as "ongoing since 22 Nov 19:32:20".
 func (c Clock) When(d *diagnosis.Diagnosis) string {
 	start := startOf(d)
@@ -176,11 +182,13 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 			len(d.Occurrences))
 	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1:
 		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
+	case d.Status == diagnosis.Resolved && startsUntimed(d) && until(d.Until) != from:
+		return "resolved · between " + strings.Replace(until(d.Until), " to ", " and ", 1)
 	case d.Status == diagnosis.Resolved:
 		return join(" · ", "resolved", until(d.Until))
 	case from == "+0s" && until(d.Last) == from && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
 		return "seen at startup"
-	case d.SeenOnce() && d.Evidence[0].Untimed:
+	case d.SeenOnce() && startsUntimed(d):
 		return "seen once, after " + from
 	case d.SeenOnce():
 		return join(", ", "seen once", from)

@@ -225,7 +225,11 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		} else if n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
 		} else if d.Status == diagnosis.Resolved && d.Headline == "" && d.Until.After(startOf(d).Time) {
-			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
+			lasted := "lasted "
+			if startsUntimed(d) {
+				lasted += "up to "
+			}
+			details = append(details, lasted+textutil.Duration(d.Until.Sub(startOf(d).Time)))
 		}
 		if row.Status == StatusResolved && row.Title != d.Headline { // a headline has its own tense
 			row.Title = textutil.PastTense(row.Title)
