@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -117,8 +118,8 @@ func (m *Model) describeOccurrence(in *incident, o diagnosis.Occurrence) string 
 	if n := len(in.chain(during(in.Finding, o)).descendants()); n > 0 {
 		parts = append(parts, plural(n, "effect"))
 	}
-	if errors, ok := strings.CutPrefix(o.Title, in.Finding.SharedTitle+": "); ok {
-		parts = append(parts, errors)
+	if errors, ok := strings.CutPrefix(o.Title, in.Finding.SharedTitle+": "); ok || in.Finding.FaultsDiffer {
+		parts = append(parts, cmp.Or(errors, in.Finding.Title))
 	}
 	return strings.Join(parts, " · ")
 }

@@ -50,7 +50,10 @@ network:
     - {kind: router, hint: 'link closed', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'closing control channel', pattern: '\bchannelId\W{1,3}(?P<id>\w[\w.-]*)[\]" ,]'}
     - {kind: router, hint: "can't route", pattern: 'route from \S+ -> (?P<id>[\w.-]+)'}
-    - {kind: router, hint: 'router=', pattern: '\brouter=\[?(?P<name>\w[\w.-]*)(?:[\] ]|$)'}
+    # The Go SDK's field, in each log format. A name may contain spaces.
+    - {kind: router, hint: 'router=', pattern: '\brouter=(?P<name>\w[\w.-]*)(?: |$)'}
+    - {kind: router, hint: 'router=', pattern: '\brouter=["\[](?P<name>\w[^"\]]*)["\]]'}
+    - {kind: router, hint: '"router":"', pattern: 'openziti/sdk-golang.*"router":"(?P<name>\w[^"]*)"'}
 
     - {kind: service, hint: 'hosted_service[', pattern: 'hosted_service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: ' service[', pattern: '(?:[^r]|[^o]r) service\[(?P<name>[^\]]+)\]'}
@@ -142,8 +145,8 @@ network:
       headline: DNS resolution fails on {subject}
       resolved-headline: 'DNS resolution failed on {subject} for {duration}'
       summary: >-
-        {place} could not look up {others} ({error}). This points to the DNS server in use there, rather than to a
-        missing record.
+        {place} could not look up the hostnames of {others}. This points to the DNS server in use there, rather than to
+        a missing record.
       steps:
         - do: Check the configured DNS servers, and query them.
           command: '@show-resolvers; @resolve {host|the hostname of a controller}'

@@ -14,16 +14,12 @@ import (
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
 // replaces that of the lead, which is about one of the connections.
 func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) bool {
-	fault := c.Incident.Fault
-	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
-		return false
-	}
-	text, values := c.Scope.Rules.FaultText(fault.ID), faultValues(c)
-	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
-	headline := fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value)
+	headline, value := faultHeadline(c)
 	if headline == "" {
 		return false
 	}
+	fault := c.Incident.Fault
+	text := c.Scope.Rules.FaultText(fault.ID)
 	summary, steps := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary), text.Steps.Get()
 	if d.Headline = headline; fault.Reason != nil && summary == "" {
 		if summary, steps = fault.Reason.Meaning.Get(), fault.Reason.Steps.Get(); c.Kind == finding.Signature {
@@ -43,6 +39,18 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	}
 	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
 	return true
+}
+
+// faultHeadline returns the headline of the fault behind the incident of c, or "" if there is none, and the values for
+// the rest of its text.
+func faultHeadline(c *finding.Candidate) (string, rules.ValueFunc) {
+	fault := c.Incident.Fault
+	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
+		return "", nil
+	}
+	text, values := c.Scope.Rules.FaultText(fault.ID), faultValues(c)
+	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
+	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value), value
 }
 
 // failingAt returns some dials with their path ending at the first of the nodes that are at fault. A host that has run
@@ -68,6 +76,9 @@ func faultValues(c *finding.Candidate) map[string]string {
 	}
 	if len(c.Scope.Nodes) == 1 && (fault.Reason == nil || fault.Reason.Owner == "self") { // its name is that of a file
 		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))
+		if c.Scope.Nodes[0].Kind == diagnosis.Client { // the inventory counts it as a tunneler
+			values["subject"] = "the client"
+		}
 		values["place"] = values["subject"]
 	}
 	if place := fault.Place.Sorted(); len(place) == 1 && place[0].Host != "" && !place[0].Logged &&

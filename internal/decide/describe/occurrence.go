@@ -38,6 +38,27 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	}
 }
 
+// titleOccurrencesByFault gives each occurrence the headline of its own fault, and notes whether the faults differ.
+func titleOccurrencesByFault(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	if len(c.Led) < 2 || !slices.ContainsFunc(c.Led, func(inc *finding.Incident) bool { return inc.Fault != nil }) {
+		return
+	}
+	d.Occurrences = slices.Clone(d.Occurrences)
+	for _, inc := range c.Led {
+		d.FaultsDiffer = d.FaultsDiffer || !inc.Fault.Equal(c.Incident.Fault)
+		other := *c
+		other.Incident, other.Status = inc, inc.Status
+		o := &d.Occurrences[occurrenceOf(d.Occurrences, &event.Match{At: inc.From.Time})]
+		if o.From.Equal(inc.From.Time) && o.Until.Equal(inc.Until.Time) {
+			headline, _ := faultHeadline(&other)
+			o.Title = cmp.Or(headline, o.Title)
+		}
+	}
+	if !d.FaultsDiffer {
+		d.SharedTitle = "" // the fault is true of all, whatever their errors
+	}
+}
+
 // occurrenceOf returns the index of the last occurrence that starts no later than m, or 0 if there is none.
 func occurrenceOf(all []diagnosis.Occurrence, m *event.Match) int {
 	return max(0, sort.Search(len(all), func(i int) bool { return all[i].From.After(m.At) })-1)

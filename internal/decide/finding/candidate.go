@@ -67,8 +67,9 @@ type Candidate struct {
 	Bugs          Bugs
 
 	// Set by link.
-	Origin   *Candidate // the finding that explains it
-	Incident *Incident  // the incident that it leads and is reported with; nil if it leads none
+	Origin   *Candidate  // the finding that explains it
+	Incident *Incident   // the incident that it leads and is reported with; nil if it leads none
+	Led      []*Incident // all that it leads, in order
 	// AlsoFollows is set if it leads some incidents and is a consequence in others, which its occurrences leave out.
 	AlsoFollows bool
 }

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"maps"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -62,6 +63,14 @@ type Fault struct {
 	Reason        *rules.Reason // the error that states it; nil if it follows from the edges
 	Place, Others inventory.Set // the nodes at fault, and their peers
 	Edges         []Edge        // the connections that show it, the most telling first
+}
+
+// Equal reports whether two faults are of one kind and in one place. Either may be nil.
+func (f *Fault) Equal(other *Fault) bool {
+	if f == nil || other == nil {
+		return f == other
+	}
+	return f.ID == other.ID && maps.Equal(f.Place, other.Place)
 }
 
 // Observers returns the nodes that log a failure of the incident at a layer.

@@ -2,7 +2,6 @@ package link
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -34,12 +33,18 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
 	})
 	confirmed := slices.ContainsFunc(groups, func(g *group) bool { return !isProvisional(g) })
+	var incidents []*group
 	for _, g := range groups {
 		n.findImpact(g)
 		if n.date(g); n.isInterruption(g) || confirmed && n.isStrayRequest(g) {
 			brief = brief.Merge(interruption(g))
-			continue
+		} else {
+			incidents = append(incidents, g)
 		}
+	}
+	slices.SortStableFunc(incidents, func(a, b *group) int { return a.start.Compare(b.start) })
+	separateFaults(incidents)
+	for _, g := range incidents {
 		for _, f := range g.Members {
 			if mine := in[f.Of]; len(mine) == 0 || mine[len(mine)-1] != g {
 				in[f.Of] = append(in[f.Of], g)
@@ -50,7 +55,6 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	severities := map[*finding.Candidate]diagnosis.Severity{}
 	for _, c := range problems {
 		severities[c] = c.Severity
-		slices.SortStableFunc(in[c], func(a, b *group) int { return a.start.Compare(b.start) })
 	}
 	for _, c := range problems {
 		if led := keep(in[c], func(g *group) bool { return g.Lead().Of == c }); len(led) > 0 {
@@ -75,8 +79,7 @@ func (n *network) mergeByFault(groups []*group) []*group {
 	for _, g := range groups {
 		g.Fault = n.blame(g)
 		i := slices.IndexFunc(out, func(o *group) bool {
-			return g.Fault != nil && o.Fault != nil && g.Fault.ID == o.Fault.ID &&
-				maps.Equal(g.Fault.Place, o.Fault.Place) &&
+			return g.Fault != nil && g.Fault.Equal(o.Fault) &&
 				(g.Lead().Displaced || g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag)
 		})
 		if i < 0 {
@@ -138,6 +141,7 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 	var occurrences []diagnosis.Occurrence
 	own := map[*event.Match]bool{}
 	for _, g := range led {
+		c.Led = append(c.Led, &g.Incident)
 		for _, f := range g.Members {
 			if s := severities[f.Of]; s.Rank() > c.Severity.Rank() && (!f.Vague || c.Severity == diagnosis.Info) {
 				c.Severity = s

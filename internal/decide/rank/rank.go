@@ -30,8 +30,11 @@ func Findings(all []diagnosis.Diagnosis) {
 func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
 	type key struct{ cluster, id string }
 	lasting := map[key]bool{} // the findings with an ongoing consequence
+	lines := map[key]int{}    // of each finding and its consequences
 	for i := range list {
-		if d := of(&list[i]); d.Alarming() && d.Status == diagnosis.Ongoing {
+		d := of(&list[i])
+		lines[key{d.Cluster, cmp.Or(d.ExplainedBy, d.ID)}] += d.Count
+		if d.Alarming() && d.Status == diagnosis.Ongoing {
 			lasting[key{d.Cluster, d.ExplainedBy}] = true
 		}
 	}
@@ -52,7 +55,7 @@ func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
 		a, b := of(&x), of(&y)
 		order := cmp.Compare(section(a), section(b))
 		if order == 0 && section(a) == earlierSection {
-			order = cmp.Compare(impact(b), impact(a))
+			order = cmp.Compare(impact(b, lines[key{b.Cluster, b.ID}]), impact(a, lines[key{a.Cluster, a.ID}]))
 		}
 		return cmp.Or(order,
 			trueFirst(a.IsOutage() && a.Status == diagnosis.Ongoing, b.IsOutage() && b.Status == diagnosis.Ongoing),
@@ -68,9 +71,9 @@ func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
 
 // impact weighs a past incident by its severity and by the geometric mean of its duration and its number of lines, so
 // that a dense outage outweighs a few failures spread over hours. Critical incidents outweigh all others.
-func impact(d *diagnosis.Diagnosis) float64 {
+func impact(d *diagnosis.Diagnosis, lines int) float64 {
 	weight := map[diagnosis.Severity]float64{diagnosis.Warning: 1, diagnosis.Error: 4, diagnosis.Critical: 1e6}
-	return weight[d.Severity] * math.Sqrt((d.Duration()+5*time.Minute).Minutes()*float64(max(1, d.Count)))
+	return weight[d.Severity] * math.Sqrt((d.Duration()+5*time.Minute).Minutes()*float64(max(1, lines)))
 }
 
 func trueFirst(a, b bool) int {

@@ -176,10 +176,9 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 	from := c.dateTime(start)
 	until := func(end diagnosis.Time) string { return c.period(start, end) }
 	switch {
-	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1 && d.SharedTitle != "":
-		// The title has the error of one occurrence, so a count beside it would claim that error for all.
-		return fmt.Sprintf("resolved · %s · one of %d occurrences, whose errors differ", until(d.Until),
-			len(d.Occurrences))
+	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1 && (d.SharedTitle != "" || d.FaultsDiffer):
+		// The title is about one occurrence, so a count beside it would claim its error or its place for all.
+		return fmt.Sprintf("resolved · %s · one of %d occurrences, which differ", until(d.Until), len(d.Occurrences))
 	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1:
 		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
 	case d.Status == diagnosis.Resolved && startsUntimed(d) && until(d.Until) != from:

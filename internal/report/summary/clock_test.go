@@ -24,7 +24,7 @@ func TestClock_RecurringFinding(t *testing.T) {
 	if got := c.listOccurrences(d); !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
 	}
-	if got := c.When(d); !strings.HasSuffix(got, " · one of 2 occurrences, whose errors differ") {
+	if got := c.When(d); !strings.HasSuffix(got, " · one of 2 occurrences, which differ") {
 		t.Errorf("got %q", got)
 	}
 	d.SetOccurrences([]diagnosis.Occurrence{on(5, 30, ""), on(6, 2, "")})

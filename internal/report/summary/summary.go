@@ -194,11 +194,11 @@ func ruledOutNote(d *diagnosis.Diagnosis) []string {
 }
 
 // nodesUnlessIn returns the names of d's nodes, or their count if there are more than three. It returns "" if title
-// already names them all.
+// already names them all, or the place of the fault that they witnessed.
 func nodesUnlessIn(title string, d *diagnosis.Diagnosis) string {
 	unnamed := func(node string) bool { return node != diagnosis.ThisNode && !strings.Contains(title, node) }
 	switch {
-	case !slices.ContainsFunc(d.Nodes, unnamed):
+	case !slices.ContainsFunc(d.Nodes, unnamed), len(d.Place) > 0 && !slices.ContainsFunc(d.Place, unnamed):
 		return ""
 	case len(d.Nodes) > 3:
 		return fmt.Sprintf("%d nodes", len(d.Nodes))
@@ -222,6 +222,9 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		}
 		if n := len(d.Occurrences); n > 1 && row.Title == d.Headline { // a headline may have the duration of the last
 			details = append(details, fmt.Sprintf("last of %d", n))
+			if d.FaultsDiffer {
+				details[len(details)-1] += ", which differ"
+			}
 		} else if n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
 		} else if d.Status == diagnosis.Resolved && d.Headline == "" && d.Until.After(startOf(d).Time) {

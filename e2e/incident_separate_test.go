@@ -1,0 +1,70 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
+	const refused = "-111/connection refused"
+	connects := func(minute int, router string) phase {
+		return phase{minute, minute, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[" + router[2:] +
+			"] connected. EdgeRouter version: v1.6.8|abc|2026-01-01|linux|amd64"}
+	}
+	outages := []phase{
+		routerFails(20, 50, "er1", refused), connects(51, "er1"), routerFails(150, 170, "er2", refused), connects(171, "er2"),
+	}
+	silent := phase{22, 50, "  ERROR ziti-sdk:channel.c:799 latency_timeout() ch[1] no read/write traffic on channel " +
+		"since before latency probe was sent, closing channel"}
+
+	t.Run("each has a finding if another message can lead", func(t *testing.T) {
+		phases := append([]phase{silent}, outages...)
+		_, out, _ := runZlog(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases}))
+		for _, want := range []string{"2 earlier incidents\n", "Router er1 refused", "Router er2 refused"} {
+			if !strings.Contains(out, want) {
+				t.Errorf("want %q:\n%s", want, out)
+			}
+		}
+	})
+	t.Run("otherwise each occurrence names its own", func(t *testing.T) {
+		dir := writeTunnelers(t, map[string][]phase{"alice": outages, "bob": outages})
+		if _, out, _ := runZlog(t, "", dir); !strings.Contains(unwrap(out), "one of 2 occurrences, which differ") {
+			t.Errorf("want no claim that er2 failed twice:\n%s", out)
+		}
+		if _, out, _ := runZlog(t, "", "timeline", dir); !strings.Contains(out, "✘ Router er1 refused connections for 31m") {
+			t.Errorf("want the first router:\n%s", out)
+		}
+	})
+}
+
+// The outage is short, but with its consequences it has far more lines than the slow refreshes of the next day.
+func TestIncidents_GoClientLosesDNS(t *testing.T) {
+	const api = `Get \"https://ctrl.test:1280/edge/client/v1/current-api-session\": `
+	var log strings.Builder
+	add := func(minute int, level, message, key, value string) {
+		fmt.Fprintf(&log, `{"func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).run","level":%q,"msg":%q,`+
+			`%q:"%s","time":%q}`+"\n", level, message, key, value,
+			time.Date(2026, 4, 2, 0, minute, 0, 0, time.UTC).Format(time.RFC3339))
+	}
+	add(0, "info", "new service session", "service", "wiki")
+	for minute := 60; minute <= 80; minute++ {
+		add(minute, "info", "unable to refresh apiSession, will retry", "error", api+"dial tcp: lookup ctrl.test: i/o timeout")
+		for _, site := range strings.Fields("east west north south") {
+			fmt.Fprintf(&log, `{"file":"sdk-golang@v1.1.0/ziti/ziti.go:1432",`+
+				`"func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error",`+
+				`"msg":"dial tcp: lookup %s.test: i/o timeout","router":"Site %[1]s","time":%q}`+"\n",
+				site, time.Date(2026, 4, 2, 0, minute, 1, 0, time.UTC).Format(time.RFC3339))
+		}
+	}
+	for minute := 1500; minute <= 1530; minute++ {
+		add(minute, "error", "failed to check if service list update is available", "error", api+"context deadline exceeded")
+	}
+	add(3000, "info", "new service session", "service", "wiki")
+
+	d := diagnoseJSON(t, log.String()).Diagnoses[0]
+	if d.Headline != "DNS resolution failed on the client for 20m1s" || !strings.Contains(d.Summary, "Site east") {
+		t.Errorf("got %s: %s\n%s", d.ID, d.Headline, d.Summary)
+	}
+}
