@@ -80,3 +80,10 @@ func TestBackendOutage_RareRequests(t *testing.T) {
 		}
 	}
 }
+
+func TestBackendOutage_NamesTheNextSuccess(t *testing.T) {
+	_, out, _ := runZlog(t, hostFormats[0].log("a ar ar ar ar a a"))
+	if !strings.Contains(unwrap(out), "until the next request, which succeeded at 2 Apr 11:40:00") {
+		t.Errorf("want the latest possible end:\n%s", out)
+	}
+}

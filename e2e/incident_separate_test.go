@@ -58,7 +58,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 				site, time.Date(2026, 4, 2, 0, minute, 1, 0, time.UTC).Format(time.RFC3339))
 		}
 	}
-	for minute := 1500; minute <= 1530; minute++ {
+	for minute := 1500; minute <= 1630; minute++ {
 		add(minute, "error", "failed to check if service list update is available", "error", api+"context deadline exceeded")
 	}
 	add(3000, "info", "new service session", "service", "wiki")

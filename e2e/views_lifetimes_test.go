@@ -54,11 +54,12 @@ func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
 		zrokLine(time.Hour+time.Minute, "info", ready) +
 		strings.Replace(zrokLine(2*time.Hour, "info", target), "00Z", "00.250Z", 1) +
 		"[ERROR]: An error occurred (open /dev/tty: no such device or address)\n" + strings.Repeat(refused, 20) +
+		zrokLine(3*time.Hour-time.Second, "info", target) + // killed during its startup
 		zrokLine(3*time.Hour, "info", target) + zrokLine(3*time.Hour+time.Minute, "info", ready) +
 		zrokLine(4*time.Hour, "info", "[] -> GET /")
 
 	for at, want := range map[string]string{
-		"09:00:30": "stopped", "10:30:00": "restarted at 11:00:00", "11:00:30": "started at 11:00:00",
+		"09:00:30": "stopped", "10:30:00": "after 10:00:00; restarted at 10:59:59", "11:00:30": "started at 11:00:00",
 		"11:30:00": "started at 11:00:00",
 	} {
 		if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 "+at); !strings.Contains(unwrap(out), want) {
@@ -68,8 +69,8 @@ func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
 	if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(out, "10:00:00.250  failed to start (×21)\n") {
 		t.Errorf("want all failed starts in one row:\n%s", out)
 	}
-	if got := diagnoseJSON(t, log).Nodes[0].Starts; got != 24 {
-		t.Errorf("got %d starts, want 24", got)
+	if got := diagnoseJSON(t, log).Nodes[0].Starts; got != 25 {
+		t.Errorf("got %d starts, want 25", got)
 	}
 }
 

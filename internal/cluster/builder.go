@@ -259,7 +259,7 @@ func (b *Builder) foldKey(m *event.Match, coarse, anyRequest bool) []byte {
 // isStartup reports whether an effect belongs to one of the first lines that a process logs.
 func isStartup(what effect.Effect) bool {
 	return what == effect.Starting || what == effect.Started || what == effect.StartFailed ||
-		what == effect.RouterStarting
+		what == effect.RouterStarting || what == effect.Launched
 }
 
 // isVolatile reports whether a capture changes with every repeat and must therefore be ignored when folding.

@@ -124,7 +124,7 @@ func (hist *History) finalState(n *Node) string {
 		switch m.Effect {
 		case effect.Started:
 			state = "running"
-		case effect.RouterStarting:
+		case effect.Launched, effect.RouterStarting:
 			if !n.hasController {
 				state = "running"
 			}

@@ -26,13 +26,13 @@ func (n *Node) findLifetimes() {
 	})
 	var run *ProcessLifetime
 	for _, m := range n.matches {
-		startup := isStartup(m.Effect) && (m.Effect != effect.RouterStarting || !n.hasController)
+		startup := isStartup(m.Effect) && (!startsRouterOrClient(m) || !n.hasController)
 		if run == nil || startup && run.isSupersededBy(m) {
 			if run != nil {
 				run.endBefore(m)
 			}
 			run = &ProcessLifetime{From: m.At}
-			if m.Effect == effect.Starting || startup && m.Effect == effect.RouterStarting {
+			if m.Effect == effect.Starting || startup && startsRouterOrClient(m) {
 				run.firstLine = m
 			}
 			n.Lifetimes = append(n.Lifetimes, run)
@@ -55,11 +55,11 @@ func (n *Node) findLifetimes() {
 
 // isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
 // ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely, and
-// come after the lines of a process that is still starting or has failed to.
+// come only once it can no longer fail to start.
 func (l *ProcessLifetime) isSupersededBy(m *event.Match) bool {
 	last := l.lastStartupLine
-	startsOver := l.isRouterOrClient() &&
-		(m.Effect == effect.Starting || m.Effect == effect.StartFailed ||
+	startsOver := m.Effect == effect.Launched || last != nil && last.Effect == effect.RouterStarting &&
+		(m.Effect == effect.StartFailed ||
 			last.Signature == m.Signature && last.Wording == m.Wording && m.At.Sub(last.LastAt) > maxStartupPause)
 	return (l.Start != nil || l.Exit != "" || startsOver) && !l.isDuplicateStartup(m)
 }
@@ -74,13 +74,14 @@ func (l *ProcessLifetime) endBefore(next *event.Match) {
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
 		l.To = event.Later(l.To, next.At.Add(-next.Silence))
-	} else if l.Exit == ExitSilent && (next.Effect == effect.RouterStarting || l.isRouterOrClient()) {
+	} else if l.Exit == ExitSilent && (startsRouterOrClient(next) || startsRouterOrClient(l.lastStartupLine)) {
 		l.To = next.At // few of its lines match anything
 	}
 }
 
-func (l *ProcessLifetime) isRouterOrClient() bool {
-	return l.lastStartupLine != nil && l.lastStartupLine.Effect == effect.RouterStarting
+// startsRouterOrClient reports whether m, which may be nil, is a startup line of a process other than a controller.
+func startsRouterOrClient(m *event.Match) bool {
+	return m != nil && (m.Effect == effect.Launched || m.Effect == effect.RouterStarting)
 }
 
 // isFailedStart reports whether the process has no event other than its failure to start.

@@ -166,7 +166,7 @@ func (n *Node) roleAfter(m *event.Match, current string, at time.Time) (role, wh
 	switch m.Effect {
 	case effect.Started:
 		return "starting", "started at " + timeSeenFrom(m.At, at)
-	case effect.Starting, effect.RouterStarting:
+	case effect.Launched, effect.RouterStarting:
 		if !n.hasController && n.isFirstLine(m) {
 			return "running", "started at " + timeSeenFrom(m.At, at)
 		}
@@ -225,10 +225,16 @@ func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, a
 			continue
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
-		st.Why = exitDescriptions[r.Exit] + "; restarted at " + timeSeenFrom(next.From, at)
-		if next.isFailedStart() {
-			st.Why = exitDescriptions[r.Exit] + "; failed to start again at " + timeSeenFrom(next.From, at)
+		exit, then := exitDescriptions[r.Exit], "; restarted at "
+		if r.End != nil && r.End.Untimed {
+			st.Certainty, exit = "inferred", exit+" after "+timeSeenFrom(r.To, at)
 		}
+		if next.isFailedStart() {
+			if then = "; failed to start again at "; cmp.Or(next.firstLine, next.End).Untimed {
+				then = "; failed to start again after "
+			}
+		}
+		st.Why = exit + then + timeSeenFrom(next.From, at)
 		if r.exitUnknown {
 			st.Role, st.Certainty = "unknown", "unknown"
 			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
@@ -236,6 +242,8 @@ func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, a
 		}
 		if start := cmp.Or(next.Start, next.firstLine); start != nil {
 			st.Source, st.Line = start.Source, start.Line
+		} else if next.Failed {
+			st.Source, st.Line = next.End.Source, next.End.Line
 		}
 	}
 }

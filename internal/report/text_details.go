@@ -191,10 +191,10 @@ func (t *textReport) messagesWithoutFinding() {
 	var harmless, unexplained []*diagnosis.Signature
 	for i := range t.r.Signatures {
 		switch s := &t.r.Signatures[i]; {
-		case s.AliasOf != "" || s.ExplainedBy != "" || s.Severity.Rank() < diagnosis.Warning.Rank():
+		case s.AliasOf != "" || s.ExplainedBy != "" || s.Severity.Rank() < diagnosis.Warning.Rank() || cited[s.ID]:
 		case s.Normal != "":
 			harmless = append(harmless, s)
-		case !cited[s.ID]:
+		default:
 			unexplained = append(unexplained, s)
 		}
 	}

@@ -179,7 +179,7 @@ signatures:
     program: zrok
     when:
       - {msg: {prefix: "sharing target: '"}} # zrok/cmd/zrok/shareReserved.go, until 1.1.11
-    effect: starting
+    effect: launched
     meaning: This is the first line that `zrok share reserved` logs.
     samples:
       match: ['{"level":"info","msg":"sharing target: ''http://127.0.0.1:3000''","time":"2026-04-02T08:00:00.000Z"}']

@@ -76,6 +76,10 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 		!set.IsOnDemand(c.Signature.Operation) && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related) {
 		d.Summary = describeRecurrence(c) + " " + d.Summary
 	}
+	if p := c.Recurrence; p != nil && !p.NextSuccess.IsZero() && p.Last.Equal(c.Until.Time) {
+		d.Summary += " The outage may have lasted until the next request, which succeeded at " +
+			p.NextSuccess.UTC().Format(time.RFC3339) + "."
+	}
 	// Nothing fails while nobody makes a request, so a silence is weak evidence of a recovery.
 	if o := c.Occurrences; len(o) > 1 && o[0].Until.Equal(o[0].Last.Time) && !c.Periodic &&
 		set.IsOnDemand(c.Signature.Operation) {

@@ -82,6 +82,8 @@ type Recurrence struct {
 	Period   time.Duration // of a periodic failure
 	Subject  string        // the values of Captures
 	Captures []string
+	// NextSuccess is set if it came so long after Last that the time of the recovery is unknown.
+	NextSuccess time.Time
 }
 
 // Bugs relates a candidate's lines to the known bugs that log the same.

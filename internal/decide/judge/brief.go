@@ -7,6 +7,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // BriefFailures are the episodes in one cluster that ended too soon to be a problem.
@@ -22,8 +23,7 @@ func (brief BriefFailures) Summarize(found []*finding.Candidate) *diagnosis.Inte
 	for i := range brief {
 		brief[i].last = event.Later(brief[i].last, brief[i].until)
 	}
-	slices.SortStableFunc(brief, byStart)
-	for _, run := range splitAtGaps(brief, 0) {
+	for _, run := range splitAtGaps(joinByNode(brief), 0) {
 		e := mergeEpisodes(run)
 		if e.last.Sub(e.from) < time.Second {
 			continue
@@ -38,6 +38,24 @@ func (brief BriefFailures) Summarize(found []*finding.Candidate) *diagnosis.Inte
 		sum = sum.Merge(one)
 	}
 	return sum
+}
+
+// joinByNode joins the episodes of each node that follow each other closely, as the successive messages about one
+// interruption do. The result is in order.
+func joinByNode(episodes []episode) (joined []episode) {
+	byNode := map[string][]episode{}
+	for _, e := range slices.SortedStableFunc(slices.Values(episodes), byStart) {
+		if len(e.lines) > 0 {
+			byNode[e.lines[0].Node] = append(byNode[e.lines[0].Node], e)
+		}
+	}
+	for _, node := range textutil.SortedKeys(byNode) {
+		for _, run := range splitAtGaps(byNode[node], event.Nearby) {
+			joined = append(joined, mergeEpisodes(run))
+		}
+	}
+	slices.SortStableFunc(joined, byStart)
+	return joined
 }
 
 // isPartOf reports whether e occurred during an incident that c leads, on a node that the incident affects.

@@ -47,7 +47,7 @@ func (j *judge) findLifecycles() map[string]*lifecycle {
 		switch m.Effect {
 		case effect.Stopping, effect.Stopped, effect.RouterStopping:
 			stopped[m.Node] = cmp.Or(stopped[m.Node], m.At)
-		case effect.Starting, effect.Started, effect.RouterStarting:
+		case effect.Starting, effect.Started, effect.RouterStarting, effect.Launched:
 			l.starts = append(l.starts, m.At)
 			l.addIdle(cmp.Or(stopped[m.Node], m.At.Add(-m.Silence)), m.At)
 			delete(stopped, m.Node)

@@ -37,3 +37,14 @@ func TestInterruptions_LeaveOutPartsOfIncidents(t *testing.T) {
 		t.Errorf("got %+v, want 2 interruptions, the longest 2m", got)
 	}
 }
+
+func TestInterruptions_SuccessiveMessagesOfANodeAreOneBurst(t *testing.T) {
+	at := func(second int) time.Time { return time.Date(2026, 6, 12, 21, 0, second, 0, time.UTC) }
+	failed := func(node string, from, to int) episode {
+		return episode{from: at(from), last: at(to), end: bySilence, lines: []*event.Match{{Node: node}}}
+	}
+	got := BriefFailures{failed("a", 0, 20), failed("a", 25, 90), failed("b", 100, 110)}.Summarize(nil)
+	if got.Count != 2 || got.Longest() != 90*time.Second {
+		t.Errorf("got %+v, want 2 interruptions, the longest 90s", got)
+	}
+}

@@ -133,13 +133,14 @@ func (j *retryJudge) findPersistent(episodes []episode, recovery recoveryFunc) (
 			n = max(n, 1)
 		}
 		if all := mergeEpisodes(episodes[:n]); n >= minPersistentEpisodes && all.last.Sub(all.from) > j.limit {
-			if recovered && !success.Before(all.last) {
-				all.until, all.end = success, bySuccess
-				if j.atHost && success.Sub(all.last) > event.Settled { // the server came back at an unknown time
-					all.until = all.last
+			p := problem{episode: all, pattern: diagnosis.Persistent, count: n}
+			if recovered && !success.Before(p.last) {
+				p.until, p.end = success, bySuccess
+				if j.atHost && success.Sub(p.last) > event.Settled {
+					p.until, p.nextSuccess = p.last, success
 				}
 			}
-			problems = append(problems, problem{episode: all, pattern: diagnosis.Persistent, count: n})
+			problems = append(problems, p)
 		} else {
 			rest = append(rest, episodes[:n]...)
 		}

@@ -108,6 +108,7 @@ type problem struct {
 	status  diagnosis.Status // used if the problem is still open
 	// provisional means that it alarms only because the log ends too soon to show that it is brief or rare.
 	provisional bool
+	nextSuccess time.Time // see finding.Recurrence
 }
 
 // A retryJudge decides which failures of one signature on one node are problems.

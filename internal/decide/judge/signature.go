@@ -95,6 +95,7 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 		c.Pattern = l.pattern
 		c.Recurrence = &finding.Recurrence{
 			Count: l.count, From: l.from, Last: l.last, Period: l.period, Subject: l.subject, Captures: policy.subject,
+			NextSuccess: l.nextSuccess,
 		}
 	}
 	j.judgeBugs(c)

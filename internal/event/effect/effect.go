@@ -22,6 +22,7 @@ const (
 	Founded          Effect = "founded"
 	Founding         Effect = "founding"
 	Incompatible     Effect = "incompatible"
+	Launched         Effect = "launched" // the first line of a process that is not a controller
 	Leaderless       Effect = "leaderless"
 	Leads            Effect = "leads"
 	LinesDropped     Effect = "lines-dropped"

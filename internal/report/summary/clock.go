@@ -170,6 +170,16 @@ func startsUntimed(d *diagnosis.Diagnosis) bool {
 	return i >= 0 && d.Evidence[i].Untimed
 }
 
+// untimedNote explains the mark of Evidence.Qualify, if one of the findings has it.
+func untimedNote(found []*diagnosis.Diagnosis) []string {
+	for _, d := range found {
+		if slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Untimed }) {
+			return []string{"A time marked with ≥ is that of the previous line, because the quoted line has none."}
+		}
+	}
+	return nil
+}
+
 // When describes the status and time of d, such as "ongoing since 22 Nov 19:32:20".
 func (c Clock) When(d *diagnosis.Diagnosis) string {
 	start := startOf(d)

@@ -125,7 +125,7 @@ func interruptionNote(r *diagnosis.Result) []string {
 	if len(r.Diagnoses) > 0 {
 		kind = "other " + kind
 	}
-	switch subject := textutil.Count(i.Count, kind, kind+"s") + " of failures"; {
+	switch subject := textutil.Count(i.Count, kind, kind+"s") + " of errors"; {
 	case i.Longest() < time.Second:
 		return []string{subject + " ended."}
 	case i.Count == 1:

@@ -70,7 +70,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 		a.Notes = append(a.Notes, fileNameNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
-		a.Details = interruptionNote(r)
+		a.Details = append(interruptionNote(r), untimedNote(found)...)
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
 	default:
