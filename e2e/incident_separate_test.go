@@ -39,6 +39,19 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 	})
 }
 
+func TestIncidents_OccurrencesInDifferentPlaces(t *testing.T) {
+	for second, want := range map[string]string{
+		"wiki": "2 times, last",
+		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice could not connect to the backend server of wiki for 15m",
+	} {
+		phases := []phase{backendFails(10, 25, "wiki", "connection refused"), backendFails(100, 110, second, "connection refused")}
+		_, out, _ := runZlog(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": nil}))
+		if !strings.Contains(unwrap(out), want) {
+			t.Errorf("wiki and then %s: want %q:\n%s", second, want, out)
+		}
+	}
+}
+
 // The outage is short, but with its consequences it has far more lines than the slow refreshes of the next day.
 func TestIncidents_GoClientLosesDNS(t *testing.T) {
 	const api = `Get \"https://ctrl.test:1280/edge/client/v1/current-api-session\": `

@@ -118,7 +118,7 @@ func (m *Model) describeOccurrence(in *incident, o diagnosis.Occurrence) string 
 	if n := len(in.chain(during(in.Finding, o)).descendants()); n > 0 {
 		parts = append(parts, plural(n, "effect"))
 	}
-	if errors, ok := strings.CutPrefix(o.Title, in.Finding.SharedTitle+": "); ok || in.Finding.FaultsDiffer {
+	if errors, ok := strings.CutPrefix(o.Title, in.Finding.SharedTitle+": "); ok || in.Finding.PlacesDiffer {
 		parts = append(parts, cmp.Or(errors, in.Finding.Title))
 	}
 	return strings.Join(parts, " · ")

@@ -23,7 +23,7 @@ func (r *Result) Clone() *Result {
 	}
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
-		c.Permanent, c.SharedTitle, c.FaultsDiffer = d.Permanent, d.SharedTitle, d.FaultsDiffer
+		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer
 		for k, e := range d.Evidence {
 			c.Evidence[k].Message = e.Message
 		}

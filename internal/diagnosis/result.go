@@ -291,8 +291,8 @@ type Diagnosis struct {
 	Headline string `json:"headline,omitempty"`
 	// SharedTitle is Title without its error. It is set only if the occurrences have different errors.
 	SharedTitle string `json:"-"`
-	// FaultsDiffer is set if Headline names a fault or a place that is not that of every occurrence.
-	FaultsDiffer bool `json:"-"`
+	// PlacesDiffer is set if Headline names a fault or a place that is not that of every occurrence.
+	PlacesDiffer bool `json:"-"`
 	// AfterRecovery is set if Remediation investigates a resolved incident instead of fixing a current one.
 	AfterRecovery bool `json:"after_recovery,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
@@ -339,7 +339,7 @@ type Occurrence struct {
 	Until  Time     `json:"until,omitzero"` // time of recovery; zero if ongoing or unknown
 	Status Status   `json:"status"`
 	Nodes  []string `json:"nodes,omitempty"` // the nodes affected by this occurrence
-	// Title names the fault behind this occurrence or, if they differ from those of the others, its errors.
+	// Title is the headline of this occurrence or, if they differ from those of the others, names its errors.
 	Title string `json:"title,omitempty"`
 }
 

@@ -43,7 +43,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diag
 	if r := inc.Lead().Reason; c.Kind == finding.Rule && inc.Fault == nil && r != nil && r.Owner == "operator" {
 		addConfigurationError(d, c, r)
 	}
-	titleOccurrencesByFault(d, c)
+	titleOccurrencesByIncident(d, c)
 	addIncidentEvidence(d, c)
 	narrowFault(d, c)
 	if d.Impact != nil {

@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 	"strings"
@@ -38,25 +39,46 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	}
 }
 
-// titleOccurrencesByFault gives each occurrence the headline of its own fault, and notes whether the faults differ.
-func titleOccurrencesByFault(d *diagnosis.Diagnosis, c *finding.Candidate) {
-	if len(c.Led) < 2 || !slices.ContainsFunc(c.Led, func(inc *finding.Incident) bool { return inc.Fault != nil }) {
+// titleOccurrencesByIncident gives each occurrence the headline of its own incident, and notes whether the finding's
+// headline is true of all of them.
+func titleOccurrencesByIncident(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	if len(c.Led) < 2 {
 		return
 	}
 	d.Occurrences = slices.Clone(d.Occurrences)
 	for _, inc := range c.Led {
-		d.FaultsDiffer = d.FaultsDiffer || !inc.Fault.Equal(c.Incident.Fault)
-		other := *c
-		other.Incident, other.Status = inc, inc.Status
+		d.PlacesDiffer = d.PlacesDiffer || d.Headline != "" && !hasSameCause(inc, c.Incident)
 		o := &d.Occurrences[occurrenceOf(d.Occurrences, &event.Match{At: inc.From.Time})]
 		if o.From.Equal(inc.From.Time) && o.Until.Equal(inc.Until.Time) {
-			headline, _ := faultHeadline(&other)
-			o.Title = cmp.Or(headline, o.Title)
+			o.Title = cmp.Or(headlineOf(c, inc), o.Title)
 		}
 	}
-	if !d.FaultsDiffer {
+	if c.Incident.Fault != nil && !d.PlacesDiffer {
 		d.SharedTitle = "" // the fault is true of all, whatever their errors
 	}
+}
+
+// hasSameCause reports whether two incidents with the same lead have the same fault or, failing that, the same place.
+func hasSameCause(a, b *finding.Incident) bool {
+	x, y := a.Lead(), b.Lead()
+	if a.Fault != nil || b.Fault != nil {
+		return a.Fault.Equal(b.Fault)
+	} else if x.Own || len(x.Targets) == 0 {
+		return maps.Equal(x.Observers, y.Observers)
+	}
+	return maps.Equal(x.Targets, y.Targets)
+}
+
+// headlineOf returns the headline of one of the incidents that c leads, or "" if neither its fault nor the signature
+// has one.
+func headlineOf(c *finding.Candidate, inc *finding.Incident) string {
+	other := *c
+	other.Incident, other.Status = inc, inc.Status
+	headline, _ := faultHeadline(&other)
+	if sig := c.Signature; headline == "" && sig != nil {
+		headline = fillComplete(pick(&other, sig.Headline, sig.ResolvedHeadline), incidentValues(&other))
+	}
+	return headline
 }
 
 // occurrenceOf returns the index of the last occurrence that starts no later than m, or 0 if there is none.

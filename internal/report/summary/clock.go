@@ -125,6 +125,24 @@ func (c Clock) listOccurrences(d *diagnosis.Diagnosis) (out []string) {
 	return out
 }
 
+// maxOccurrenceNotes is how many other occurrences of the leading finding an answer names.
+const maxOccurrenceNotes = 2
+
+// otherOccurrenceNotes names the latest other occurrences of d if its headline is not true of them.
+func (c Clock) otherOccurrenceNotes(d *diagnosis.Diagnosis) (out []string) {
+	for _, o := range slices.Backward(d.Occurrences) {
+		if !d.PlacesDiffer || o.From.Equal(d.From.Time) || len(out) == maxOccurrenceNotes {
+			continue
+		}
+		title := d.TitleOf(&o)
+		if o.Title == "" && len(o.Nodes) > 0 {
+			title += " (" + textutil.AndAtMost(o.Nodes, 3, "others") + ")"
+		}
+		out = append(out, "Also at "+c.dateTime(o.From)+": "+EnsurePeriod(title))
+	}
+	return out
+}
+
 // period formats a start and, if it is later, an end.
 func (c Clock) period(start, end diagnosis.Time) string {
 	from, to := c.dateTime(start), c.dateTime(end)
@@ -186,7 +204,7 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 	from := c.dateTime(start)
 	until := func(end diagnosis.Time) string { return c.period(start, end) }
 	switch {
-	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1 && (d.SharedTitle != "" || d.FaultsDiffer):
+	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1 && (d.SharedTitle != "" || d.PlacesDiffer):
 		// The title is about one occurrence, so a count beside it would claim its error or its place for all.
 		return fmt.Sprintf("resolved · %s · one of %d occurrences, which differ", until(d.Until), len(d.Occurrences))
 	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1:

@@ -68,6 +68,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 			a.listFindings(r, found)
 		}
 		a.Notes = append(a.Notes, fileNameNote(r, a.Finding)...)
+		a.Notes = append(a.Notes, a.Clock.otherOccurrenceNotes(a.Finding)...)
 		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
 		a.Details = append(interruptionNote(r), untimedNote(found)...)
@@ -222,7 +223,7 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		}
 		if n := len(d.Occurrences); n > 1 && row.Title == d.Headline { // a headline may have the duration of the last
 			details = append(details, fmt.Sprintf("last of %d", n))
-			if d.FaultsDiffer {
+			if d.PlacesDiffer {
 				details[len(details)-1] += ", which differ"
 			}
 		} else if n > 1 {
