@@ -35,9 +35,10 @@ patterns:
 allow:
   # These identify no one, and a diagnosis may depend on them. OpenZiti's packages create the users and the chain.
   values: [admin, localhost, 127.0.0.1, 0.0.0.0, "::1", "::", 255.255.255.255,
-    "ziti-controller:ziti-controller", "ziti-router:ziti-router", NF-INTERCEPT]
+    "ziti-controller:ziti-controller", "ziti-router:ziti-router", NF-INTERCEPT,
+    netfoundry.io] # for links to the documentation; its subdomains are the controllers and routers of customers
   # Hosts of the source code that logs and stack traces refer to, and of the documentation that reports link to.
-  hosts: [github.com, gopkg.in, golang.org, go.dev, google.golang.org, cloud.google.com, etcd.io, go.yaml.in, openziti.io, netfoundry.io,
+  hosts: [github.com, gopkg.in, golang.org, go.dev, google.golang.org, cloud.google.com, etcd.io, go.yaml.in, openziti.io,
     k8s.io, go.uber.org, opentelemetry.io, honnef.co, filippo.io, rsc.io, gitlab.com, bitbucket.org, nhooyr.io,
     modernc.org, dario.cat, zgo.at, gotest.tools, mvdan.cc, sigs.k8s.io, openziti.org, letsencrypt.org, json-schema.org, sarifweb.azurewebsites.net]
 # Fields in which a node logs its own name.

@@ -1,6 +1,9 @@
 package redact
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 // Generated IDs are kept, so that a reader can follow a circuit through the logs. Names must not be mistaken for them.
 func TestIsGeneratedID(t *testing.T) {
@@ -12,5 +15,16 @@ func TestIsGeneratedID(t *testing.T) {
 		if got := isGeneratedID(id); got != want {
 			t.Errorf("isGeneratedID(%q) = %v, want %v", id, got, want)
 		}
+	}
+}
+
+func TestRedact_HostedNetworkIsNotDocumentation(t *testing.T) {
+	const docs = "https://netfoundry.io/docs/openziti"
+	out := redactLines(t, Standard, []string{
+		`{"level":"error","msg":"dial tcp: lookup 11111111-2222-3333-4444-555555555555.production.netfoundry.io: i/o timeout"}`,
+		`{"level":"info","msg":"see ` + docs + `"}`,
+	})
+	if strings.Contains(out[0], "production") || !strings.Contains(out[1], docs) {
+		t.Errorf("want the router replaced and the link kept:\n%s", strings.Join(out, "\n"))
 	}
 }
