@@ -64,7 +64,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 	add(0, "info", "new service session", "service", "wiki")
 	for minute := 60; minute <= 80; minute++ {
 		add(minute, "info", "unable to refresh apiSession, will retry", "error", api+"dial tcp: lookup ctrl.test: i/o timeout")
-		for _, site := range strings.Fields("east west north south") {
+		for _, site := range strings.Fields("east west north south up down left right") {
 			fmt.Fprintf(&log, `{"file":"sdk-golang@v1.1.0/ziti/ziti.go:1432",`+
 				`"func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error",`+
 				`"msg":"dial tcp: lookup %s.test: i/o timeout","router":"Site %[1]s","time":%q}`+"\n",
@@ -76,8 +76,16 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 	}
 	add(3000, "info", "new service session", "service", "wiki")
 
-	d := diagnoseJSON(t, log.String()).Diagnoses[0]
-	if d.Headline != "DNS resolution failed on the client for 20m1s" || !strings.Contains(d.Summary, "Site east") {
+	found := diagnoseJSON(t, log.String()).Diagnoses
+	for _, d := range found {
+		for _, e := range d.Evidence {
+			if strings.Contains(e.Text, "Site") && e.Count > 21 {
+				t.Errorf("%d lines are counted for one router: %s", e.Count, e.Text)
+			}
+		}
+	}
+	d := found[0]
+	if d.Headline != "DNS resolution failed on the client for 20m1s" || !strings.Contains(d.Summary, "routers Site down") {
 		t.Errorf("got %s: %s\n%s", d.ID, d.Headline, d.Summary)
 	}
 }

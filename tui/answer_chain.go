@@ -47,16 +47,16 @@ func (c *chainBuilder) build() {
 	effects := c.root.descendants()
 	c.chooseEffects(effects)
 	day := c.chooseClock(effects)
-	title, hint, total := "Evidence", "", len(c.root.finding.Evidence)
+	title, hint, total := "Evidence", "", len(c.allQuotesOf(c.root))
 	for _, e := range effects {
-		title, total = "Cause and effects", total+len(e.finding.Evidence)
+		title, total = "Cause and effects", total+len(c.allQuotesOf(e))
 	}
 	quotes := c.quotesOf(c.root)
 	switch {
 	case c.page.showAllEvidence:
-		hint = plural(total, "line") + ", Space: fewer"
+		hint = plural(total, "quote") + ", Space: fewer"
 	case total > len(quotes):
-		hint = "Space: all " + plural(total, "line")
+		hint = "Space: all " + plural(total, "quote")
 	}
 	if len(quotes)+len(effects) > 0 {
 		c.addHeading(title, strings.Trim(day+" · "+hint, " ·"))

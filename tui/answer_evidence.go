@@ -15,19 +15,13 @@ const minPlaceWidth = 60
 
 // quotesOf returns the most informative evidence of l, or all of it after Space is pressed.
 func (c *chainBuilder) quotesOf(l *chainLink) []summary.EvidenceLine {
-	var rows []summary.EvidenceLine
 	if c.page.showAllEvidence {
-		for _, e := range l.finding.Evidence {
-			if l == c.root || summary.InOccurrence(l.finding, e.Time) { // an effect may recur in other incidents
-				rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
-			}
-		}
-		return rows
+		return c.allQuotesOf(l)
 	}
 	if _, ok := c.quotes[l]; !ok {
 		c.quotes[l] = summary.ForFinding(c.m.result, l.finding).Evidence
 	}
-	rows = slices.Clone(c.quotes[l])
+	rows := slices.Clone(c.quotes[l])
 	for l == c.root && len(rows) > c.size.quotes {
 		i := leastInformative(rows)
 		note := rows[i].Note
@@ -36,6 +30,16 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.EvidenceLine {
 		if rest := slices.DeleteFunc(slices.Clone(rows),
 			func(q summary.EvidenceLine) bool { return note != "" && q.Note == note }); len(rest) > 1 {
 			rows = rest
+		}
+	}
+	return rows
+}
+
+// allQuotesOf returns the evidence of l, without that of its other occurrences.
+func (c *chainBuilder) allQuotesOf(l *chainLink) (rows []summary.EvidenceLine) {
+	for _, e := range l.finding.Evidence {
+		if l == c.root && len(l.finding.Occurrences) < 2 || summary.InOccurrence(l.finding, e.Time) {
+			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
 		}
 	}
 	return rows

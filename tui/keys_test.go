@@ -31,7 +31,7 @@ var keyTests = map[string]struct {
 		return s.m.answer.finding.ID == "slow-disk" && s.m.answer.currentItem().key != ""
 	}},
 	"previous-incident":   {[]string{"J"}, func(s *testScreen) bool { return s.m.answer.finding.ID == "quorum-lost" }},
-	"all-evidence":        {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "4 lines, Space: fewer") }},
+	"all-evidence":        {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "4 quotes, Space: fewer") }},
 	"back":                {[]string{"2", "3"}, onView(viewLog)},
 	"quit":                {nil, func(s *testScreen) bool { return s.quit }},
 	"next-difference":     {[]string{"c", "enter"}, func(s *testScreen) bool { return s.m.compare != nil }},

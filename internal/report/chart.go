@@ -279,7 +279,7 @@ func (c *chart) labelBar(b chartBar, text string) {
 // linkBars returns the bars for the lost connections of a node, starting at y, and the peers that they lead to.
 func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []string) {
 	for _, k := range lane.Links {
-		tip := fmt.Sprintf("%s lost its connection to %s%s\n%s for %s", lane.Node, k.Peer, linkDownReasons[k.Why],
+		tip := fmt.Sprintf("%s could not reach %s%s\n%s for %s", lane.Node, k.Peer, linkDownReasons[k.Why],
 			c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
 		if k.Unknown {
 			tip += " or longer; no reconnect was logged"

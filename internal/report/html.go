@@ -251,7 +251,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
 			RoleLabel: roleName(d.Role),
 		}
-		if d.Impact != nil {
+		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
 			pd.ImpactText = d.Impact.Statement
 		}
 		evidence := slices.Clone(d.Evidence[:min(len(d.Evidence), maxPageEvidence)])

@@ -99,6 +99,9 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 	if len(names) > maxBoxNames {
 		names = names[:maxBoxNames-1]
 	}
+	if len(names) > 1 {
+		names = shortenDistinct(names, room)
+	}
 	for _, name := range names {
 		if head := textutil.Truncate(name, room, ""); len(g.names) == 1 && head != name { // it may take two lines
 			add("name", nameLineHeight, head)

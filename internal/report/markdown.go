@@ -235,8 +235,10 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
 	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
-	m.writeParagraphs(slices.Compact([]string{summary.EnsurePeriod(d.Summary), summary.EnsurePeriod(d.Cause),
-		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String()})...)
+	m.writeParagraphs(slices.Compact([]string{
+		summary.EnsurePeriod(m.cite.clock.RewriteTimestamps(d.Summary)), summary.EnsurePeriod(d.Cause),
+		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String(),
+	})...)
 }
 
 // writeDetails writes the steps, alternatives and evidence of a diagnosis.

@@ -156,12 +156,7 @@ func shortenDistinct(names []string, width int) []string {
 	cuts := []func(string) string{
 		func(s string) string { return textutil.Clip(s, width) },
 		func(s string) string { return textutil.ClipLeft(s, width) },
-		func(s string) string {
-			if textutil.Width(s) <= width {
-				return s
-			}
-			return textutil.Truncate(s, width/2, "") + textutil.ClipLeft(s, width-width/2)
-		},
+		func(s string) string { return clipMiddle(s, width) },
 	}
 	var out []string
 	for _, cut := range cuts {

@@ -62,6 +62,7 @@ network:
     - {kind: service, hint: ' has no ', pattern: '\bservice (?P<id>[\w.-]+) has no (?:online )?terminators'}
     - {kind: service, hint: serviceId, pattern: '\bserviceId\W{1,3}(?P<id>\w[\w.-]*)(?:.*\bserviceName\W{1,3}(?P<name>\w[\w.-]*))?'}
     - {kind: service, hint: serviceId, pattern: '\bservice(?:":"|=\[?)(?P<name>\w[\w.-]*).*\bserviceId\W{1,3}(?P<id>\w[\w.-]*)'}
+    - {kind: service, hint: 'session to service ', pattern: 'session to service (?P<name>\w[\w.-]*)'}
     - {kind: service, hint: 'service unavailable: ', pattern: 'service unavailable: (?P<name>[\w.-]+)'}
 
     - {kind: backend, hint: 'connect to ', pattern: '\]: connect to (?:tcp:|udp:)?(?P<host>[\w.-]+):(?P<port>\d+) failed'}
@@ -69,8 +70,9 @@ network:
     - {kind: identity-provider, hint: jwks, pattern: 'jwks endpoint: Get "https?://(?P<host>[\w.-]+)(?::(?P<port>\d+))?'}
 
   # Faults that follow from which connections fail, and how. {place} is the nodes at fault, {subject} the same
-  # with their kinds, {others} their peers, {ports} the ports involved, {numbered-ports} the same with a number,
-  # and {error} the most frequent error. {host} and {port} are an address that fails.
+  # with their kinds, {others} their peers, {other-nodes} the same with their kinds, {ports} the ports involved,
+  # {numbered-ports} the same with a number, and {error} the most frequent error. {host} and {port} are an address
+  # that fails.
   faults:
     - id: refusing
       headline: '{subject} refused all connections from {others}'
@@ -145,8 +147,8 @@ network:
       headline: DNS resolution fails on {subject}
       resolved-headline: 'DNS resolution failed on {subject} for {duration}'
       summary: >-
-        {place} could not look up the hostnames of {others}. This points to the DNS server in use there, rather than to
-        a missing record.
+        {place} could not look up the hostnames of {other-nodes}. This points to the DNS server in use there or to the
+        route to it, rather than to a missing record.
       steps:
         - do: Check the configured DNS servers, and query them.
           command: '@show-resolvers; @resolve {host|the hostname of a controller}'

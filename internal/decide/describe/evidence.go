@@ -20,13 +20,14 @@ const maxEvidence = 60
 const maxLinesCompared = 20_000
 
 // maxMessages is how many different messages of one signature, node and error are quoted.
-const maxMessages = 4
+const maxMessages = 5
 
 // lineKind identifies the lines that one quotation can stand for.
 type lineKind struct {
 	signature, node, phrase string
-	message                 uint64 // 0 for the lines of all further messages
+	message                 uint64 // 0 if the messages were not compared
 	primary                 bool   // it is the first message of its signature, node and error
+	excess                  bool   // it comes after maxMessages others, and is neither quoted nor counted
 }
 
 // buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
@@ -73,6 +74,9 @@ func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurre
 	var firsts []*event.Match
 	for i, m := range lines {
 		k := kinds[i]
+		if k.excess {
+			continue
+		}
 		if k.primary || groups[k] == nil {
 			groups[k] = append(groups[k], m)
 		}
@@ -108,9 +112,7 @@ func lineKinds(s *finding.Scope, lines []*event.Match, compare bool) []lineKind 
 			known = append(known, message)
 			messages[k] = known
 		}
-		if slices.Contains(known, message) {
-			k.message, k.primary = message, message == known[0]
-		}
+		k.message, k.primary, k.excess = message, message == known[0], !slices.Contains(known, message)
 		kinds[i] = k
 	}
 	return kinds

@@ -38,6 +38,9 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 		at.Text = fault.Edges[0].Line.Text
 	}
 	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
+	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
+		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
+	})
 	return true
 }
 
@@ -72,7 +75,7 @@ func faultValues(c *finding.Candidate) map[string]string {
 	ports, errors := map[string]bool{}, map[string]int{}
 	values := map[string]string{
 		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
-		"subject": withKinds(c.Scope.Rules, fault.Place),
+		"subject": withKinds(c.Scope.Rules, fault.Place), "other-nodes": withKinds(c.Scope.Rules, fault.Others),
 	}
 	if len(c.Scope.Nodes) == 1 && (fault.Reason == nil || fault.Reason.Owner == "self") { // its name is that of a file
 		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))

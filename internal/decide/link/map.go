@@ -20,6 +20,9 @@ const maxClientLinesRead = 200
 func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	m := newMapBuilder(n.inventory, g.Lead().Class)
 	if g.Fault != nil { // first, because they have the direction in which the connections are opened
+		if len(g.Fault.Edges) > 0 && m.class != rules.Trust {
+			m.class = cmp.Or(g.Fault.Edges[0].Class, m.class)
+		}
 		for _, e := range g.Fault.Edges {
 			m.fail(e.Observer, e.Target, nil, 0)
 		}

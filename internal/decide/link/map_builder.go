@@ -15,7 +15,7 @@ import (
 // A mapBuilder collects the elements and connections of an incident. Each keeps the most serious of its states.
 type mapBuilder struct {
 	inventory   *inventory.Inventory
-	class       rules.Class // of the error that leads the incident
+	class       rules.Class // of the error that shows the fault, or else leads the incident
 	elements    map[*inventory.Entity]*diagnosis.MapElement
 	connections map[ends]*mapConnection
 	clients     inventory.Set // the tunnelers at the start of a dial path, even if they also host services
@@ -93,7 +93,7 @@ func (m *mapBuilder) connect(from, to *inventory.Entity, state diagnosis.MapStat
 	return c
 }
 
-// fail adds a connection that some lines show to fail. reason may be nil. An error of the same class as the lead's
+// fail adds a connection that some lines show to fail. reason may be nil. An error of the map's class
 // outweighs all others.
 func (m *mapBuilder) fail(from, to *inventory.Entity, reason *rules.Reason, lines int) {
 	c := m.connect(from, to, diagnosis.MapFailed)

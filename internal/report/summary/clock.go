@@ -106,10 +106,12 @@ func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
 // maxListedOccurrences is how many occurrences of a finding are listed below its row.
 const maxListedOccurrences = 6
 
-// listOccurrences describes the latest occurrences of d, or returns nil if there is only one.
+// listOccurrences describes the latest occurrences of d. It returns nil if there is only one and its row has the time.
 func (c Clock) listOccurrences(d *diagnosis.Diagnosis) (out []string) {
-	if len(d.Occurrences) < 2 {
+	if len(d.Occurrences) < 2 && (!c.Days || d.Status != diagnosis.Resolved) {
 		return nil
+	} else if len(d.Occurrences) < 2 {
+		return []string{strings.TrimPrefix(c.When(d), "resolved · ")}
 	}
 	listed := d.Occurrences[max(0, len(d.Occurrences)-maxListedOccurrences):]
 	if n := len(d.Occurrences) - len(listed); n > 0 {
@@ -159,8 +161,8 @@ func (c Clock) period(start, end diagnosis.Time) string {
 var timestampOrQuote = regexp.MustCompile("`[^`]*`|\"[^\"]*\"|" +
 	`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)?`)
 
-// rewriteTimestamps reformats the RFC 3339 timestamps in a sentence like all other times.
-func (c Clock) rewriteTimestamps(text string) string {
+// RewriteTimestamps reformats the RFC 3339 timestamps in a sentence like all other times.
+func (c Clock) RewriteTimestamps(text string) string {
 	return timestampOrQuote.ReplaceAllStringFunc(text, func(s string) string {
 		for _, layout := range []string{time.RFC3339, "2006-01-02 15:04:05Z07:00", "2006-01-02T15:04:05",
 			time.DateTime} {

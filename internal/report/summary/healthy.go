@@ -57,7 +57,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 		case len(out) < maxEventNotes && len(plannedDowntimes(r, d)) > 1:
 			out = append(out, a.restartNote(d, plannedDowntimes(r, d)))
 		case len(out) < maxEventNotes:
-			note := strings.TrimSuffix(a.Clock.rewriteTimestamps(firstSentence(d.Summary)), ".")
+			note := strings.TrimSuffix(a.Clock.RewriteTimestamps(firstSentence(d.Summary)), ".")
 			if at := a.Clock.At(d.First); at != "" && len(d.Occurrences) > 1 {
 				note += fmt.Sprintf(" (%d times, starting %s)", len(d.Occurrences), at)
 			} else if at != "" {

@@ -47,7 +47,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		default:
 			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
-				out = append(out, capitalizeUnlessName(r, EnsurePeriod(a.Clock.rewriteTimestamps(u.Reason))))
+				out = append(out, capitalizeUnlessName(r, EnsurePeriod(a.Clock.RewriteTimestamps(u.Reason))))
 			}
 		}
 	}

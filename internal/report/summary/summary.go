@@ -53,7 +53,7 @@ type FindingRow struct {
 	Status  Status
 	When    string // "now", the day or time at which it started, or the days over which it recurred
 	Title   string
-	// If it recurred, its latest occurrences with their times and, where they differ, their errors.
+	// Its latest occurrences with their times and, where they differ, their titles; see listOccurrences.
 	Occurrences []string
 }
 
@@ -121,8 +121,8 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 		nodes = ""
 	}
 	a.Subtitle = join(" · ", severity, nodes, a.Clock.When(d))
-	a.Cause = a.Clock.rewriteTimestamps(paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), d.Caveat))
-	a.Impact = a.Clock.rewriteTimestamps(ImpactStatement(d))
+	a.Cause = a.Clock.RewriteTimestamps(paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), d.Caveat))
+	a.Impact = a.Clock.RewriteTimestamps(ImpactStatement(d))
 	a.Explanation = paragraph(a.Cause, a.Impact)
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
