@@ -15,6 +15,8 @@ signatures:
       - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
     unless:
       - {text: error creating circuit} # a router's listener, which needs no policy
+      - {msg: {prefix: failure creating Bind session}} # see go-hosted-service-gone
+      - {msg: {prefix: failed to create bind session}}
     capture: [error]
     harmless-note: >-
       This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new

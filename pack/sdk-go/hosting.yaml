@@ -89,6 +89,36 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
     see-also: The router logs the same `connId`.
 
+  - id: go-hosted-service-gone
+    title: Application failed to bind a service that was deleted or withdrawn
+    category: tunnel
+    severity: error
+    program: sdk
+    operation: host a service
+    when: # sdk-golang/ziti/ziti.go
+      - {msg: {prefix: 'failure creating Bind session to service '}, error: {regex: 'service with id \S+ not found'}}
+      - {msg: {prefix: 'failed to create bind session for service '}, error: {regex: 'service with id \S+ not found'}}
+    capture:
+      service: {field: msg, regex: 'session to service (.+)'}
+    retried: {}
+    meaning: The application had {service|the service} in its list, but the controller no longer finds it for this identity.
+    resolved-meaning: >-
+      The application had {service|the service} in its list, but the controller no longer found it for this identity.
+    causes:
+      - cause: The service or the zrok share was deleted, or the identity lost its access to it.
+    steps:
+      - do: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` in 1.x).
+        command: ziti edge list services 'name="{.service}"'
+      - do: If it was deleted, create the service or the share again, and restart the application.
+        warning: restarting drops the application's connections.
+      - do: 'If it exists, check that the identity has `Bind: Y`.'
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+    samples:
+      match:
+        - '{"error":"NOT_FOUND: service with id s1 not found","level":"error","msg":"failed to create bind session for service 0xc000123456","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"error":"error for request r1: NOT_FOUND: The resource requested was not found or is no longer available, caused by: error for request : UNHANDLED: service with id s1 not found","level":"warning","msg":"failure creating Bind session to service wiki","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"error":"context deadline exceeded","level":"warning","msg":"failure creating Bind session to service wiki","time":"2026-04-02T08:00:00.000Z"}']
+
   - id: go-host-crashed-without-identity
     title: Application panicked while binding a service with its identity
     category: tunnel
