@@ -51,7 +51,7 @@ network:
     - {kind: router, hint: 'closing control channel', pattern: '\bchannelId\W{1,3}(?P<id>\w[\w.-]*)[\]" ,]'}
     - {kind: router, hint: "can't route", pattern: 'route from \S+ -> (?P<id>[\w.-]+)'}
     # The Go SDK's field, in each log format. A name may contain spaces.
-    - {kind: router, hint: 'router=', pattern: '\brouter=(?P<name>\w[\w.-]*)(?: |$)'}
+    - {kind: router, hint: 'router=', pattern: '\brouter=(?P<name>\w[\w.-]*)(?:[\] ]|$)'}
     - {kind: router, hint: 'router=', pattern: '\brouter=["\[](?P<name>\w[^"\]]*)["\]]'}
     - {kind: router, hint: '"router":"', pattern: 'openziti/sdk-golang.*"router":"(?P<name>\w[^"]*)"'}
 
