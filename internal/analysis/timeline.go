@@ -134,17 +134,16 @@ func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 			Time: oc.From, Node: strings.Join(nodes, ", "), What: d.TitleOf(&oc), Count: 1,
 			Kind: diagnosis.IncidentStarted,
 		}
-		if i := slices.IndexFunc(d.Evidence,
-			func(v diagnosis.Evidence) bool { return v.Time.Equal(oc.From.Time) }); i >= 0 {
-			e.Source, e.Line = d.Evidence[i].Source, d.Evidence[i].Line
-			if d.Evidence[i].Untimed {
+		if first := d.EvidenceAt(oc.From); first != nil {
+			e.Source, e.Line = first.Source, first.Line
+			if first.Untimed {
 				e.What += diagnosis.UntimedNote
 			}
 		}
 		events = append(events, e)
 		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
 			end := "Resolved: "
-			if oc.Until.Equal(oc.Last.Time) && o.Rules.Diagnosis(d.ID) == nil { // no line shows a recovery
+			if o.Result.EndsAtLastFailure(d, &oc) {
 				end = "Last failure of this occurrence: "
 			}
 			events = append(events, diagnosis.Moment{

@@ -79,6 +79,21 @@ func (d *Diagnosis) TitleOf(o *Occurrence) string {
 	return cmp.Or(o.Title, d.Title)
 }
 
+// EvidenceAt returns the first line of d's evidence that has a given time, or nil.
+func (d *Diagnosis) EvidenceAt(t Time) *Evidence {
+	if i := slices.IndexFunc(d.Evidence, func(e Evidence) bool { return e.Time.Equal(t.Time) }); i >= 0 {
+		return &d.Evidence[i]
+	}
+	return nil
+}
+
+// EndsAtLastFailure reports whether no line shows the recovery from an occurrence of d. That is known only of a
+// message; the last line of a diagnosis may be its recovery.
+func (r *Result) EndsAtLastFailure(d *Diagnosis, o *Occurrence) bool {
+	return o.Until.Equal(o.Last.Time) &&
+		(d.Unmatched || slices.ContainsFunc(r.Signatures, func(s Signature) bool { return s.ID == d.ID }))
+}
+
 // End returns the time of the recovery or, if there is none, of the last line.
 func (o *Occurrence) End() time.Time {
 	if o.Until.After(o.Last.Time) {

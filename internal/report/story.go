@@ -63,8 +63,7 @@ func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *citationFormatt
 	s.addEvents(r, cite, phaseDuring, from, until)
 	if s.span.Status == diagnosis.Resolved {
 		what := "Resolved after "
-		isSignature := slices.ContainsFunc(r.Signatures, func(sig diagnosis.Signature) bool { return sig.ID == d.ID })
-		if isSignature && until.Equal(s.span.Last.Time) { // no line shows a recovery
+		if r.EndsAtLastFailure(d, &s.span) {
 			what = "Last failure, after "
 		}
 		s.steps = append(s.steps,

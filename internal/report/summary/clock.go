@@ -186,8 +186,8 @@ func startOf(d *diagnosis.Diagnosis) diagnosis.Time {
 
 // startsUntimed reports whether the start of d is only a lower bound, because its first line has no timestamp.
 func startsUntimed(d *diagnosis.Diagnosis) bool {
-	i := slices.IndexFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Time.Equal(startOf(d).Time) })
-	return i >= 0 && d.Evidence[i].Untimed
+	first := d.EvidenceAt(startOf(d))
+	return first != nil && first.Untimed
 }
 
 // untimedNote explains the mark of Evidence.Qualify, if one of the findings has it.
