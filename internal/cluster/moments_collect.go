@@ -158,7 +158,7 @@ func (hist *History) addOutageMoments(l *momentList) {
 			case d < time.Second:
 			case end.unknown:
 				what += " for at least " + formatParsableDuration(d)
-			case o.recovery == nil: // the peer was back by then, but followers reconnect only on demand
+			case end.at.Before(o.to): // the peer was back by then, but followers reconnect only on demand
 				what = "could not reach " + o.peerName() + " for " + formatParsableDuration(d)
 			default:
 				what += " for " + formatParsableDuration(d)

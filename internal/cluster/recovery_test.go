@@ -106,7 +106,7 @@ func TestLoss_FollowerRegainsPeerWhenItRestarts(t *testing.T) {
 	if got, want := describeLanes(hist), "ctrl2>ctrl1 19:10-19:11"; got != want {
 		t.Errorf("lanes are %q, want %q", got, want)
 	}
-	const event = "lost contact with ctrl1 for 59s (connection refused)"
+	const event = "could not reach ctrl1 for 59s (connection refused)"
 	if !slices.ContainsFunc(hist.Moments(), func(m diagnosis.Moment) bool { return m.What == event }) {
 		t.Errorf("no event %q in %+v", event, hist.Moments())
 	}
