@@ -230,7 +230,8 @@ func (n *Network) applyOffsets(ds []clockOffset) {
 }
 
 // useMajorityClock makes the clock that most dated logs agree on the common one. Logs outside the group are not
-// corrected, so one wrong clock must not shift the whole group away from them.
+// corrected, so one wrong clock must not shift the whole group away from them. Nor are those that agree with it: so
+// small a difference may be the time that a dial takes.
 func useMajorityClock(group []*processLog) {
 	residual := func(l *processLog) time.Duration { return l.clockOffset - l.nodeOffset }
 	var offset time.Duration
@@ -247,7 +248,9 @@ func useMajorityClock(group []*processLog) {
 		}
 	}
 	for _, l := range group {
-		l.clockOffset -= offset
+		if l.clockOffset -= offset; l.dated && residual(l).Abs() < offsetBucket {
+			l.clockOffset = l.nodeOffset
+		}
 	}
 }
 

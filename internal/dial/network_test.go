@@ -119,6 +119,21 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 	}
 }
 
+func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
+	n := New()
+	for i := range 5 {
+		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
+		n.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		n.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
+	}
+	n.correlate()
+	for _, l := range n.orderedLogs {
+		if l.clockOffset != 0 || !l.aligned {
+			t.Errorf("%s: offset %s, aligned %t", l.source, l.clockOffset, l.aligned)
+		}
+	}
+}
+
 // Three logs report each link outage.
 func TestLostLinks_OutagePatterns(t *testing.T) {
 	const reported = "connection-type reported-link"
