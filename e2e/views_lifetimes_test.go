@@ -100,6 +100,16 @@ func TestViews_LineWithoutTimestampHasOnlyALowerBound(t *testing.T) {
 	}
 }
 
+func TestViews_FailedStartsWithoutTimestamps(t *testing.T) {
+	const failure = "[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n"
+	log := zrokLine(0, "info", "[] -> GET /") + strings.Repeat(failure, 3) +
+		zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
+	_, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 08:30:00")
+	if !strings.Contains(unwrap(out), "failed to start repeatedly after 08:00:00; restarted at 09:00:00") {
+		t.Errorf("want the failed starts:\n%s", out)
+	}
+}
+
 // A server that logs nothing while all is well has not been asleep.
 func TestViews_QuietApplicationHasRecovered(t *testing.T) {
 	const failure = "failed to check if service list update is available"

@@ -226,6 +226,11 @@ func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, a
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
 		exit, then := exitDescriptions[r.Exit], "; restarted at "
+		if r.isFailedStart() {
+			if exit = "failed to start"; i > 1 && runs[i-2].isFailedStart() && runs[i-2].To.Equal(r.To) {
+				exit += " repeatedly" // lines without timestamps all get the time of the line before them
+			}
+		}
 		if r.End != nil && r.End.Untimed {
 			st.Certainty, exit = "inferred", exit+" after "+timeSeenFrom(r.To, at)
 		}
