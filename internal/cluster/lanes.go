@@ -240,8 +240,12 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	}
 }
 
+// cause returns the value of DownLink.Why for o. A host that reboots is first unreachable and then refuses connections,
+// so "refused" alone must account for most of the errors.
 func (o *outage) cause() string {
 	switch {
+	case o.refused > 0 && o.refused < o.timeouts+o.otherErrors:
+		return "mixed"
 	case o.refused > 0:
 		return "refused"
 	case o.timeouts > 0:
@@ -250,16 +254,10 @@ func (o *outage) cause() string {
 	return "missed"
 }
 
-// describeCause returns the cause of o in parentheses, or "" if it is not known. It is qualified if the outage began
-// with other errors, which were also more frequent.
+// describeCause returns the cause of o in parentheses, or "" if it is not known.
 func (o *outage) describeCause() string {
-	switch {
-	case o.refused > 0 && o.refused < o.timeouts+o.otherFailures && o.evidence[0].Capture("why") != "refused":
-		return " (connection refused, after other errors)"
-	case o.refused > 0:
-		return " (connection refused)"
-	case o.timeouts > 0:
-		return " (timeout)"
+	if cause := diagnosis.DialErrors[o.cause()]; cause != "" {
+		return " (" + cause + ")"
 	}
 	return ""
 }

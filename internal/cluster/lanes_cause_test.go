@@ -1,19 +1,16 @@
 package cluster
 
-import (
-	"testing"
+import "testing"
 
-	"zlog/internal/event"
-)
-
-func TestOutage_CauseAgreesWithItsFirstLine(t *testing.T) {
-	for first, want := range map[string]string{
-		"refused": " (connection refused)", "silent": " (connection refused, after other errors)",
+func TestOutage_CauseIsTheMostFrequentError(t *testing.T) {
+	for want, o := range map[string]outage{
+		" (connection refused)":                  {refused: 5, otherErrors: 1},
+		" (connection refused and other errors)": {refused: 2, otherErrors: 5},
+		" (timeout)":                             {timeouts: 2},
+		"":                                       {otherErrors: 2},
 	} {
-		line := &event.Match{Captures: []event.Field{{Key: "why", Value: first}}}
-		o := outage{refused: 2, otherFailures: 5, evidence: []*event.Match{line}}
 		if got := o.describeCause(); got != want {
-			t.Errorf("first %s: got %q, want %q", first, got, want)
+			t.Errorf("%+v: got %q, want %q", o, got, want)
 		}
 	}
 }

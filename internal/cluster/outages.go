@@ -19,7 +19,7 @@ type outage struct {
 	lastFailure   time.Time
 	timeouts      int
 	refused       int
-	otherFailures int
+	otherErrors   int // dials that failed with an error of their own, other than those two
 	evidence      []*event.Match
 	recovery      *event.Match // the line that shows recovery, or nil
 	endsInTimeout bool         // the last failure was a dial timeout
@@ -252,8 +252,9 @@ func (hist *History) findOutages(n *Node) []*outage {
 				o.timeouts += m.Count
 			case "refused":
 				o.refused += m.Count
+			case "", "awaited": // these follow from any error
 			default:
-				o.otherFailures += m.Count
+				o.otherErrors += m.Count
 			}
 		case effect.PeerConnected, effect.Replicating:
 			endOutage(id, m.At, m)

@@ -279,8 +279,11 @@ func (c *chart) labelBar(b chartBar, text string) {
 // linkBars returns the bars for the lost connections of a node, starting at y, and the peers that they lead to.
 func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []string) {
 	for _, k := range lane.Links {
-		tip := fmt.Sprintf("%s could not reach %s%s\n%s for %s", lane.Node, k.Peer, linkDownReasons[k.Why],
-			c.spec.clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+		tip := lane.Node + " could not reach " + k.Peer
+		if why := diagnosis.DialErrors[k.Why]; why != "" {
+			tip += ": " + why
+		}
+		tip += "\n" + c.spec.clock.At(k.From) + " for " + textutil.Duration(k.To.Sub(k.From.Time))
 		if k.Unknown {
 			tip += " or longer; no reconnect was logged"
 		}
@@ -349,9 +352,4 @@ func spanLabels(clock summary.Clock, node string, s diagnosis.Span) (tip, text s
 		tip += "\n" + s.Why
 	}
 	return tip, text
-}
-
-// linkDownReasons has the errors that DownLink.Why implies. A connection is "closed" whatever made it fail.
-var linkDownReasons = map[string]string{
-	"refused": ": connection refused", "timeout": ": timeout", "missed": ": no contact",
 }
