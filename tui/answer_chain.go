@@ -170,12 +170,7 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 			title = d.Title
 		}
 	} else { // the nodes that its row opens onto
-		nodes = slices.Clone(nodes)
-		for i := range d.Evidence {
-			if e := &d.Evidence[i]; e.Node != "" && !slices.Contains(nodes, e.Node) && summary.InOccurrence(d, e.Time) {
-				nodes = append(nodes, e.Node)
-			}
-		}
+		nodes = summary.NodesWithLines(d)
 	}
 	if at := c.clock.At(incidentStart(d)); at != "" {
 		lead += c.m.styles.dim.Render(at) + "  "

@@ -104,29 +104,32 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 
 // formatQuote lays out a log line beside lead, in the given number of lines if that keeps its error. Fields whose value
 // appears in context are quoted with the message.
-func (b *answerBuilder) formatQuote(q *summary.EvidenceLine, lead, context string, lines int) []string {
+func (c *chainBuilder) formatQuote(q *summary.EvidenceLine, lead, context string, lines int) []string {
 	text, suffix := q.Description, ""
 	if q.Source != "" {
 		text = report.Quote(q.Text, context)
-		named := b.w >= minPlaceWidth && strings.Contains(b.m.formatLocation(q.Source, q.Line), q.Node)
-		if q.Node != "" && len(b.m.result.Nodes) > 1 && !named {
+		named := c.w >= minPlaceWidth && strings.Contains(c.m.formatLocation(q.Source, q.Line), q.Node)
+		if q.Node != "" && len(c.m.result.Nodes) > 1 && !named {
 			text = q.Node + ": " + text
 		}
 	}
 	if q.Count > 1 {
-		suffix = " " + b.m.symbols.times + textutil.Thousands(q.Count)
+		suffix = " " + c.m.symbols.times + textutil.Thousands(q.Count)
 	}
-	room := max(b.w-1-width(lead), 8)
+	if c.page.showAllEvidence {
+		suffix += c.clock.LastRepeat(&q.Evidence)
+	}
+	room := max(c.w-1-width(lead), 8)
 	out := wrapKeeping(sanitize(text), sanitize(q.Phrase), suffix, room, lines)
 	if q.Note == "" {
 		return out
 	}
 	note := "← " + sanitize(q.Note)
 	if last := len(out) - 1; last >= 0 && width(out[last]+"  "+note) <= room {
-		out[last] += "  " + b.m.styles.accent.Render(note)
+		out[last] += "  " + c.m.styles.accent.Render(note)
 	} else if lines > 1 {
 		for _, l := range wrap(note, room) {
-			out = append(out, b.m.styles.accent.Render(l))
+			out = append(out, c.m.styles.accent.Render(l))
 		}
 	}
 	return out

@@ -148,6 +148,7 @@ type pageEvidence struct {
 	diagnosis.Evidence
 	Ref, At, Clock string
 	Text           string // the readable part of the record
+	LastRepeat     string
 	Context        []diagnosis.ContextLine
 }
 
@@ -254,6 +255,9 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
 			pd.ImpactText = d.Impact.Statement
 		}
+		if d.ExplainedBy != "" {
+			pd.Nodes = summary.NodesWithLines(d)
+		}
 		evidence := slices.Clone(d.Evidence[:min(len(d.Evidence), maxPageEvidence)])
 		slices.SortStableFunc(evidence, func(a, b diagnosis.Evidence) int {
 			return pl.correctedTime(a.Node, a.Time).Compare(pl.correctedTime(b.Node, b.Time))
@@ -262,6 +266,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 			pe := pageEvidence{
 				Evidence: e, Text: cmp.Or(ReadableMessage(e.Text), e.Label), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
 				At: pl.location(e.Source, e.Line), Clock: e.Qualify(pl.time(e.Time)),
+				LastRepeat: pl.clock.LastRepeat(&e),
 			}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})

@@ -299,7 +299,7 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis) {
 				m.printf("%s %s, %s", escapeMarkdown(e.Qualify(m.cite.time(e.Time))), escapeMarkdown(e.Node),
 					escapeMarkdown(m.cite.location(e.Source, e.Line)))
 				if e.Count > 1 {
-					m.printf(" ×%s", textutil.Thousands(e.Count))
+					m.printf(" ×%s%s", textutil.Thousands(e.Count), m.cite.clock.LastRepeat(&e))
 				}
 				m.printf("\n\n")
 				m.writeCodeBlock(clipText(e.Text), "", "text")

@@ -19,6 +19,7 @@ type evidenceRow struct {
 	node        string // set if place does not show which node wrote the line
 	message     message
 	count       int
+	last        string // follows the count
 	phrase      string // words that must survive shortening
 	note        string // what the line proves
 }
@@ -77,6 +78,7 @@ func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 	for i := range all {
 		rows[i] = t.evidenceRow(&all[i], t.cite.time(all[i].Time))
 		rows[i].message = message{text: rows[i].message.format(1000)}
+		rows[i].last = t.cite.clock.LastRepeat(&all[i])
 	}
 	t.evidenceRows(rows, 30, "")
 }
@@ -133,7 +135,7 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 		}
 		suffix := ""
 		if r.count > 1 {
-			suffix = " ×" + textutil.Thousands(r.count)
+			suffix = " ×" + textutil.Thousands(r.count) + r.last
 		}
 		lines := ShortenKeeping(quote, r.phrase, func(quote string) []string {
 			return wrapAndElideMiddle(dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4), suffix, room, maxLines)

@@ -67,8 +67,8 @@ func buildEvidenceOf(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]
 	return out
 }
 
-// chooseLines returns a sample of the lines of each kind. While there are fewer than limit, it adds those that are the
-// first of their kind in an occurrence, starting with the latest.
+// chooseLines returns a sample of the lines of each kind, and the latest of those that are the first of their kind in
+// an occurrence, up to limit.
 func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurrence, limit int) map[*event.Match]bool {
 	groups, occurrence := map[lineKind][]*event.Match{}, map[lineKind]int{}
 	var firsts []*event.Match
@@ -90,8 +90,8 @@ func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurre
 			chosen[m] = true
 		}
 	}
-	for i := len(firsts) - 1; i >= 0 && len(chosen) < limit; i-- {
-		chosen[firsts[i]] = true
+	for _, m := range firsts[max(0, len(firsts)-max(0, limit)):] {
+		chosen[m] = true
 	}
 	return chosen
 }

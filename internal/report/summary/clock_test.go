@@ -32,3 +32,15 @@ func TestClock_RecurringFinding(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestClock_LastRepeat(t *testing.T) {
+	first := time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
+	for after, want := range map[time.Duration]string{
+		time.Millisecond: "", time.Hour: " through 09:00:00", 24 * time.Hour: " through 3 Apr 08:00:00",
+	} {
+		e := diagnosis.Evidence{Count: 2, Time: diagnosis.Time{Time: first}, Last: diagnosis.Time{Time: first.Add(after)}}
+		if got := (Clock{Days: true}).LastRepeat(&e); got != want {
+			t.Errorf("after %s: got %q, want %q", after, got, want)
+		}
+	}
+}

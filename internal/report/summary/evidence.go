@@ -26,6 +26,17 @@ const (
 	incidentSlack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
 )
 
+// NodesWithLines returns the nodes of d, followed by the others that its evidence quotes in the reported occurrence.
+func NodesWithLines(d *diagnosis.Diagnosis) []string {
+	nodes := slices.Clone(d.Nodes)
+	for i := range d.Evidence {
+		if e := &d.Evidence[i]; e.Node != "" && !slices.Contains(nodes, e.Node) && InOccurrence(d, e.Time) {
+			nodes = append(nodes, e.Node)
+		}
+	}
+	return nodes
+}
+
 // selectEvidence returns the most informative lines of d in time order.
 func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	rows := dropSimilar(mergeRepeats(r, d), d)
