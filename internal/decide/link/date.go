@@ -142,6 +142,9 @@ func hasFallenSilent(all []*finding.Failure, quiet time.Duration) bool {
 	}
 	return quiet > floor && slices.ContainsFunc(all, func(f *finding.Failure) bool {
 		count, span := countLines(f.Lines), f.Last.Sub(f.Start)
+		if f.OnDemand {
+			count = countRequests(f.Lines)
+		}
 		repeats := f.Of.Retried && count > 1 && span > 0 || count >= minRepeats && span >= event.Related
 		return repeats && f.Of.Pattern != diagnosis.Periodic && quiet > missedTurns*span/time.Duration(count-1)
 	})
@@ -150,6 +153,22 @@ func hasFallenSilent(all []*finding.Failure, quiet time.Duration) bool {
 func countLines(lines []*event.Match) (n int) {
 	for _, m := range lines {
 		n += max(m.Count, 1)
+	}
+	return n
+}
+
+// countRequests counts the moments at which some lines were logged. One failed request leaves several lines, on several
+// nodes.
+func countRequests(lines []*event.Match) (n int) {
+	var last time.Time
+	for _, m := range lines {
+		if m.At.Sub(last) > event.Simultaneous {
+			n++
+		}
+		if m.LastAt.Sub(m.At) > event.Simultaneous { // it stands for later repeats
+			n += m.Count - 1
+		}
+		last = m.At
 	}
 	return n
 }
