@@ -108,18 +108,23 @@ func coincidesThroughSymptom(cause, effect *finding.Candidate) bool {
 		alwaysCoincide(cause, effect, false)
 }
 
+// alwaysCoincide reports whether each line of effect coincides with one of cause. Lines that were too brief to be part
+// of cause count as well, provided that some are part of it.
 func alwaysCoincide(cause, effect *finding.Candidate, onAnyNode bool) bool {
-	return every(effect.Lines, func(m *event.Match) bool {
-		later := sort.Search(len(cause.Lines), func(i int) bool {
-			return !m.At.IsZero() && cause.Lines[i].At.After(m.LastAt.Add(event.Simultaneous))
-		})
-		for _, c := range slices.Backward(cause.Lines[:later]) { // the nearest first
-			if (onAnyNode || c.Node == m.Node) && c.Coincides(m) {
-				return true
+	with := func(lines []*event.Match) func(*event.Match) bool {
+		return func(m *event.Match) bool {
+			later := sort.Search(len(lines), func(i int) bool {
+				return !m.At.IsZero() && lines[i].At.After(m.LastAt.Add(event.Simultaneous))
+			})
+			for _, c := range slices.Backward(lines[:later]) { // the nearest first
+				if (onAnyNode || c.Node == m.Node) && c.Coincides(m) {
+					return true
+				}
 			}
+			return false
 		}
-		return false
-	})
+	}
+	return every(effect.Lines, with(cause.Scope.Of(cause.ID))) && slices.ContainsFunc(effect.Lines, with(cause.Lines))
 }
 
 // isIndependentProblem reports whether c is a known problem that nothing explains.
