@@ -355,7 +355,7 @@ func (b *Builder) addUnmatchedStreams() {
 		}
 		for name := range src.Kinds {
 			s := b.stream(src.Name, name)
-			s.first, s.last = src.First.Time, src.Last.Time
+			s.first, s.last = b.clipToRange(src.First.Time), b.clipToRange(src.Last.Time)
 		}
 	}
 }
@@ -384,10 +384,17 @@ func (b *Builder) extendStreamsToSources() {
 		if first := src.First.Time; !first.IsZero() && first.Before(s.first) {
 			s.first = first
 		}
-		if last := src.Last.Time; b.to.IsZero() || last.Before(b.to) {
-			s.last = event.Later(s.last, last)
-		}
+		s.last = event.Later(s.last, b.clipToRange(src.Last.Time))
 	}
+}
+
+// clipToRange returns the earlier of t and the end of the time range. A log that continues beyond the range covers all
+// of it, however long it was silent.
+func (b *Builder) clipToRange(t time.Time) time.Time {
+	if !b.to.IsZero() && t.After(b.to) {
+		return b.to
+	}
+	return t
 }
 
 // SetTimeRange drops the matches after to, by each node's own clock, and makes the timeline start at from. Earlier
