@@ -3,7 +3,6 @@ package cmd
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -24,10 +23,8 @@ func timelineCommand(e *env) *cobra.Command {
 	in.register(e, c)
 	e.addVerbosityFlags(c, "the start and end of each incident", "the log line of each event, and the list of sources")
 	return e.withAnalysis(c, in, []string{"text", "json", "svg"}, func(o *analysis.Outcome, outs []output) error {
-		nodes, moments := o.Result.Nodes, o.Timeline()
-		if in.node != "" {
-			nodes, moments = filterTimelineByNode(nodes, moments, in.node)
-		}
+		otherNode := func(n diagnosis.Node) bool { return in.node != "" && n.Name != in.node }
+		nodes, moments := slices.DeleteFunc(slices.Clone(o.Result.Nodes), otherNode), o.TimelineOf(in.node)
 		return e.writeOutputs(outs, func(format string) error {
 			switch format {
 			case "json":
@@ -59,20 +56,6 @@ func (e *env) printTimeline(r *diagnosis.Result, nodes []diagnosis.Node, moments
 		return err
 	}
 	return report.Sources(e.out, r, opt)
-}
-
-// filterTimelineByNode returns only the named node and its events.
-func filterTimelineByNode(
-	nodes []diagnosis.Node, moments []diagnosis.Moment, name string,
-) ([]diagnosis.Node, []diagnosis.Moment) {
-	kept := []diagnosis.Moment{}
-	for _, m := range moments {
-		if slices.Contains(strings.Split(m.Node, ", "), name) {
-			m.Node = name
-			kept = append(kept, m)
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(nodes), func(n diagnosis.Node) bool { return n.Name != name }), kept
 }
 
 func stateCommand(e *env) *cobra.Command {

@@ -14,11 +14,21 @@ import (
 
 // Timeline returns all events in time order: those of the nodes, the start and resolution of each problem, and the
 // changes that preceded failing dials.
-func (o *Outcome) Timeline() []diagnosis.Moment {
-	events := append([]diagnosis.Moment{}, o.History.Moments()...)
+func (o *Outcome) Timeline() []diagnosis.Moment { return o.TimelineOf("") }
+
+// TimelineOf returns the events of Timeline that are about one node, or all of them if node is empty.
+func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
+	events := append([]diagnosis.Moment{}, o.History.MomentsOf(node)...)
 	for _, d := range slices.Concat(o.Result.Incidents()) {
 		events = append(events, o.precedingChanges(d, events)...)
 		events = append(events, o.incidentEvents(d)...)
+	}
+	if node != "" {
+		events = slices.DeleteFunc(events,
+			func(m diagnosis.Moment) bool { return !slices.Contains(strings.Split(m.Node, ", "), node) })
+		for i := range events {
+			events[i].Node = node
+		}
 	}
 	slices.SortStableFunc(events, func(a, b diagnosis.Moment) int { return a.Time.Compare(b.Time.Time) })
 	return events

@@ -25,9 +25,13 @@ const (
 )
 
 // Moments returns the full timeline in estimated order, with repeated events folded.
-func (hist *History) Moments() []diagnosis.Moment {
+func (hist *History) Moments() []diagnosis.Moment { return hist.MomentsOf("") }
+
+// MomentsOf returns the part of the timeline that is about one node, with the node's own times and lines. If node is
+// empty, it returns the whole.
+func (hist *History) MomentsOf(node string) []diagnosis.Moment {
 	var out []diagnosis.Moment
-	for _, m := range hist.foldedMoments() {
+	for _, m := range hist.foldedMoments(node) {
 		out = append(out, m.Moment)
 	}
 	return out
@@ -41,7 +45,7 @@ const latestMomentsKept = 3
 // important ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for
 // the first problem. The last starts and exits before that problem are always kept.
 func (hist *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
-	all := hist.foldedMoments()
+	all := hist.foldedMoments("")
 	order := make([]int, 0, len(all))
 	for i, m := range all {
 		if m.weight == detail {
@@ -82,11 +86,12 @@ func promoteChangesBefore(all []*moment, start time.Time) {
 	}
 }
 
-// foldedMoments returns the moments of the time range in order. Events of different clusters are never folded together.
-func (hist *History) foldedMoments() []*moment {
+// foldedMoments returns the moments of the time range in order, of one node unless that is empty. Events of different
+// clusters are never folded together.
+func (hist *History) foldedMoments(node string) []*moment {
 	fold := func(of *History) []*moment {
 		return foldMoments(slices.DeleteFunc(of.collectMoments(), func(m *moment) bool {
-			return !m.Time.IsZero() && m.Time.Before(hist.since)
+			return !m.Time.IsZero() && m.Time.Before(hist.since) || node != "" && m.Node != node
 		}))
 	}
 	if len(hist.parts) == 0 {
