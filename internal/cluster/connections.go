@@ -236,9 +236,34 @@ func (hist *History) connectionsAt(n *Node, at time.Time) []diagnosis.Link {
 		link.Why += c.attribution()
 		links = append(links, link)
 	}
+	if hist.kind(n) == diagnosis.Router {
+		links = append(links, hist.unloggedControlChannels(n, links, at)...)
+	}
 	slices.SortFunc(links, func(a, b diagnosis.Link) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Peer, b.Peer))
 	})
+	return links
+}
+
+// unloggedControlChannels returns the control channels of a router that a controller has lost at a time, and that are
+// not among the known ones because the router's log starts after they were established.
+func (hist *History) unloggedControlChannels(n *Node, known []diagnosis.Link, at time.Time) (links []diagnosis.Link) {
+	for _, peer := range hist.Nodes {
+		if hist.kind(peer) != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
+			return l.Kind == diagnosis.ControlChannel && (l.Peer == peer.Name || l.Peer == "")
+		}) {
+			continue
+		}
+		up := connectionChange{}
+		up.Kind, up.Peer, up.Time = diagnosis.ControlChannel, peer.Name, n.First
+		if run := n.lifetimeAt(at); run != nil && run.lastStartupLine != nil {
+			up.Time = run.From
+		}
+		link := diagnosis.Link{Kind: up.Kind, Peer: up.Peer}
+		if hist.doubtByPeer(&link, n, &up, at); link.Up != "" {
+			links = append(links, link)
+		}
+	}
 	return links
 }
 
@@ -303,7 +328,13 @@ func (hist *History) addConnectionMoments(l *momentList, n *Node) {
 				note = "; no reconnect is logged"
 			}
 		}
-		m := l.add(weight, c.Time, n.Name, link.Describe()+c.attribution()+note, nil)
+		what := link.Describe()
+		if c.Kind == diagnosis.HostedService && c.State == connection.Up {
+			if hist.doubtHosting(&link, c.Time); link.Incident != "" {
+				what = "configured to host " + c.Peer + ", but dials fail"
+			}
+		}
+		m := l.add(weight, c.Time, n.Name, what+c.attribution()+note, nil)
 		m.Source, m.Line = c.Source, c.Line
 	}
 }

@@ -85,13 +85,27 @@ func (hist *History) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 		l := laneOf(n.Name)
 		l.Spans = append(l.Spans, n.processSpans(hist.estimateLifetimes(n), end, dead[n.Name])...)
 		for _, c := range hist.leaderlessPeriods(n) {
-			l.Spans = append(l.Spans, newSpan(c.from, c.to, "seeking", "", "no leader"))
+			l.Spans = append(l.Spans, newSpan(hist.leaderLostAt(n, &c), c.to, "seeking", "", "no leader"))
 		}
 	}
 	for _, r := range hist.tenures {
 		l := laneOf(r.node)
 		l.Spans = append(l.Spans, newSpan(r.from, r.to, "leader", r.term, tenureEndDescriptions[r.endReason]))
 	}
+}
+
+// leaderLostAt returns when n lost its leader at the start of c: when the leader's process exited, if n noticed that
+// only with its next heartbeat timeout.
+func (hist *History) leaderLostAt(n *Node, c *leaderlessPeriod) time.Time {
+	leader := hist.findNode(c.evidence[0].Capture("leader"), "")
+	if leader == nil || leader == n {
+		return c.from
+	}
+	if r := leader.lifetimeAt(c.from); r != nil && r.End != nil && r.To.Before(c.from) &&
+		c.from.Sub(r.To) <= maxDetectionTime && n.ranThroughout(r.To, c.from) {
+		return r.To
+	}
+	return c.from
 }
 
 // A laneLink is a lost connection and the node on whose lane it belongs.
@@ -113,7 +127,7 @@ func (hist *History) downLinks(n *Node) []laneLink {
 	}
 	for _, o := range hist.outages(n) {
 		if end := hist.outageEnd(o); end.at.After(o.from) {
-			add(n.Name, o.peerName(), o.cause(), o.from, end)
+			add(n.Name, o.peerName(), o.cause(), o.firstLine().At, end)
 		}
 	}
 	for i := range n.connections {
@@ -241,10 +255,10 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 }
 
 // cause returns the value of DownLink.Why for o. A host that reboots is first unreachable and then refuses connections,
-// so "refused" alone must account for most of the errors.
+// and "refused" alone would suggest that it stayed up.
 func (o *outage) cause() string {
 	switch {
-	case o.refused > 0 && o.refused < o.timeouts+o.otherErrors:
+	case o.refused > 0 && o.timeouts+o.otherErrors > 0:
 		return "mixed"
 	case o.refused > 0:
 		return "refused"

@@ -2,9 +2,9 @@ package cluster
 
 import "testing"
 
-func TestOutage_CauseIsTheMostFrequentError(t *testing.T) {
+func TestOutage_DescribeCause(t *testing.T) {
 	for want, o := range map[string]outage{
-		" (connection refused)":                  {refused: 5, otherErrors: 1},
+		" (connection refused)":                  {refused: 5},
 		" (connection refused and other errors)": {refused: 2, otherErrors: 5},
 		" (timeout)":                             {timeouts: 2},
 		"":                                       {otherErrors: 2},

@@ -1,8 +1,11 @@
 package cluster
 
 import (
+	"slices"
 	"testing"
 	"time"
+
+	"zlog/internal/diagnosis"
 )
 
 func TestLifetimes_SilentExit(t *testing.T) {
@@ -45,5 +48,18 @@ func TestLanes_EarlierCrashDoesNotMarkEndOfLogAsDown(t *testing.T) {
 	spans := s.Lanes().Lanes[0].Spans
 	if last := spans[len(spans)-1]; last.State != "unseen" {
 		t.Errorf("the lane ends with %+v, want unseen", last)
+	}
+}
+
+// A follower notices that its leader has stopped only with the next heartbeat timeout, and dials it only then.
+func TestLanes_LossesStartWhenThePeerStopped(t *testing.T) {
+	s := buildHistory(connectedPair("ctrl2 100 stopping", "ctrl1 100 peer-disconnected peer=ctrl2",
+		"ctrl1 104 lost-leader leader=ctrl2", "ctrl1 104 became-candidate", "ctrl1 105 became-leader",
+		"ctrl1 105 unreachable peer=ctrl2 why=refused", "ctrl1 125 unreachable peer=ctrl2 why=refused",
+		"ctrl2 130 started id=ctrl2", "ctrl1 131 peer-connected peer=ctrl2")...)
+	lane, stopped := s.Lanes().Lanes[0], s.Begin().Add(100*time.Second)
+	i := slices.IndexFunc(lane.Spans, func(s diagnosis.Span) bool { return s.State == "seeking" })
+	if i < 0 || !lane.Spans[i].From.Equal(stopped) || len(lane.Links) != 1 || !lane.Links[0].From.Equal(stopped) {
+		t.Errorf("got %+v", lane)
 	}
 }

@@ -154,7 +154,7 @@ func (hist *History) addOutageMoments(l *momentList) {
 				continue
 			}
 			end, what := hist.outageEnd(o), "lost contact with "+o.peerName()
-			switch d := end.at.Sub(o.from); {
+			switch d := end.at.Sub(o.firstLine().At); {
 			case d < time.Second:
 			case end.unknown:
 				what += " for at least " + formatParsableDuration(d)
@@ -164,7 +164,7 @@ func (hist *History) addOutageMoments(l *momentList) {
 				what += " for " + formatParsableDuration(d)
 			}
 			what += o.describeCause()
-			l.add(notable, o.from, n.Name, what, o.evidence[0])
+			l.add(notable, o.firstLine().At, n.Name, what, o.firstLine())
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -21,6 +22,7 @@ type outage struct {
 	refused       int
 	otherErrors   int // dials that failed with an error of their own, other than those two
 	evidence      []*event.Match
+	disconnect    *event.Match // the loss of the connection shortly before the first failure, or nil
 	recovery      *event.Match // the line that shows recovery, or nil
 	endsInTimeout bool         // the last failure was a dial timeout
 }
@@ -72,6 +74,9 @@ func (hist *History) addLinkFacts() {
 		}
 	}
 }
+
+// firstLine returns the line at which the views start o. A node dials a lost peer only when it next needs it.
+func (o *outage) firstLine() *event.Match { return cmp.Or(o.disconnect, o.evidence[0]) }
 
 // outageEnd returns how an outage ended. It is never later than the outage's own end, because a follower stops
 // dialing when it no longer needs the peer.
@@ -197,7 +202,7 @@ func (hist *History) outages(n *Node) []*outage {
 const maxRedialPause = 15 * time.Minute
 
 func (hist *History) findOutages(n *Node) []*outage {
-	open := map[string]*outage{}
+	open, disconnects := map[string]*outage{}, map[string]*event.Match{}
 	out := []*outage{}
 	idOf := map[string]string{}
 	for _, m := range hist.memberships {
@@ -241,28 +246,23 @@ func (hist *History) findOutages(n *Node) []*outage {
 					from: m.At,
 					peer: hist.findNode(id, m.Capture("address")),
 				}
+				if d := disconnects[id]; d != nil && m.At.Sub(d.At) <= event.Nearby {
+					o.disconnect = d
+				}
 				open[id] = o
 			}
-			o.to, o.lastFailure, o.endsInTimeout = m.LastAt, m.LastAt, m.Capture("why") == "timeout"
-			if len(o.evidence) < 8 {
-				o.evidence = append(o.evidence, m)
-			}
-			switch m.Capture("why") {
-			case "timeout":
-				o.timeouts += m.Count
-			case "refused":
-				o.refused += m.Count
-			case "", "awaited": // these follow from any error
-			default:
-				o.otherErrors += m.Count
-			}
+			o.addFailure(m)
+		case effect.PeerDisconnected:
+			disconnects[id] = m
 		case effect.PeerConnected, effect.Replicating:
+			delete(disconnects, id)
 			endOutage(id, m.At, m)
 		case effect.BecameFollower:
 			if l := m.Capture("leader"); l != "" {
 				endOutage(l, m.At, m)
 			}
 		case effect.Started, effect.Stopping, effect.Panicked, effect.Aborted:
+			clear(disconnects)
 			for _, k := range textutil.SortedKeys(open) {
 				open[k].to = minTime(open[k].to, m.At)
 				endOutage(k, open[k].to, nil)
@@ -280,4 +280,21 @@ func minTime(a, b time.Time) time.Time {
 		return a
 	}
 	return b
+}
+
+// addFailure extends o to a further line that reports it.
+func (o *outage) addFailure(m *event.Match) {
+	o.to, o.lastFailure, o.endsInTimeout = m.LastAt, m.LastAt, m.Capture("why") == "timeout"
+	if len(o.evidence) < 8 {
+		o.evidence = append(o.evidence, m)
+	}
+	switch m.Capture("why") {
+	case "timeout":
+		o.timeouts += m.Count
+	case "refused":
+		o.refused += m.Count
+	case "", "awaited": // these follow from any error
+	default:
+		o.otherErrors += m.Count
+	}
 }

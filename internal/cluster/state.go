@@ -356,7 +356,9 @@ func (hist *History) replayRaftLink(n *Node, link *diagnosis.Link, peer *diagnos
 			link.Up = up
 			lost.lastFailure, lost.timedOut = event.Later(lost.lastFailure, m.LastAt), m.Capture("why") == "timeout"
 		case "yes":
-			if link.Up != up {
+			if link.Up == "unknown" && m.Effect != effect.PeerConnected { // the line shows only that it is in use
+				link.Up, link.Why = up, "since "+timeSeenFrom(m.At, at)+" or earlier"
+			} else if link.Up != up {
 				lost, link.Up, link.Why = nil, up, "since "+timeSeenFrom(m.At, at)
 			}
 		case "unknown":
