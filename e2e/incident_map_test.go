@@ -38,19 +38,23 @@ func TestIncidentMap(t *testing.T) {
 			affected controller ctrl1; failed controller ctrl2; failed controller ctrl3; failed raft ctrl1 ctrl2;
 			failed raft ctrl1 ctrl3`,
 		"networks/site-uplink-down": `
-			affected client batch-01; affected client laptop-chen;
-			affected client laptop-jules; affected client monitor; related router er-ams; failed router er-bergen;
+			affected client batch-01; affected client laptop-chen; affected client laptop-goran no-log;
+			affected client laptop-jules; affected client monitor; affected client user-017 no-log;
+			related router er-ams; failed router er-bergen;
 			related router er-sin; related router er-syd; related controller ctrl1;
 			related controller ctrl2; related controller ctrl3;
 			failed host bergen-app01; affected service grafana; affected service pacs; failed dial batch-01 grafana;
 			failed dial batch-01 pacs; failed dial laptop-chen grafana; failed dial laptop-chen pacs;
+			failed dial laptop-goran grafana; failed dial laptop-goran pacs;
 			failed dial laptop-jules pacs; failed dial monitor grafana; failed dial monitor pacs;
+			failed dial user-017 grafana; failed dial user-017 pacs;
 			failed link er-bergen er-sin; failed link er-bergen er-syd; failed control er-bergen ctrl1;
 			failed control er-bergen ctrl2; failed control er-bergen ctrl3;
 			failed api bergen-app01 ctrl1; failed api bergen-app01 ctrl2;
 			failed api bergen-app01 ctrl3; related hosting bergen-app01 grafana; related hosting bergen-app01 pacs`,
 		"networks/partial-upgrade": `
-			affected client ci-runner; related router er-ams; related router er-syd; related router er-turku;
+			affected client ci-runner; affected client laptop-ivo no-log; affected client user-017 no-log;
+			related router er-ams; related router er-syd; related router er-turku;
 			failed controller ctrl1; failed controller ctrl2; failed controller ctrl3;
 			affected host turku-app01; affected service billing-api;
 			affected service inventory; affected service pacs; working edge ci-runner er-ams;
@@ -58,7 +62,7 @@ func TestIncidentMap(t *testing.T) {
 			related edge turku-app01 er-turku; related hosting turku-app01 billing-api;
 			related hosting turku-app01 inventory; related hosting turku-app01 pacs`,
 		"networks/backend-stopped": `
-			affected client batch-01 no-log; related router er-brno; related router er-fra;
+			affected client batch-01 no-log; affected client user-017 no-log; related router er-brno; related router er-fra;
 			related controller ctrl-syd; related host srv-brno; affected service jenkins;
 			failed backend 10.20.0.3:8080; working edge batch-01 er-fra; working link er-fra er-brno;
 			working control er-fra ctrl-syd; working edge srv-brno er-brno; related hosting srv-brno jenkins;

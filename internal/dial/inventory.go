@@ -3,6 +3,7 @@ package dial
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/connection"
@@ -150,4 +151,29 @@ func (n *Network) Connections(source, stream string) []connection.Event {
 		}
 	}
 	return events
+}
+
+// FailingClients returns the sorted names of the clients whose dials of a service failed during a period. A router logs
+// only the hostname of a client, which counts if some log shows an identity of that name.
+func (n *Network) FailingClients(service string, from, to time.Time) []string {
+	n.correlate()
+	identities, nodes := map[string]string{}, map[string]string{}
+	for _, l := range n.orderedLogs {
+		if node := n.nodeOf(l.source, l.stream); l.client != "" && node != diagnosis.ThisNode {
+			nodes[n.names.clients.find(l.clientKey())] = node
+		}
+		for _, o := range l.observations {
+			if o.client != "" {
+				identities[strings.ToLower(o.client)] = o.client
+			}
+		}
+	}
+	all, failing := n.byService[n.names.services.name(service)], map[string]bool{}
+	for _, o := range all {
+		if !o.ok && o.loggedBy == "ingress-router" && !o.firstTime().After(to) && !o.lastTime().Before(from) {
+			failing[cmp.Or(nodes[o.clientKey], identities[strings.ToLower(o.peer)])] = true
+		}
+	}
+	delete(failing, "")
+	return textutil.SortedKeys(failing)
 }

@@ -93,6 +93,19 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 // mapFailingClients adds the clients that fail to dial a service of an incident while it lasts. Their lines need not be
 // part of the incident, because a client's few failures may not have become a finding.
 func (n *network) mapFailingClients(m *mapBuilder, g *group) {
+	add := func(client, service *inventory.Entity) {
+		if g.Services[service] && !service.Providers()[client] {
+			m.add(client, diagnosis.MapAffected)
+			m.dials[ends{client, service}] = true
+		}
+	}
+	if n.Dials != nil { // the routers' logs also show the clients that have no log
+		for _, service := range g.Services.Sorted() {
+			for _, name := range n.Dials.FailingClients(service.Name, g.start, g.End()) {
+				add(n.inventory.Add(rules.Reference{Kind: string(inventory.Tunneler), Name: name}, ""), service)
+			}
+		}
+	}
 	read := map[string]int{} // lines, by node
 	for i := 0; len(g.Services) > 0 && i < len(n.Matches); i++ {
 		line := n.Matches[i]
@@ -106,11 +119,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 		}
 		read[line.Node]++
 		for _, ref := range n.Rules.References(line.Text) {
-			service := n.inventory.Find(inventory.Kind(ref.Kind), cmp.Or(ref.Name, ref.ID))
-			if g.Services[service] && !service.Providers()[client] {
-				m.add(client, diagnosis.MapAffected)
-				m.dials[ends{client, service}] = true
-			}
+			add(client, n.inventory.Find(inventory.Kind(ref.Kind), cmp.Or(ref.Name, ref.ID)))
 		}
 	}
 }
