@@ -253,7 +253,7 @@ diagnoses:
     summary: '{nodes} shut down gracefully and restarted.'
     cause: A signal or the service manager triggered the shutdown.
     remedy:
-      - do: No action is needed.
+      - do: Confirm that the restart was planned.
     confirm:
       - command: '@cluster list'
         expect: all members connected, when run on the leader

@@ -122,7 +122,7 @@ signatures:
     severity: error
     when:
       - {msg: {is: error accepting connection}, error: closed}
-    harmless-note: Every clean shutdown logs this at error level.
+    harmless-note: A clean shutdown can log this at error level.
     meaning: The accept loop ended because its listener was closed.
     causes:
       - The process was shutting down, and `shutdown complete` appears nearby.

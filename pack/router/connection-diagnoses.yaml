@@ -8,9 +8,9 @@ diagnoses:
     kind: transient
     severity: info
     summary: '{nodes} shut down normally and started back up.'
-    cause: Connections dropped during the restart, and clients reconnected.
+    cause: A restart drops the process's connections, and interrupts the services that it hosts.
     remedy:
-      - do: Confirm that the restart was planned. No repair is needed.
+      - do: Confirm that the restart was planned.
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: '`ONLINE` is true'

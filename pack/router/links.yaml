@@ -46,8 +46,8 @@ signatures:
       This is expected while the peer restarts. If the two routers can reach each other through a third, dials still
       succeed over a longer path.
     retried: {limit: 10m, once: true, subject: [target]}
-    meaning: Circuits cannot use the link to {target|the peer router} until a dial succeeds.
-    resolved-meaning: Circuits could not use the link to {target|the peer router} until a dial succeeded.
+    meaning: Circuits cannot use the link to {.peer|a peer router} until a dial succeeds.
+    resolved-meaning: Circuits could not use the link to {.peer|a peer router} until a dial succeeded.
     causes:
       - cause: The peer advertises a malformed link address.
         if: {text: [error parsing link address]}

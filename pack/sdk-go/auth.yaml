@@ -258,8 +258,8 @@ signatures:
     harmless-note: This is expected after sleep or a network change.
     retried: {noise: 3}
     meaning: >-
-      The router did not answer the client's probe. If `closing channel` follows, all connections through that router
-      were dropped and must be redialed.
+      The client's probe of a router got no response in time. If `closing channel` follows, all connections through that
+      router were dropped and must be redialed.
     causes:
       - cause: A network change, NAT timeout or VPN interrupted the connection.
         check: other applications on this host also lost connections.
@@ -268,7 +268,8 @@ signatures:
       - cause: The router is hung or overloaded.
         check: its other clients log the same error.
     steps:
-      - do: If this recurs on a stable network, check the router's load.
+      - do: If the probes of several routers failed together, check the client's own network connection.
+      - do: If only those of one router keep failing, check its load.
         command: uptime
         run-on: the router's host
       - do: Look for a firewall on the path that drops idle connections.

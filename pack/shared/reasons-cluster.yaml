@@ -269,7 +269,7 @@ reasons:
       - INVALID_FIELD
     meaning: The controller does not accept the value given for a field.
     causes:
-      - cause: A user or script sent an invalid value.
+      - cause: The request had an invalid value, or one that must be unique and is already in use.
       - cause: If the error came from a dial or bind, the identity no longer has that permission.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
