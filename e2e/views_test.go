@@ -138,8 +138,52 @@ func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 
 func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
 	_, out, _ := runZlog(t, "", "state", "--at", "2026-08-31 10:40", "testdata/networks/site-uplink-down")
-	if !strings.Contains(unwrap(out), "but not yet noticed here") {
+	if strings.Count(unwrap(out), "but not yet noticed here") != 3 {
 		t.Error(out)
+	}
+}
+
+func TestViews_LogsDoNotEndWithTheTimeRange(t *testing.T) {
+	args := []string{"--until", "2026-08-31 11:00", "testdata/networks/site-uplink-down"}
+	for _, command := range [][]string{{"timeline"}, {"diagnose", "-v"}} {
+		if _, out, _ := runZlog(t, "", append(command, args...)...); strings.Contains(unwrap(out), "log ends") {
+			t.Errorf("%s:\n%s", command[0], out)
+		}
+	}
+}
+
+func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
+	_, events := runJSON[[]diagnosis.Moment](t, "timeline", "--node", "ctrl1", "testdata/networks/site-uplink-down")
+	i := slices.IndexFunc(events,
+		func(m diagnosis.Moment) bool { return m.What == "control channel to er-bergen down" })
+	if i < 0 || filepath.Base(events[i].Source) != "ctrl1.log.gz" {
+		t.Errorf("got %+v", events)
+	}
+}
+
+func TestViews_HostingIsDoubtedWhileDialsFail(t *testing.T) {
+	_, out, _ := runZlog(t, "", "timeline", "testdata/networks/partial-upgrade")
+	if !strings.Contains(unwrap(out), "configured to host pacs, but dials fail") {
+		t.Error(out)
+	}
+}
+
+func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
+	inIncident := map[string]bool{"link-heartbeat-missing": true, "tls-handshake-failed": false}
+	for _, name := range []string{"site-uplink-down", "partial-upgrade"} {
+		r := diagnoseJSON(t, "", "testdata/networks/"+name)
+		other := r.OtherMessages()
+		for _, s := range other {
+			if strings.HasPrefix(s.Title, "Resembles a known bug") || s.Title == "Controller rejected a router request" {
+				t.Errorf("%s: a finding accounts for the lines of %s", name, s.ID)
+			}
+			if want, known := inIncident[s.ID]; known && s.InIncident != want {
+				t.Errorf("%s: %+v", name, s)
+			}
+		}
+		if len(other) == 0 {
+			t.Errorf("%s: no other messages", name)
+		}
 	}
 }
 

@@ -76,19 +76,7 @@ func (b *answerBuilder) addUnrecognized() {
 
 // addKnownMessages lists the known warnings and errors that are not part of a finding, most frequent first.
 func (b *answerBuilder) addKnownMessages() {
-	cited := map[string]bool{} // signatures that are evidence for a finding
-	for i := range b.m.result.Diagnoses {
-		for _, e := range b.m.result.Diagnoses[i].Evidence {
-			cited[e.Signature] = true
-		}
-	}
-	var all []*diagnosis.Signature
-	for i := range b.m.result.Signatures {
-		if s := &b.m.result.Signatures[i]; s.AliasOf == "" && s.ExplainedBy == "" &&
-			s.Severity.Rank() >= diagnosis.Warning.Rank() && !cited[s.ID] {
-			all = append(all, s)
-		}
-	}
+	all := b.m.result.OtherMessages()
 	if len(all) == 0 {
 		return
 	}
@@ -97,7 +85,11 @@ func (b *answerBuilder) addKnownMessages() {
 	for _, s := range all {
 		lead := b.m.symbols.info + " " + fitWidth(b.m.symbols.times+textutil.Thousands(s.Count), 6) + " "
 		right := ""
-		if s.Normal != "" && b.w >= 60 {
+		switch {
+		case b.w < 60:
+		case s.InIncident:
+			right = " mostly during an incident"
+		case s.Normal != "":
 			right = " can be harmless"
 		}
 		b.add(answerItem{

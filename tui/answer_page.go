@@ -33,7 +33,7 @@ type answerCacheKey struct {
 	resultVersion, w, h int
 	chosen              incidentKey
 	showAllEvidence     bool
-	records             int
+	logVersion          uint64
 	incomplete          bool
 }
 
@@ -67,8 +67,8 @@ func (p *answerPage) learn(m *Model) { p.sync(m) }
 func (p *answerPage) sync(m *Model) {
 	incomplete := m.latest.Live || m.latest.Share < 1
 	key := answerCacheKey{m.resultVersion, p.w, m.h, p.chosen, p.showAllEvidence, 0, incomplete}
-	if m.latest.Live {
-		key.records = m.opt.Log.Len()
+	if m.latest.Live || p.finding == nil { // the page shows the latest lines
+		key.logVersion = m.opt.Log.Version()
 	}
 	if key == p.builtFor && p.items != nil {
 		return

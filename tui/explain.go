@@ -1,8 +1,10 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/charmbracelet/x/ansi"
 
@@ -55,7 +57,7 @@ type explanationPart struct {
 // explanationParts returns the paragraphs that explain e, most important first.
 func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	plain := m.styles.plain.Render
-	findings, _ := m.citingFindingTitles(e)
+	findings := k.findings
 	out := []explanationPart{{"Meaning", k.Means, plain}}
 	switch {
 	case k.ID == "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
@@ -66,7 +68,7 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 		out[0].text = k.Title + ". " + k.Means
 	}
 	if k.ID != "" {
-		out = append(out, explanationPart{"Harmless?", m.harmlessVerdictText(k, e), plain})
+		out = append(out, explanationPart{"Harmless?", harmlessVerdictText(k, e), plain})
 	} else {
 		out = append(out, explanationPart{"Error", k.Because, plain})
 	}
@@ -108,24 +110,24 @@ func fitParts(parts [][]string, h, w int, dots string) []string {
 	return out
 }
 
-// harmlessVerdictText returns the answer to "Harmless?" for e, taking into account whether e is evidence for a finding.
-func (m *Model) harmlessVerdictText(k *Meaning, e *event.Event) string {
-	findings, transient := m.citingFindingTitles(e)
+// harmlessVerdictText returns the answer to "Harmless?" for e. It never says yes: that a line raised no alarm does not
+// show that it did no harm.
+func harmlessVerdictText(k *Meaning, e *event.Event) string {
+	verdict := "It raised no alarm."
 	switch {
-	case findings != "" && transient:
-		return "Yes. The problem resolved automatically."
-	case findings != "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
-		return "" // informational context for a finding
-	case findings != "" && k.Harmless != "":
-		return "Not in this case. " + k.Harmless
-	case findings != "":
-		return "Not in this case."
-	case k.Normal != "":
-		return "Yes. " + k.Normal
-	case k.Harmless == "" && e.Level >= event.LevelWarning:
-		return "Not known to be harmless."
+	case e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
+		if k.findings != "" { // context for a finding
+			return ""
+		}
+		return k.Harmless
+	case k.alarming:
+		verdict = "Not in this case."
+	case k.incident != "":
+		verdict = "Possibly not: it was logged during an incident (" + k.incident + ")."
+	case k.Harmless == "" && k.findings == "":
+		verdict = "Not known to be harmless."
 	}
-	return k.Harmless
+	return strings.TrimSpace(verdict + " " + k.Harmless)
 }
 
 // cachedMeaning returns what the rules know about e. The last answer is cached because it is needed on every redraw.
@@ -141,7 +143,7 @@ func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
 	}
 	for i := range m.result.Signatures {
 		if s := &m.result.Signatures[i]; s.ID == k.ID && k.ID != "" {
-			k.Count, k.Normal = s.Count, s.Normal
+			k.Count = s.Count
 		}
 	}
 	for i := range m.result.Unrecognized {
@@ -149,22 +151,27 @@ func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
 			k.Count, k.Because = u.Count, u.Because
 		}
 	}
+	m.addFindings(k, e, m.opt.Log.CorrectedTime(id))
 	m.lastMeaning, m.lastMeaningKey = k, [2]int{int(id), m.resultVersion}
 	return k
 }
 
-// citingFindingTitles returns the titles of the findings that cite e as evidence, and whether all of them are
-// transient.
-func (m *Model) citingFindingTitles(e *event.Event) (titles string, transient bool) {
-	var out []string
-	transient = true
+// addFindings notes in k the findings that e is part of, and the incident in progress at its corrected time. A problem
+// quotes only some of its lines, so e is also part of one that quotes the same message from the same node at the time.
+func (m *Model) addFindings(k *Meaning, e *event.Event, at time.Time) {
+	var titles []string
+	node := m.nodeName(e.Source, e.Stream)
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
-		if slices.ContainsFunc(d.Evidence,
-			func(v diagnosis.Evidence) bool { return v.Line == e.Line && v.Source == e.Source }) {
-			out = append(out, summary.Title(d))
-			transient = transient && d.Role == diagnosis.Transient
+		during := d.Alarming() && d.OccurrenceAt(at) != nil
+		if slices.ContainsFunc(d.Evidence, func(v diagnosis.Evidence) bool {
+			return v.Line == e.Line && v.Source == e.Source || during && v.Signature == k.ID && v.Node == node
+		}) {
+			titles, k.alarming = append(titles, summary.Title(d)), k.alarming || d.Role != diagnosis.Transient
 		}
 	}
-	return strings.Join(out, "; "), transient
+	k.findings = strings.Join(titles, "; ")
+	if d := diagnosis.IncidentAt(slices.Concat(m.result.Incidents()), at); d != nil {
+		k.incident = cmp.Or(d.OccurrenceAt(at).Title, d.Headline, d.Title)
+	}
 }

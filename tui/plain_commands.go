@@ -107,7 +107,7 @@ func (p *plainSession) printCurrentLine() {
 		p.m.formatMessage(&e))
 	if k := p.m.cachedMeaning(l.id, &e); k.ID != "" {
 		p.printLabeled("Meaning", k.Title+". "+k.Means)
-		p.printLabeled("Harmless?", p.m.harmlessVerdictText(k, &e))
+		p.printLabeled("Harmless?", harmlessVerdictText(k, &e))
 	}
 }
 

@@ -76,8 +76,11 @@ type Meaning struct {
 	Template string   // message template, if no rule matches the line
 
 	Count   int    // number of similar lines
-	Normal  string // why the line is harmless in these logs
 	Because string // the error at the end of an unrecognized line
+
+	findings string // the titles of those that the line is part of
+	alarming bool   // not all of them are transient
+	incident string // the title of the one that was in progress
 }
 
 // Options holds the TUI's settings and dependencies. Accept and Open may be nil, which disables their keys.

@@ -69,7 +69,7 @@ func Run(in Input, r *diagnosis.Result) {
 	rank.Sort(found, func(c **finding.Candidate) *diagnosis.Diagnosis { return &(*c).Diagnosis })
 
 	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
-	r.Signatures, r.NotAssessable = describe.Signatures(in.Clusters, found), mergeUndecided(undecided)
+	r.Signatures, r.NotAssessable = describe.Signatures(r, in.Clusters, found), mergeUndecided(undecided)
 	in.Complete(r, report)
 
 	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, all))

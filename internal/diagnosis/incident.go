@@ -112,6 +112,40 @@ func (r *Result) Incidents() (current, earlier []*Diagnosis) {
 	return current, earlier
 }
 
+// IncidentAt returns the first of some incidents that was in progress at a time, or nil.
+func IncidentAt(incidents []*Diagnosis, at time.Time) *Diagnosis {
+	for _, d := range incidents {
+		if d.OccurrenceAt(at) != nil {
+			return d
+		}
+	}
+	return nil
+}
+
+// QuotedSignatures returns the IDs of the findings, and of the signatures of their evidence.
+func (r *Result) QuotedSignatures() map[string]bool {
+	quoted := map[string]bool{}
+	for i := range r.Diagnoses {
+		quoted[r.Diagnoses[i].ID] = true
+		for _, e := range r.Diagnoses[i].Evidence {
+			quoted[e.Signature] = true
+		}
+	}
+	return quoted
+}
+
+// OtherMessages returns the known warnings and errors that no finding accounts for.
+func (r *Result) OtherMessages() (other []*Signature) {
+	quoted := r.QuotedSignatures()
+	for i := range r.Signatures {
+		if s := &r.Signatures[i]; s.AliasOf == "" && s.ExplainedBy == "" && !s.Covered && !quoted[s.ID] &&
+			s.Severity.Rank() >= Warning.Rank() {
+			other = append(other, s)
+		}
+	}
+	return other
+}
+
 // hasCause reports whether the cause of d is in the report. Filters such as --only may have removed it.
 func (r *Result) hasCause(d *Diagnosis) bool {
 	return slices.ContainsFunc(r.Diagnoses, func(c Diagnosis) bool {

@@ -56,6 +56,14 @@ func Overlapping(all []Occurrence, from, to time.Time) []Occurrence {
 	return all[first:end]
 }
 
+// OccurrenceAt returns the occurrence of d that was in progress at a time, give or take a second, or nil.
+func (d *Diagnosis) OccurrenceAt(at time.Time) *Occurrence {
+	if all := Overlapping(d.Occurrences, at.Add(-time.Second), at.Add(time.Second)); len(all) > 0 && !at.IsZero() {
+		return &all[0]
+	}
+	return nil
+}
+
 // EndOccurrences records that d is over. Occurrences without a recovery end with their last line.
 func (d *Diagnosis) EndOccurrences() {
 	for i := range d.Occurrences {

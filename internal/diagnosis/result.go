@@ -403,8 +403,12 @@ type Signature struct {
 	Last        Time     `json:"last"`
 	Nodes       []string `json:"nodes"`
 	ExplainedBy string   `json:"explained_by"`
-	Normal      string   `json:"normal"`             // why the message is harmless here, or "" if it is not
+	Normal      string   `json:"normal"`             // when the message is harmless, or "" if it is not known to be
 	AliasOf     string   `json:"alias_of,omitempty"` // in a row for a former ID, the current ID
+	// Covered means that each of its lines also matches a signature that says more: one that a finding quotes or, for a
+	// bug that is not reported, any that is no bug.
+	Covered    bool `json:"covered,omitempty"`
+	InIncident bool `json:"in_incident,omitempty"` // most of its lines were logged during an incident
 }
 
 // Unassessed is either a diagnosis that could be neither confirmed nor ruled out, or a limitation of the input, such as

@@ -347,7 +347,7 @@ func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 	}
 	h.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
 	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
-		func(s diagnosis.Signature) bool { return s.AliasOf != "" })
+		func(s diagnosis.Signature) bool { return s.AliasOf != "" || s.Covered })
 	h.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
 	if all := len(r.Events) + r.OmittedEvents; all > len(h.Events) {
 		h.EventsNote = fmt.Sprintf("Showing %d of %s key events. Run zlog timeline for all events.", len(h.Events),

@@ -138,6 +138,9 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 		if len(d.Evidence) > 0 {
 			cite += ", " + t.cite.location(d.Evidence[0].Source, d.Evidence[0].Line)
 		}
+		if d.Last.After(d.First.Time) && (len(d.Occurrences) > 1 || len(d.Nodes) > 1) {
+			cite = "at various times through " + t.cite.clock.At(d.Last) + "; " + cite
+		}
 		t.wrapped(span{"  " + t.cite.time(d.First) + "  ", dim}, summary.EnsurePeriod(d.Summary)+" ("+cite+")", plain)
 	}
 }
@@ -181,34 +184,33 @@ func (t *textReport) timeline() {
 
 // messagesWithoutFinding lists the known warnings and errors that no diagnosis accounts for.
 func (t *textReport) messagesWithoutFinding() {
-	cited := map[string]bool{}
-	for i := range t.r.Diagnoses {
-		cited[t.r.Diagnoses[i].ID] = true
-		for _, e := range t.r.Diagnoses[i].Evidence {
-			cited[e.Signature] = true
-		}
-	}
-	var harmless, unexplained []*diagnosis.Signature
-	for i := range t.r.Signatures {
-		switch s := &t.r.Signatures[i]; {
-		case s.AliasOf != "" || s.ExplainedBy != "" || s.Severity.Rank() < diagnosis.Warning.Rank() || cited[s.ID]:
+	var harmless, during, unexplained []*diagnosis.Signature
+	for _, s := range t.r.OtherMessages() {
+		switch {
+		case s.InIncident:
+			during = append(during, s)
 		case s.Normal != "":
 			harmless = append(harmless, s)
 		default:
 			unexplained = append(unexplained, s)
 		}
 	}
-	if len(unexplained) > 0 {
-		t.heading("Known messages without a finding", "")
+	t.messageList("Other messages, logged mostly during an incident", during)
+	t.messageList("Known messages without a finding", unexplained)
+	t.messageList("Messages that can be harmless", harmless)
+}
+
+// messageList lists some messages, each with the conditions under which it is harmless, if there are any.
+func (t *textReport) messageList(title string, list []*diagnosis.Signature) {
+	if len(list) > 0 {
+		t.heading(title, "")
 	}
-	for _, s := range unexplained {
-		mark, st := severitySymbol(s.Severity)
-		t.wrapped(span{"  " + mark + " ", st}, t.signatureLine(s), plain)
-	}
-	if len(harmless) > 0 {
-		t.heading("Messages that are harmless on their own", "")
-	}
-	for _, s := range harmless {
+	for _, s := range list {
+		if s.Normal == "" {
+			mark, st := severitySymbol(s.Severity)
+			t.wrapped(span{"  " + mark + " ", st}, t.signatureLine(s), plain)
+			continue
+		}
 		t.wrapped(span{"  - ", plain}, t.signatureLine(s), plain)
 		t.wrapped(indentBy(4), s.Normal, dim)
 	}

@@ -12,12 +12,13 @@ import (
 )
 
 // Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
-// them. A signature counts as explained only if it is in every cluster.
-func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis.Signature {
-	by := map[string]*diagnosis.Signature{}
+// them. A signature counts as explained only if it is in every cluster. r has the described findings.
+func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.Candidate) []diagnosis.Signature {
+	by, during, quoted := map[string]*diagnosis.Signature{}, map[string]int{}, r.QuotedSignatures()
+	incidents := slices.Concat(r.Incidents())
 	for _, s := range scopes {
 		explainedBy := explainers(s, found)
-		for _, m := range s.Matches {
+		for at, m := range s.Matches {
 			t := by[m.Signature]
 			// Few of the applied Raft entries are kept as matches, so their count would be wrong.
 			if !m.At.IsZero() && m.LastAt.Before(s.Since) || m.Effect == effect.Applied {
@@ -26,13 +27,17 @@ func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis
 			if t == nil {
 				sig := s.Rules.Signature(m.Signature)
 				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.HarmlessNote,
-					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID]}
+					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
 				if sig.Bug != nil && !isReportedBug(sig, found) {
 					t.Title = "Resembles a known bug: " + t.Title
 				}
 				by[sig.ID] = t
 			}
 			t.Count, t.Last.Time = t.Count+m.Count, event.Later(t.Last.Time, m.LastAt)
+			t.Covered = t.Covered && isCovered(s, at, quoted)
+			if diagnosis.IncidentAt(incidents, m.At) != nil {
+				during[t.ID] += m.Count
+			}
 			if m.At.Before(t.First.Time) {
 				t.First.Time = m.At
 			}
@@ -46,12 +51,28 @@ func Signatures(scopes []*finding.Scope, found []*finding.Candidate) []diagnosis
 	}
 	out := []diagnosis.Signature{}
 	for _, t := range by {
+		t.InIncident = 2*during[t.ID] > t.Count
 		out = append(out, *t)
 	}
 	slices.SortFunc(out, func(a, b diagnosis.Signature) int {
 		return cmp.Or(cmp.Compare(b.Severity.Rank(), a.Severity.Rank()), cmp.Compare(a.ID, b.ID))
 	})
 	return out
+}
+
+// isCovered reports whether the line of s.Matches[i] also matches a signature that says more; see Signature.Covered.
+// The matches of one line are adjacent.
+func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
+	m := s.Matches[i]
+	isBug := func(m *event.Match) bool { return s.Rules.Signature(m.Signature).Bug != nil }
+	for _, step := range []int{-1, 1} {
+		for k := i + step; k >= 0 && k < len(s.Matches) && s.Matches[k].Position() == m.Position(); k += step {
+			if other := s.Matches[k]; quoted[other.Signature] || isBug(m) && !isBug(other) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isReportedBug reports whether a known bug is a finding or the cause of one. Otherwise its title would state as a fact

@@ -1,0 +1,43 @@
+package tui
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {
+	m := newTestScreen(t, 80, 24).m
+	m.result.Diagnoses[0].SetOccurrences([]diagnosis.Occurrence{
+		{From: sampleTime(9), Last: sampleTime(29), Status: diagnosis.Resolved},
+	})
+	for _, c := range []struct {
+		signature string
+		second    int
+		want      string
+	}{
+		{"raft-lost", 15, "Not in this case. During an election."},
+		{"other", 15, "Possibly not: it was logged during an incident (Quorum is lost). During an election."},
+		{"raft-lost", 35, "It raised no alarm. During an election."},
+	} {
+		k := &Meaning{ID: c.signature, Harmless: "During an election."}
+		e := &event.Event{Source: "logs/ctrl1.log", Line: c.second + 1, Level: event.LevelError}
+		if m.addFindings(k, e, sampleTime(c.second).Time); harmlessVerdictText(k, e) != c.want {
+			t.Errorf("%s at %d: got %q, want %q", c.signature, c.second, harmlessVerdictText(k, e), c.want)
+		}
+	}
+}
+
+// The analysis may finish before the logs have been merged.
+func TestAnswer_LatestLinesFollowTheLog(t *testing.T) {
+	s := newTestScreen(t, 120, 50)
+	s.send(updateMsg{ok: true, update: Update{Result: &diagnosis.Result{Verdict: diagnosis.Healthy}, Share: 1}})
+	s.m.View()
+	log := s.m.opt.Log.(*memoryLog)
+	log.events = append(log.events, event.Event{Source: "logs/ctrl1.log", Line: 61, Msg: "the very last line"})
+	if screen := s.m.View(); !strings.Contains(screen, "the very last line") {
+		t.Error(screen)
+	}
+}
