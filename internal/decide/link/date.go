@@ -46,6 +46,9 @@ func (n *network) outcome(g *group) (diagnosis.Status, time.Time) {
 	if at, ok := n.servicesRecovered(g); ok {
 		return diagnosis.Resolved, at
 	}
+	if at, ok := n.reconnectedSince(g); ok {
+		return diagnosis.Resolved, at
+	}
 	if at, ok := n.restartedSince(g, end); ok {
 		return diagnosis.Resolved, at
 	}
@@ -120,6 +123,28 @@ func (n *network) servicesRecovered(g *group) (at time.Time, ok bool) {
 		at = g.last
 	}
 	return at, true
+}
+
+// reconnectedSince returns when the lost connections that made the dials of an incident fail were restored, if none has
+// failed since. The next dial, which would prove the recovery, may be hours away.
+func (n *network) reconnectedSince(g *group) (at time.Time, ok bool) {
+	if n.dialOf(g.Lead().Of) == nil {
+		return at, false
+	}
+	var reconnects []time.Time
+	for _, f := range datedMembers(g.Members) {
+		switch o := final(f); {
+		case f.OnDemand || n.dialOf(f.Of) != nil:
+		case o.Status != diagnosis.Resolved:
+			return at, false
+		case f.Layer.IsConnection() && o.Until.After(o.Last.Time): // a success line ended it
+			reconnects = append(reconnects, o.Until.Time)
+		}
+	}
+	if !slices.ContainsFunc(reconnects, g.last.Before) {
+		return at, false
+	}
+	return event.Later(slices.MinFunc(reconnects, time.Time.Compare), g.last), true // the others were backing off
 }
 
 // restartedSince returns when the process that ran out of a resource was restarted, if nothing has failed since and
