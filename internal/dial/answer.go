@@ -164,7 +164,7 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	set("egress-router", cmp.Or(c["egress"], c["to"]))
 	set("host", c["host"])
 	set("server", c["server"])
-	for _, k := range slices.Backward(observations) {
+	for _, k := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
 		switch k.loggedBy {
 		case "client":
 			set("intercept", n.nameOf(k.log))
@@ -180,6 +180,18 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	set("ingress-router", c["router"])
 	out["client-login"], out["client-session"] = out["intercept"], out["intercept"]
 	return out
+}
+
+// lastDialOfClient returns the observations from the moment of the last one that a client logged. They take precedence,
+// so that a path is that of one dial.
+func lastDialOfClient(all []*observation) []*observation {
+	for _, last := range slices.Backward(all) {
+		if last.loggedBy == "client" {
+			return slices.DeleteFunc(slices.Clone(all),
+				func(k *observation) bool { return k.timeDistance(last) > maxLogDelay })
+		}
+	}
+	return nil
 }
 
 // path returns the hops of a dial up to the one that fails. If that is undetermined, it continues to the host.

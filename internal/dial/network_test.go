@@ -134,6 +134,17 @@ func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
 	}
 }
 
+func TestNodesByStep_FollowsOneDial(t *testing.T) {
+	n := newNetwork(
+		failedDial("client", 1, at("08:00:00"), "client", "host nobody-hosts", "service billing"),
+		failedDial("ctrl1", 1, at("08:00:00"), "controller", "host nobody-hosts", "service billing"),
+		failedDial("ctrl2", 1, at("08:07:00"), "controller", "host nobody-hosts", "service billing"))
+	n.SetNodeNameLookup(func(source, _ string) string { return source })
+	if got := n.nodesByStep(n.AnalyzeService("billing")); got["intercept"] != "client" || got["controller"] != "ctrl1" {
+		t.Errorf("got %v", got)
+	}
+}
+
 // Three logs report each link outage.
 func TestLostLinks_OutagePatterns(t *testing.T) {
 	const reported = "connection-type reported-link"
