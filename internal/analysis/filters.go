@@ -25,8 +25,16 @@ func (a *Analyzer) newFilter(aliases map[string]string, since, until time.Time) 
 
 // selects reports whether a finding passes --only, --skip and --node.
 func (f *filter) selects(d *diagnosis.Diagnosis) bool {
-	return isSelected(d.ID, f.Only, f.Skip) &&
-		(f.Node == "" || slices.Contains(d.Nodes, cmp.Or(f.aliases[f.Node], f.Node)))
+	return isSelected(d.ID, f.Only, f.Skip) && (f.Node == "" || concerns(d, cmp.Or(f.aliases[f.Node], f.Node)))
+}
+
+// concerns reports whether a node logged d, is at fault in its incident or is affected by it.
+func concerns(d *diagnosis.Diagnosis, node string) bool {
+	return slices.Contains(d.Nodes, node) || slices.Contains(d.Place, node) ||
+		d.Map != nil && slices.ContainsFunc(d.Map.Elements, func(e diagnosis.MapElement) bool {
+			return e.Name == node && e.Role.IsNode() &&
+				(e.State == diagnosis.MapFailed || e.State == diagnosis.MapAffected)
+		})
 }
 
 // applyTimeRange removes the findings that --since and --until exclude.
