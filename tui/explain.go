@@ -127,7 +127,10 @@ func harmlessVerdictText(k *Meaning, e *event.Event) string {
 	case k.Harmless == "" && k.findings == "":
 		verdict = "Not known to be harmless."
 	}
-	return strings.TrimSpace(verdict + " " + k.Harmless)
+	if k.Harmless != "" {
+		verdict += " In general: " + k.Harmless
+	}
+	return verdict
 }
 
 // cachedMeaning returns what the rules know about e. The last answer is cached because it is needed on every redraw.
@@ -167,7 +170,11 @@ func (m *Model) addFindings(k *Meaning, e *event.Event, at time.Time) {
 		if slices.ContainsFunc(d.Evidence, func(v diagnosis.Evidence) bool {
 			return v.Line == e.Line && v.Source == e.Source || during && v.Signature == k.ID && v.Node == node
 		}) {
-			titles, k.alarming = append(titles, summary.Title(d)), k.alarming || d.Role != diagnosis.Transient
+			title := summary.Title(d)
+			if during {
+				title = cmp.Or(d.OccurrenceAt(at).Title, title)
+			}
+			titles, k.alarming = append(titles, title), k.alarming || d.Role != diagnosis.Transient
 		}
 	}
 	k.findings = strings.Join(titles, "; ")

@@ -11,21 +11,24 @@ import (
 func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {
 	m := newTestScreen(t, 80, 24).m
 	m.result.Diagnoses[0].SetOccurrences([]diagnosis.Occurrence{
-		{From: sampleTime(9), Last: sampleTime(29), Status: diagnosis.Resolved},
+		{From: sampleTime(9), Last: sampleTime(29), Status: diagnosis.Resolved, Title: "No quorum for 20s"},
 	})
 	for _, c := range []struct {
 		signature string
 		second    int
 		want      string
 	}{
-		{"raft-lost", 15, "Not in this case. During an election."},
-		{"other", 15, "Possibly not: it was logged during an incident (Quorum is lost). During an election."},
-		{"raft-lost", 35, "It raised no alarm. During an election."},
+		{"raft-lost", 15, "Not in this case. In general: During an election."},
+		{"other", 15, "Possibly not: it was logged during an incident (No quorum for 20s). In general: During an election."},
+		{"raft-lost", 35, "It raised no alarm. In general: During an election."},
 	} {
 		k := &Meaning{ID: c.signature, Harmless: "During an election."}
 		e := &event.Event{Source: "logs/ctrl1.log", Line: c.second + 1, Level: event.LevelError}
 		if m.addFindings(k, e, sampleTime(c.second).Time); harmlessVerdictText(k, e) != c.want {
 			t.Errorf("%s at %d: got %q, want %q", c.signature, c.second, harmlessVerdictText(k, e), c.want)
+		}
+		if k.alarming && k.findings != "No quorum for 20s" {
+			t.Errorf("want the title of the occurrence, got %q", k.findings)
 		}
 	}
 }
