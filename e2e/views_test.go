@@ -161,9 +161,9 @@ func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
 	}
 }
 
-func TestViews_HostingIsDoubtedWhileDialsFail(t *testing.T) {
+func TestViews_HostingIsDoubtedDuringAnIncident(t *testing.T) {
 	_, out, _ := runZlog(t, "", "timeline", "testdata/networks/partial-upgrade")
-	if !strings.Contains(unwrap(out), "configured to host pacs, but dials fail") {
+	if !strings.Contains(unwrap(out), "configured to host pacs, but it is unavailable") {
 		t.Error(out)
 	}
 }
@@ -192,5 +192,31 @@ func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "dial-nobody-hosts" })
 	if d := r.Diagnoses[i]; d.Headline != "" || !strings.Contains(d.Summary, "billing-api, inventory and pacs") {
 		t.Errorf("%s: %s", d.Headline, d.Summary)
+	}
+}
+
+// The router is back at 12:22:53, and nobody dials its services for some time.
+func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
+	for until, want := range map[string]string{"12:20": "ongoing since", "12:28": "resolved · 31 Aug 10:32:21 to 12:2"} {
+		_, out, _ := runZlog(t, "", "--until", "2026-08-31 "+until, "testdata/networks/site-uplink-down")
+		if !strings.Contains(out, want) {
+			t.Errorf("until %s: want %q in\n%s", until, want, out)
+		}
+	}
+}
+
+func TestViews_NodeFilterKeepsTheIncidentThatAffectsTheNode(t *testing.T) {
+	for _, node := range []string{"ci-runner", "turku-app01"} {
+		if code, out, _ := runZlog(t, "", "--node", node, "testdata/networks/partial-upgrade"); code != 1 ||
+			!strings.Contains(out, "The cluster is read-only") {
+			t.Errorf("%s: exit status %d\n%s", node, code, out)
+		}
+	}
+}
+
+func TestViews_ExitKeepsItsTimeAtTheEndOfTheRange(t *testing.T) {
+	_, out, _ := runZlog(t, "", "timeline", "--until", "2026-05-04 15:23:45", "testdata/networks/partial-upgrade")
+	if !strings.Contains(out, "15:23:25.261  turku-app01: stopped cleanly") {
+		t.Error(out)
 	}
 }

@@ -78,6 +78,7 @@ type stream struct {
 	folded       int                   // the matches that thin has dropped since it last copied the others
 	startups     int                   // number of startup lines kept; repeats are never folded across a restart
 	supervisor   bool                  // the source has no OpenZiti records, only supervisor output such as systemd's
+	continues    bool                  // the source has lines after the time range
 	// the last startup line was folded, so the lines that follow belong to no known process
 	startupFolded bool
 	lostEpisodes  bool // a limit was reached, and separate episodes were folded into one match
@@ -355,7 +356,10 @@ func (b *Builder) addUnmatchedStreams() {
 		}
 		for name := range src.Kinds {
 			s := b.stream(src.Name, name)
-			s.first, s.last = b.clipToRange(src.First.Time), b.clipToRange(src.Last.Time)
+			s.first, s.last = src.First.Time, src.Last.Time
+			if b.isAfterRange(s.last) {
+				s.first, s.last = minTime(s.first, b.to), b.to
+			}
 		}
 	}
 }
@@ -384,18 +388,13 @@ func (b *Builder) extendStreamsToSources() {
 		if first := src.First.Time; !first.IsZero() && first.Before(s.first) {
 			s.first = first
 		}
-		s.last = event.Later(s.last, b.clipToRange(src.Last.Time))
+		if s.continues = b.isAfterRange(src.Last.Time); !s.continues {
+			s.last = event.Later(s.last, src.Last.Time)
+		}
 	}
 }
 
-// clipToRange returns the earlier of t and the end of the time range. A log that continues beyond the range covers all
-// of it, however long it was silent.
-func (b *Builder) clipToRange(t time.Time) time.Time {
-	if !b.to.IsZero() && t.After(b.to) {
-		return b.to
-	}
-	return t
-}
+func (b *Builder) isAfterRange(t time.Time) bool { return !b.to.IsZero() && t.After(b.to) }
 
 // SetTimeRange drops the matches after to, by each node's own clock, and makes the timeline start at from. Earlier
 // matches are kept, because they determine the state at that time. A zero time means no bound.

@@ -295,7 +295,7 @@ func (hist *History) doubtHosting(link *diagnosis.Link, at time.Time) {
 	for i := range hist.incidents {
 		if in := &hist.incidents[i]; slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) {
 			link.Up, link.Incident = "unknown", in.Finding
-			link.Why = "configured " + link.Why + ", but dials fail"
+			link.Why = "configured " + link.Why + ", but it is unavailable"
 			return
 		}
 	}
@@ -331,7 +331,7 @@ func (hist *History) addConnectionMoments(l *momentList, n *Node) {
 		what := link.Describe()
 		if c.Kind == diagnosis.HostedService && c.State == connection.Up {
 			if hist.doubtHosting(&link, c.Time); link.Incident != "" {
-				what = "configured to host " + c.Peer + ", but dials fail"
+				what = "configured to host " + c.Peer + ", but it is unavailable"
 			}
 		}
 		m := l.add(weight, c.Time, n.Name, what+c.attribution()+note, nil)

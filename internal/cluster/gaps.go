@@ -59,7 +59,7 @@ func (hist *History) findGaps() {
 			hist.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), hist.gapsFromUnloggedExits(n))
 		n.gaps = append(n.gaps, mergeGaps(gs)...)
 		last := lastLifetime(n)
-		if last.Exit != ExitLogEnd {
+		if last.Exit != ExitLogEnd || n.continuesAfterRange() {
 			continue
 		}
 		p := hist.peerViewOfExit(n, len(n.Lifetimes)-1)
@@ -80,6 +80,11 @@ func (hist *History) findGaps() {
 			n.gaps = append(n.gaps, g)
 		}
 	}
+}
+
+// continuesAfterRange reports whether the node's log only seems to end, because of the requested time range.
+func (n *Node) continuesAfterRange() bool {
+	return slices.ContainsFunc(n.streams, func(s *stream) bool { return s.continues })
 }
 
 // normalSilence returns how long a node can log nothing while it runs. An idle client or router logs little, and so

@@ -178,7 +178,7 @@ func splitByID(st *stream) []*stream {
 				part := *st
 				last, out[0] = &part, &part
 			}
-			next := &stream{key: st.key, failed: st.failed}
+			next := &stream{key: st.key, failed: st.failed, continues: st.continues}
 			next.matches = all[cut:]
 			last.matches = all[from:cut]
 			line := next.matches[0].Line
@@ -190,6 +190,7 @@ func splitByID(st *stream) []*stream {
 				}
 			}
 			last.first, last.last = timeRange(last.matches)
+			last.continues = false
 			next.first, next.last = timeRange(next.matches)
 			out = append(out, next)
 			from = cut

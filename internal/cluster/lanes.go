@@ -9,6 +9,7 @@ import (
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 	"zlog/internal/textutil"
 )
 
@@ -94,10 +95,15 @@ func (hist *History) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 	}
 }
 
-// leaderLostAt returns when n lost its leader at the start of c: when the leader's process exited, if n noticed that
-// only with its next heartbeat timeout.
+// leaderLostAt returns when n lost its leader at the start of c. A node notices only with its next heartbeat timeout
+// that the leader has exited, or that there was none when it restarted.
 func (hist *History) leaderLostAt(n *Node, c *leaderlessPeriod) time.Time {
-	leader := hist.findNode(c.evidence[0].Capture("leader"), "")
+	first := c.evidence[0]
+	if r := n.lifetimeAt(c.from); r != nil && r.Start != nil && r.Blank == nil && r != n.Lifetimes[0] &&
+		first.Effect == effect.LostLeader && first.Capture("leader") == "" && c.from.Sub(r.From) <= maxDetectionTime {
+		return r.From
+	}
+	leader := hist.findNode(first.Capture("leader"), "")
 	if leader == nil || leader == n {
 		return c.from
 	}
@@ -128,6 +134,7 @@ func (hist *History) downLinks(n *Node) []laneLink {
 	for _, o := range hist.outages(n) {
 		if end := hist.outageEnd(o); end.at.After(o.from) {
 			add(n.Name, o.peerName(), o.cause(), o.firstLine().At, end)
+			out[len(out)-1].Errors = o.describeErrors()
 		}
 	}
 	for i := range n.connections {
@@ -218,6 +225,9 @@ func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) 
 		if r.Exit == ExitSilent && !isController(n) { // not every client's shutdown line is known
 			why = "exited"
 		}
+		if r.Exit == ExitLogEnd && !dead && n.continuesAfterRange() {
+			r.To = end
+		}
 		out = append(out, newSpan(from, r.To, "up", "", why))
 		next, state := end, "down"
 		if i+1 < len(runs) {
@@ -254,12 +264,9 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 	}
 }
 
-// cause returns the value of DownLink.Why for o. A host that reboots is first unreachable and then refuses connections,
-// and "refused" alone would suggest that it stayed up.
+// cause returns the value of DownLink.Why for o.
 func (o *outage) cause() string {
 	switch {
-	case o.refused > 0 && o.timeouts+o.otherErrors > 0:
-		return "mixed"
 	case o.refused > 0:
 		return "refused"
 	case o.timeouts > 0:
@@ -268,10 +275,10 @@ func (o *outage) cause() string {
 	return "missed"
 }
 
-// describeCause returns the cause of o in parentheses, or "" if it is not known.
+// describeCause returns the errors of o in parentheses, or "" if none is known.
 func (o *outage) describeCause() string {
-	if cause := diagnosis.DialErrors[o.cause()]; cause != "" {
-		return " (" + cause + ")"
+	if len(o.errors) == 0 {
+		return ""
 	}
-	return ""
+	return " (" + o.describeErrors() + ")"
 }

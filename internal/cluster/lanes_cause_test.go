@@ -2,15 +2,11 @@ package cluster
 
 import "testing"
 
-func TestOutage_DescribeCause(t *testing.T) {
-	for want, o := range map[string]outage{
-		" (connection refused)":                  {refused: 5},
-		" (connection refused and other errors)": {refused: 2, otherErrors: 5},
-		" (timeout)":                             {timeouts: 2},
-		"":                                       {otherErrors: 2},
-	} {
-		if got := o.describeCause(); got != want {
-			t.Errorf("%+v: got %q, want %q", o, got, want)
-		}
+func TestLanes_MostFrequentErrorComesFirst(t *testing.T) {
+	const noRoute = " unreachable peer=ctrl2 why=timeout error-name=no~route~to~host"
+	s := buildHistory(connectedPair("ctrl1 100 unreachable peer=ctrl2 why=refused", "ctrl1 110"+noRoute,
+		"ctrl1 120"+noRoute, "ctrl1 131 peer-connected peer=ctrl2")...)
+	if links := s.Lanes().Lanes[0].Links; len(links) != 1 || links[0].Errors != "no route to host, connection refused" {
+		t.Errorf("got %+v", links)
 	}
 }

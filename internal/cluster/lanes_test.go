@@ -63,3 +63,13 @@ func TestLanes_LossesStartWhenThePeerStopped(t *testing.T) {
 		t.Errorf("got %+v", lane)
 	}
 }
+
+func TestLanes_RestartedNodeHasNoLeaderUntilItsElection(t *testing.T) {
+	s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 100 stopping", "ctrl1 110 started id=ctrl1",
+		"ctrl1 113 lost-leader", "ctrl1 113 became-candidate", "ctrl1 114 became-leader")
+	spans := s.Lanes().Lanes[0].Spans
+	if !slices.ContainsFunc(spans,
+		func(s diagnosis.Span) bool { return s.State == "seeking" && s.To.Sub(s.From.Time) == 4*time.Second }) {
+		t.Errorf("got %+v", spans)
+	}
+}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,7 +21,7 @@ type outage struct {
 	lastFailure   time.Time
 	timeouts      int
 	refused       int
-	otherErrors   int // dials that failed with an error of their own, other than those two
+	errors        map[string]int // the number of lines, by the name of their error
 	evidence      []*event.Match
 	disconnect    *event.Match // the loss of the connection shortly before the first failure, or nil
 	recovery      *event.Match // the line that shows recovery, or nil
@@ -240,11 +241,12 @@ func (hist *History) findOutages(n *Node) []*outage {
 			o := open[id]
 			if o == nil {
 				o = &outage{
-					node: n,
-					id:   id,
-					addr: m.Capture("address"),
-					from: m.At,
-					peer: hist.findNode(id, m.Capture("address")),
+					node:   n,
+					id:     id,
+					addr:   m.Capture("address"),
+					from:   m.At,
+					errors: map[string]int{},
+					peer:   hist.findNode(id, m.Capture("address")),
 				}
 				if d := disconnects[id]; d != nil && m.At.Sub(d.At) <= event.Nearby {
 					o.disconnect = d
@@ -288,13 +290,22 @@ func (o *outage) addFailure(m *event.Match) {
 	if len(o.evidence) < 8 {
 		o.evidence = append(o.evidence, m)
 	}
+	name := m.Capture("error-name")
 	switch m.Capture("why") {
 	case "timeout":
-		o.timeouts += m.Count
+		o.timeouts, name = o.timeouts+m.Count, cmp.Or(name, "timeout")
 	case "refused":
-		o.refused += m.Count
-	case "", "awaited": // these follow from any error
-	default:
-		o.otherErrors += m.Count
+		o.refused, name = o.refused+m.Count, "connection refused"
 	}
+	if name != "" {
+		o.errors[name] += m.Count
+	}
+}
+
+// describeErrors lists the known errors of o, the most frequent first. A host that reboots is unreachable for longer
+// than it refuses connections, and a refusal alone would suggest that it stayed up.
+func (o *outage) describeErrors() string {
+	names := textutil.SortedKeys(o.errors)
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(o.errors[b], o.errors[a]) })
+	return strings.Join(names, ", ")
 }

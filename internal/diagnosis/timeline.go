@@ -94,17 +94,14 @@ type DownLink struct {
 	From Time   `json:"from"`
 	To   Time   `json:"to"`
 	Peer string `json:"peer"`
-	Why  string `json:"why"` // a key of DialErrors or missed; closed for the connections of routers and tunnelers
+	Why  string `json:"why"` // refused, timeout, missed; closed for the connections of routers and tunnelers
+	// Errors lists the errors of the failed dials, the most frequent first.
+	Errors string `json:"errors,omitempty"`
 
 	// Incident is the finding that accounts for the loss, if any.
 	Incident FindingID `json:"incident,omitempty"`
 	// Unknown is set if no log shows or implies a recovery. To is then the last sign that the connection was down.
 	Unknown bool `json:"unknown,omitempty"`
-}
-
-// DialErrors has the errors that DownLink.Why implies. The other values imply none.
-var DialErrors = map[string]string{
-	"refused": "connection refused", "timeout": "timeout", "mixed": "connection refused and other errors",
 }
 
 // MomentKind classifies the timeline events that views treat specially. It is empty for all others.

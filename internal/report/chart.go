@@ -280,8 +280,8 @@ func (c *chart) labelBar(b chartBar, text string) {
 func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []string) {
 	for _, k := range lane.Links {
 		tip := lane.Node + " could not reach " + k.Peer
-		if why := diagnosis.DialErrors[k.Why]; why != "" {
-			tip += ": " + why
+		if k.Errors != "" {
+			tip += ": " + k.Errors
 		}
 		tip += "\n" + c.spec.clock.At(k.From) + " for " + textutil.Duration(k.To.Sub(k.From.Time))
 		if k.Unknown {

@@ -86,7 +86,7 @@ func leaderNote(spec *chartSpec) []string {
 	var first diagnosis.Time
 	for _, l := range spec.lanes {
 		for _, s := range l.Spans {
-			if (s.State == "leader" || s.State == "seeking") && (first.IsZero() || s.From.Before(first.Time)) {
+			if s.State == "leader" && (first.IsZero() || s.From.Before(first.Time)) {
 				first = s.From
 			}
 		}
@@ -95,7 +95,7 @@ func leaderNote(spec *chartSpec) []string {
 		return nil
 	}
 	return []string{
-		"The first election in the logs is at " + spec.clock.At(first) + ".",
+		"The first leader in the logs was elected at " + spec.clock.At(first) + ".",
 		"If there was a leader before, it is not marked.",
 	}
 }

@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: channel-hello-failed
-    title: Connection closed during the hello exchange
+    title: Connection closed or timed out during the hello exchange
     category: mesh
     severity: warning
     when:
@@ -265,6 +265,7 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: timeout}
+      error-name: [{field: error, regex: '(no route to host|network is unreachable)'}, {field: msg, regex: '(no route to host|network is unreachable)'}]
     meaning: The local kernel or a gateway reports that the address is unreachable. This is a network or host problem.
     causes:
       - The peer's host is down or partitioned, if every other controller reports it too.

@@ -13,8 +13,8 @@ signatures:
       address: [{field: msg, regex: "cluster add (tls:[^' ]+)' against"}]
     harmless-note: This is expected on a new clustered controller until it is initialized or joins a cluster.
     meaning: >-
-      The database has no default admin because this controller has not bootstrapped or joined a cluster. In 1.x, the
-      message repeats about once a minute.
+      The database has no default admin yet. Initializing the cluster creates one, and joining a cluster copies it. In
+      1.x, the message repeats about once a minute.
     causes:
       - The controller is new and waiting to join, so the message should stop within minutes.
       - The join failed, for a reason logged by the member that was asked to add this controller.

@@ -414,7 +414,7 @@ signatures:
       address: address
       error: error
       server: {field: msg, regex: 'dial (?:tcp|udp) (\S+:\d+): '}
-    harmless-note: '`context canceled` only means that the visitor disconnected first.'
+    harmless-note: 'Only `context canceled` is harmless: it means that the visitor disconnected first.'
     harmless:
       - {when: {text: context canceled}}
     retried: {}
