@@ -47,7 +47,8 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		}
 	}
 	if best == nil {
-		if r := s.InnermostReason(errorText(e)); r != nil {
+		informational := e.Level != event.LevelUnknown && e.Level < event.LevelWarning && errorField(e) == ""
+		if r := s.InnermostReason(errorText(e)); r != nil && (!informational || s.hasSpecificError(e.Msg)) {
 			return s.Describe(nil, r, at, noValues)
 		}
 		return nil

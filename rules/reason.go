@@ -103,12 +103,26 @@ func (s *Set) InnermostReason(text string) *Reason {
 
 // findReason returns the innermost known error in a text in lower case, or nil, and its byte range.
 func (s *Set) findReason(low string) (reason *Reason, from, to int) {
+	best, from, to := s.findReasonText(low)
+	if best == nil {
+		return nil, 0, 0
+	}
+	return best.Reason, from, to
+}
+
+// hasSpecificError reports whether text has a known error that is more than a generic word, such as "closed".
+func (s *Set) hasSpecificError(text string) bool {
+	best, _, _ := s.findReasonText(strings.ToLower(text))
+	return best != nil && !best.text.Generic
+}
+
+// findReasonText is findReason, but returns the text that matched.
+func (s *Set) findReasonText(low string) (best *reasonText, from, to int) {
 	r := s.reasons()
 	owners := r.tiny
 	for _, h := range r.finder.Find(low, nil) {
 		owners = append(owners[:len(owners):len(owners)], h.Owner)
 	}
-	var best *reasonText
 	for _, i := range owners {
 		x := &r.all[i]
 		start, end, ok := findParts(low, x.parts)
@@ -119,10 +133,7 @@ func (s *Set) findReason(low string) (reason *Reason, from, to int) {
 			best, from, to = x, start, end
 		}
 	}
-	if best == nil {
-		return nil, 0, 0
-	}
-	return best.Reason, from, to
+	return best, from, to
 }
 
 // beats reports whether t, whose match ends at offset end, is a better reason than the one whose match ends at thanEnd.
