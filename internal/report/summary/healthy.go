@@ -125,7 +125,12 @@ func interruptionNote(r *diagnosis.Result) []string {
 	if len(r.Diagnoses) > 0 {
 		kind = "other " + kind
 	}
-	switch subject := textutil.Count(i.Count, kind, kind+"s") + " of errors"; {
+	subject := textutil.Count(i.Count, kind, kind+"s") + " of errors"
+	isOnly := func(s diagnosis.Signature) bool { return len(i.Signatures) == 1 && s.ID == i.Signatures[0] }
+	if k := slices.IndexFunc(r.Signatures, isOnly); k >= 0 {
+		subject = textutil.Count(i.Count, kind, kind+"s") + ` of "` + r.Signatures[k].Title + `"`
+	}
+	switch {
 	case i.Longest() < time.Second:
 		return []string{subject + " ended."}
 	case i.Count == 1:

@@ -47,3 +47,13 @@ func TestInterruptionNote_IsApartFromFindings(t *testing.T) {
 		}
 	}
 }
+
+func TestInterruptionNote_NamesTheOnlyMessage(t *testing.T) {
+	r := &diagnosis.Result{
+		Signatures:    []diagnosis.Signature{{ID: "lost", Title: "Router disconnected"}},
+		Interruptions: &diagnosis.Interruptions{Count: 2, Signatures: []string{"lost"}},
+	}
+	if got := interruptionNote(r); len(got) != 1 || got[0] != `2 brief bursts of "Router disconnected" ended.` {
+		t.Errorf("got %q", got)
+	}
+}
