@@ -60,3 +60,14 @@ func TestTUI_PlainShowsTheIncident(t *testing.T) {
 		}
 	}
 }
+
+// As in the HTML report, the path of a consequence must not seem to clear the controller that is at fault.
+func TestTUI_DialPathEndsAtTheFault(t *testing.T) {
+	skipIfShort(t)
+	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
+	s := newTUIDriver(t, l, last, tui.Options{})
+	s.resize(120, 200)
+	if s.press(" "); !strings.Contains(s.text(), "router er-ams → ✘ ctrl3") {
+		t.Error(s.text())
+	}
+}

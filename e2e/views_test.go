@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // views holds what each view shows for one fixture.
@@ -166,6 +167,9 @@ func TestViews_HostingIsDoubtedDuringAnIncident(t *testing.T) {
 	if !strings.Contains(unwrap(out), "configured to host pacs, but it is unavailable") {
 		t.Error(out)
 	}
+	if _, out, _ = runZlog(t, "", "-v", "testdata/networks/partial-upgrade"); strings.Contains(unwrap(out), "during startup") {
+		t.Errorf("turku-app01 had connected when its log ends:\n%s", out)
+	}
 }
 
 func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
@@ -218,5 +222,14 @@ func TestViews_ExitKeepsItsTimeAtTheEndOfTheRange(t *testing.T) {
 	_, out, _ := runZlog(t, "", "timeline", "--until", "2026-05-04 15:23:45", "testdata/networks/partial-upgrade")
 	if !strings.Contains(out, "15:23:25.261  turku-app01: stopped cleanly") {
 		t.Error(out)
+	}
+}
+
+func TestViews_InformationalLineIsNoError(t *testing.T) {
+	for level, want := range map[event.Level]bool{event.LevelInfo: false, event.LevelError: true} {
+		const text = "the frobnicator was closed"
+		if m := builtInPack(t).Meaning(&event.Event{Level: level, Msg: text, Text: text}); (m != nil) != want {
+			t.Errorf("at level %s: got %+v", level, m)
+		}
 	}
 }

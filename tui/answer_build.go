@@ -95,7 +95,11 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	b.addBlankLine()
 	b.addChain(root, b.m.h-b.m.stripHeight()-b.lineCount()-b.reservedLines(d))
 	b.addBlankLine()
-	b.addSteps(d)
+	title := summary.StepsTitle(b.m.result, d)
+	if root.finding != d { // their commands have the times and names of the reported occurrence
+		title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+	}
+	b.addSteps(d, title)
 	b.addDetails(d, a)
 }
 
@@ -125,7 +129,7 @@ func (b *answerBuilder) reservedLines(d *diagnosis.Diagnosis) int {
 	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
 	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
 	trial.addBlankLine()
-	trial.addSteps(&diagnosis.Diagnosis{Remediation: d.Remediation[:min(len(d.Remediation), 1)]})
+	trial.addSteps(&diagnosis.Diagnosis{Remediation: d.Remediation[:min(len(d.Remediation), 1)]}, "")
 	return frame + min(trial.lineCount(), max(b.m.h/3-6, 2))
 }
 
@@ -155,9 +159,9 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 }
 
 // addSteps adds one item per remediation step and confirmation command.
-func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis) {
+func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis, title string) {
 	if len(d.Remediation) > 0 {
-		b.addHeading(summary.StepsTitle(b.m.result, d), "")
+		b.addHeading(title, "")
 	}
 	for i, s := range d.Remediation {
 		u := answerItem{key: fmt.Sprint("step ", i), ignorePattern: d.ID}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 	"zlog/internal/report/summary"
 )
 
@@ -213,7 +214,7 @@ func (c *chainBuilder) addContents(l *chainLink, indent string) {
 		return
 	}
 	if l.finding.Dial != nil {
-		c.addDialPath(l.finding.Dial.Path, indent)
+		c.addDialPath(report.PathToFault(c.m.result, c.root.finding, l.finding.Dial.Path), indent)
 	}
 	c.addQuotes(l, indent, linkKey(l.incident))
 	u := c.incidentItem("effect ", l.finding, l.incident.key())

@@ -74,7 +74,7 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	}
 	out = append(out, explanationPart{"Finding", findings, m.styles.bold.Render})
 	for i, c := range k.Causes[:min(3, len(k.Causes))] {
-		out = append(out, explanationPart{map[bool]string{true: "Causes"}[i == 0], c, plain})
+		out = append(out, explanationPart{map[bool]string{true: "Possibly"}[i == 0], c, plain})
 	}
 	return out
 }
@@ -120,8 +120,10 @@ func harmlessVerdictText(k *Meaning, e *event.Event) string {
 			return ""
 		}
 		return k.Harmless
-	case k.alarming:
+	case k.isProblem:
 		verdict = "Not in this case."
+	case k.isEvidence:
+		verdict = "It is part of the evidence for a problem."
 	case k.incident != "":
 		verdict = "Possibly not: it was logged during an incident (" + k.incident + ")."
 	case k.Harmless == "" && k.findings == "":
@@ -159,22 +161,24 @@ func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
 	return k
 }
 
-// addFindings notes in k the findings that e is part of, and the incident in progress at its corrected time. A problem
-// quotes only some of its lines, so e is also part of one that quotes the same message from the same node at the time.
+// addFindings notes in k the findings that e is part of, and the incident in progress at its corrected time.
 func (m *Model) addFindings(k *Meaning, e *event.Event, at time.Time) {
 	var titles []string
 	node := m.nodeName(e.Source, e.Stream)
+	standsForLine := func(v diagnosis.Evidence) bool {
+		return v.Line == e.Line && v.Source == e.Source ||
+			v.Signature == k.ID && v.Node == node && e.Time.After(v.Time.Time) && !e.Time.After(v.Last.Time)
+	}
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
-		during := d.Alarming() && d.OccurrenceAt(at) != nil
-		if slices.ContainsFunc(d.Evidence, func(v diagnosis.Evidence) bool {
-			return v.Line == e.Line && v.Source == e.Source || during && v.Signature == k.ID && v.Node == node
-		}) {
-			title := summary.Title(d)
-			if during {
-				title = cmp.Or(d.OccurrenceAt(at).Title, title)
-			}
-			titles, k.alarming = append(titles, title), k.alarming || d.Role != diagnosis.Transient
+		title, o := summary.Title(d), d.OccurrenceAt(at)
+		if o != nil {
+			title = cmp.Or(o.Title, title)
+		}
+		own := d.ID == k.ID && d.Alarming()
+		if own && o != nil && slices.Contains(d.Nodes, node) || slices.ContainsFunc(d.Evidence, standsForLine) {
+			titles = append(titles, title)
+			k.isProblem, k.isEvidence = k.isProblem || own, k.isEvidence || d.Alarming()
 		}
 	}
 	k.findings = strings.Join(titles, "; ")

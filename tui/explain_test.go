@@ -18,7 +18,8 @@ func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {
 		second    int
 		want      string
 	}{
-		{"raft-lost", 15, "Not in this case. In general: During an election."},
+		{"raft-lost", 19, "It is part of the evidence for a problem. In general: During an election."},
+		{"quorum-lost", 15, "Not in this case. In general: During an election."},
 		{"other", 15, "Possibly not: it was logged during an incident (No quorum for 20s). In general: During an election."},
 		{"raft-lost", 35, "It raised no alarm. In general: During an election."},
 	} {
@@ -27,7 +28,7 @@ func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {
 		if m.addFindings(k, e, sampleTime(c.second).Time); harmlessVerdictText(k, e) != c.want {
 			t.Errorf("%s at %d: got %q, want %q", c.signature, c.second, harmlessVerdictText(k, e), c.want)
 		}
-		if k.alarming && k.findings != "No quorum for 20s" {
+		if k.isProblem && k.findings != "No quorum for 20s" {
 			t.Errorf("want the title of the occurrence, got %q", k.findings)
 		}
 	}

@@ -163,3 +163,21 @@ func TestLaneRole_AgreesWithTheLane(t *testing.T) {
 		}
 	}
 }
+
+// The commands have the time of the reported occurrence.
+func TestAnswer_StepsNameTheirOccurrence(t *testing.T) {
+	d := findingAt("cause", "", 1, 3)
+	d.Remediation = []diagnosis.Step{{Do: "Read the log."}}
+	s := screenWith(t, d)
+	s.moveTo("Occurrence 2 of 2")
+	if s.press("enter", "j", "enter"); !strings.Contains(s.text(), "Next steps for the occurrence at 22:36:00") {
+		t.Error(s.text())
+	}
+}
+
+func TestSearch_TimeOfDayNamesItsDay(t *testing.T) {
+	s := screenWith(t, findingAt("cause", "", 1, 50))
+	if s.press("2", "/", "03:04", "enter"); !strings.Contains(s.text(), "no matches for 03:04 on 2") {
+		t.Error(s.text())
+	}
+}

@@ -284,7 +284,7 @@ func parseImplicitTerm(s string, known knownNames) (term, bool) {
 	if !ranged {
 		b += timePrecision(to) // 20:00 is the whole minute
 	}
-	return term{description: "time range", matchMeta: func(h *recordMeta) bool {
+	return term{description: timeRangeTerm, matchMeta: func(h *recordMeta) bool {
 		day := h.day
 		from, to := day.Add(a), day.Add(b)
 		if b < a {
@@ -293,6 +293,9 @@ func parseImplicitTerm(s string, known knownNames) (term, bool) {
 		return !h.e.Time.Before(from) && (h.e.Time.Before(to) || ranged && h.e.Time.Equal(to))
 	}}, true
 }
+
+// timeRangeTerm is the description of a term that selects a time of day, on the date in query.day.
+const timeRangeTerm = "time range"
 
 // parseTimeOfDay parses 20:00, 20:00:50 or 20:00:50.123 as a duration since midnight.
 func parseTimeOfDay(s string) (time.Duration, bool) {

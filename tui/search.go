@@ -144,7 +144,12 @@ func (l *logPage) jumpToNextHit(m *Model, step int, here bool) tea.Cmd {
 		if l.query != nil {
 			return m.notifyError("no matches in the filtered lines for " + l.activeSearch.text)
 		}
-		return m.notifyError("no matches for " + l.activeSearch.text)
+		text := "no matches for " + l.activeSearch.text
+		if q := l.activeSearch.query; m.spansDays() &&
+			slices.ContainsFunc(q.terms, func(t term) bool { return t.description == timeRangeTerm }) {
+			text += " on " + q.day.Format("2 Jan") + "; put a time in quotes to search all days"
+		}
+		return m.notifyError(text)
 	}
 	if here && step > 0 && l.hasID {
 		row := m.opt.Log.Row(l.id)

@@ -302,7 +302,7 @@ func stateFacts(s *diagnosis.State) []string {
 		down = append(down, s.Why)
 	}
 	if s.Raft && s.Voter == "no" {
-		down = append(down, "non-voter")
+		down = append(down, "not a voter")
 	}
 	return append(down, up...)
 }

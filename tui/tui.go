@@ -78,9 +78,10 @@ type Meaning struct {
 	Count   int    // number of similar lines
 	Because string // the error at the end of an unrecognized line
 
-	findings string // the titles of those that the line is part of
-	alarming bool   // not all of them are transient
-	incident string // the title of the one that was in progress
+	findings   string // the titles of those that the line is part of
+	isEvidence bool   // one of them is a problem
+	isProblem  bool   // the rule of that problem is the line's own
+	incident   string // the title of the one that was in progress
 }
 
 // Options holds the TUI's settings and dependencies. Accept and Open may be nil, which disables their keys.

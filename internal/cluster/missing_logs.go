@@ -347,6 +347,8 @@ func (g gap) describe(subject string) string {
 	switch {
 	case g.kind == gapLate:
 		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
+	case g.kind == gapStart && g.node.connectedSinceLastStart():
+		return fmt.Sprintf("%s ends shortly after a start, at %s", subject, from)
 	case g.kind == gapStart:
 		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
 	case g.kind == gapEarly:

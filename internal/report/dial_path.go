@@ -37,7 +37,7 @@ func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *dialPath {
 	for _, c := range withConsequences(r, d) {
 		if p := ownDialPath(c); p != nil {
 			if c != d {
-				p.endAtFault(mapOf(r, d))
+				p.Hops = PathToFault(r, d, p.Hops)
 			}
 			return p
 		}
@@ -45,16 +45,18 @@ func failingDial(r *diagnosis.Result, d *diagnosis.Diagnosis) *dialPath {
 	return nil
 }
 
-// endAtFault ends the path at the first node that is at fault on a map, which may be nil. The dials of a consequence
-// fail further on, but their path must not seem to clear that node.
-func (p *dialPath) endAtFault(m *diagnosis.IncidentMap) {
-	for i := 0; m != nil && i < len(p.Hops); i++ {
-		if hop := p.Hops[i]; slices.ContainsFunc(m.Elements,
+// PathToFault ends the dial path of a consequence of d at the first node that is at fault. The dials fail further on,
+// but their path must not seem to clear that node.
+func PathToFault(r *diagnosis.Result, d *diagnosis.Diagnosis, hops []diagnosis.Hop) []diagnosis.Hop {
+	m := mapOf(r, d)
+	for i := 0; m != nil && i < len(hops); i++ {
+		if hop := hops[i]; slices.ContainsFunc(m.Elements,
 			func(e diagnosis.MapElement) bool { return e.Name == hop.Node && e.State == diagnosis.MapFailed }) {
 			hop.State = diagnosis.StepFailed
-			p.Hops = append(p.Hops[:i:i], hop)
+			return append(hops[:i:i], hop)
 		}
 	}
+	return hops
 }
 
 // ownDialPath returns the path of the failing dials of d, or nil if it has none.

@@ -95,7 +95,7 @@ func leaderNote(spec *chartSpec) []string {
 		return nil
 	}
 	return []string{
-		"The first leader in the logs was elected at " + spec.clock.At(first) + ".",
+		"The first election in the logs was won at " + spec.clock.At(first) + ".",
 		"If there was a leader before, it is not marked.",
 	}
 }
