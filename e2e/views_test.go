@@ -233,3 +233,11 @@ func TestViews_InformationalLineIsNoError(t *testing.T) {
 		}
 	}
 }
+
+func TestViews_LinkOutageIsPartOfItsIncident(t *testing.T) {
+	r := diagnoseJSON(t, "", "testdata/networks/site-uplink-down")
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
+	if i < 0 || r.Diagnoses[i].Role != diagnosis.Consequence || r.Diagnoses[i].ExplainedBy != r.Diagnoses[0].ID {
+		t.Errorf("finding %d of %+v", i, r.Diagnoses)
+	}
+}

@@ -153,9 +153,9 @@ func (n *Network) Connections(source, stream string) []connection.Event {
 	return events
 }
 
-// FailingClients returns the sorted names of the clients whose dials of a service failed during a period. A router logs
-// only the hostname of a client, which counts if some log shows an identity of that name.
-func (n *Network) FailingClients(service string, from, to time.Time) []string {
+// FailingClients returns the sorted names of the clients whose dials failed during a period, for each of some services.
+// A router logs only the hostname of a client, which counts if some log shows an identity of that name.
+func (n *Network) FailingClients(services []string, from, to time.Time) map[string][]string {
 	n.correlate()
 	identities, nodes := map[string]string{}, map[string]string{}
 	for _, l := range n.orderedLogs {
@@ -168,12 +168,16 @@ func (n *Network) FailingClients(service string, from, to time.Time) []string {
 			}
 		}
 	}
-	all, failing := n.byService[n.names.services.name(service)], map[string]bool{}
-	for _, o := range all {
-		if !o.ok && o.loggedBy == "ingress-router" && !o.firstTime().After(to) && !o.lastTime().Before(from) {
-			failing[cmp.Or(nodes[o.clientKey], identities[strings.ToLower(o.peer)])] = true
+	out := map[string][]string{}
+	for _, service := range services {
+		failing := map[string]bool{}
+		for _, o := range n.byService[n.names.services.name(service)] {
+			if !o.ok && o.loggedBy == "ingress-router" && !o.firstTime().After(to) && !o.lastTime().Before(from) {
+				failing[cmp.Or(nodes[o.clientKey], identities[strings.ToLower(o.peer)])] = true
+			}
 		}
+		delete(failing, "")
+		out[service] = textutil.SortedKeys(failing)
 	}
-	delete(failing, "")
-	return textutil.SortedKeys(failing)
+	return out
 }

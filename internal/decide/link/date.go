@@ -188,12 +188,11 @@ func countRequests(lines []*event.Match) (n int) {
 	var last time.Time
 	for _, m := range lines {
 		if m.At.Sub(last) > event.Simultaneous {
-			n++
+			n, last = n+1, m.At
 		}
 		if m.LastAt.Sub(m.At) > event.Simultaneous { // it stands for later repeats
 			n += m.Count - 1
 		}
-		last = m.At
 	}
 	return n
 }

@@ -21,3 +21,14 @@ func TestHasFallenSilent_CountsRequestsRatherThanLines(t *testing.T) {
 		}
 	}
 }
+
+func TestCountRequests_BusyServiceHasMany(t *testing.T) {
+	var lines []*event.Match
+	for second := range 60 {
+		at := time.Date(2026, 4, 2, 8, 0, second, 0, time.UTC)
+		lines = append(lines, &event.Match{At: at, LastAt: at, Count: 1})
+	}
+	if got := countRequests(lines); got != 20 {
+		t.Errorf("got %d, want one for every three seconds", got)
+	}
+}

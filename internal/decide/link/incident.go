@@ -8,6 +8,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
 )
@@ -70,7 +71,30 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 			follow(c, in[c])
 		}
 	}
+	for _, c := range all {
+		foldLinkOutage(c, incidents)
+	}
 	return keep(all, func(c *finding.Candidate) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
+}
+
+// foldLinkOutage makes a link outage that ended a consequence, if it began only during an incident in which the same
+// routers failed to establish links. On its own it is a routine event.
+func foldLinkOutage(c *finding.Candidate, incidents []*group) {
+	if !c.Transient || c.Kind != finding.Rule || c.Rule.Layer != rules.LinkLayer || c.Origin != nil {
+		return
+	}
+	onSameRouter := func(f *finding.Failure) bool {
+		routers := inventory.Union(f.Observers, f.Targets).Names()
+		return f.Layer == rules.LinkLayer && textutil.Intersect(routers, c.Nodes)
+	}
+	for _, g := range incidents {
+		beganDuring := func(o diagnosis.Occurrence) bool { return g.Overlaps(o.From.Time, o.From.Add(together)) }
+		if len(c.Occurrences) > 0 && every(c.Occurrences, beganDuring) && slices.ContainsFunc(g.Members, onSameRouter) {
+			c.Transient, c.Origin = false, g.Lead().Of
+			c.Origin.Explains = append(c.Origin.Explains, c.ID)
+			return
+		}
+	}
 }
 
 // mergeByFault finds the fault of each group, and joins those with the same one in the same place and time.

@@ -99,9 +99,10 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 			m.dials[ends{client, service}] = true
 		}
 	}
-	if n.Dials != nil { // the routers' logs also show the clients that have no log
+	if n.Dials != nil && len(g.Services) > 0 { // the routers' logs also show the clients that have no log
+		failing := n.Dials.FailingClients(g.Services.Names(), g.start, g.End())
 		for _, service := range g.Services.Sorted() {
-			for _, name := range n.Dials.FailingClients(service.Name, g.start, g.End()) {
+			for _, name := range failing[service.Name] {
 				add(n.inventory.Add(rules.Reference{Kind: string(inventory.Tunneler), Name: name}, ""), service)
 			}
 		}
