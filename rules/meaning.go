@@ -47,6 +47,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		}
 	}
 	if best == nil {
+		// Routine lines use generic words too, as in "tunnel closed: 7168 bytes sent".
 		informational := e.Level != event.LevelUnknown && e.Level < event.LevelWarning && errorField(e) == ""
 		if r := s.InnermostReason(errorText(e)); r != nil && (!informational || s.hasSpecificError(e.Msg)) {
 			return s.Describe(nil, r, at, noValues)

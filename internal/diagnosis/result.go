@@ -406,7 +406,7 @@ type Signature struct {
 	Normal      string   `json:"normal"`             // when the message is harmless, or "" if it is not known to be
 	AliasOf     string   `json:"alias_of,omitempty"` // in a row for a former ID, the current ID
 	// Covered means that each of its lines also matches a signature that says more: one that a finding quotes or, for a
-	// bug that is not reported, any that is no bug.
+	// bug that is not reported, any warning or error that is no bug.
 	Covered    bool `json:"covered,omitempty"`
 	InIncident bool `json:"in_incident,omitempty"` // most of its lines were logged during an incident
 }

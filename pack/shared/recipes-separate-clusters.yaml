@@ -40,8 +40,8 @@ recipes:
         if: {unknown: [kept-writes, lost-writes]}
       - do: >-
           Compare the lists to choose which data to keep. Lines with `<` exist only on {keep|the first controller}, and
-          lines with `>` only on {node|the second}; re-create any that you need after the repair. While they were
-          separate, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller}, and
+          lines with `>` only on {node|the second}; re-create any that you need after the repair. From before any
+          join, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller}, and
           {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
         command: diff first.csv second.csv
         if: {known: [kept-writes, lost-writes]}

@@ -115,8 +115,9 @@ func describeRecurrence(c *finding.Candidate) string {
 		failure = "The last occurrence" // the status line counts the occurrences, and this their episodes
 	}
 	span := textutil.Duration(p.Last.Sub(p.From))
-	if c.Status == diagnosis.Resolved && !p.From.Before(c.From.Time) && pattern != diagnosis.Periodic {
-		span = textutil.Duration(c.Until.Sub(c.From.Time)) // as in the status line, which includes its consequences
+	verb := "came in"
+	if c.Status == diagnosis.Resolved && c.Until.Sub(c.From.Time) > p.Last.Sub(p.From) {
+		verb = "included" // the period in the status line also covers the recovery and other messages
 	}
 	subject := ""
 	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
@@ -130,15 +131,15 @@ func describeRecurrence(c *finding.Candidate) string {
 	}
 	switch pattern {
 	case diagnosis.Frequent:
-		return fmt.Sprintf("%s came in %d episodes over %s%s.", failure, p.Count, span, subject)
+		return fmt.Sprintf("%s %s %d episodes over %s%s.", failure, verb, p.Count, span, subject)
 	case diagnosis.Persistent:
-		return fmt.Sprintf("%s came in %d episodes over %s with no success in between%s.",
-			failure, p.Count, span, subject)
+		return fmt.Sprintf("%s %s %d episodes over %s with no success in between%s.",
+			failure, verb, p.Count, span, subject)
 	case diagnosis.Widespread:
 		return fmt.Sprintf("There were %d separate failures in %s, far more than usual.", p.Count, span)
 	case diagnosis.Rising:
-		return fmt.Sprintf("%s came in %d episodes over %s, far more often than before%s.",
-			failure, p.Count, span, subject)
+		return fmt.Sprintf("%s %s %d episodes over %s, far more often than before%s.",
+			failure, verb, p.Count, span, subject)
 	case diagnosis.Periodic:
 		when := "every " + textutil.Duration(p.Period)
 		if (p.Period - 24*time.Hour).Abs() <= 10*time.Minute {

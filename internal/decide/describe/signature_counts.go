@@ -64,10 +64,11 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.C
 // The matches of one line are adjacent.
 func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
 	m := s.Matches[i]
-	isBug := func(m *event.Match) bool { return s.Rules.Signature(m.Signature).Bug != nil }
+	isBug := s.Rules.Signature(m.Signature).Bug != nil
 	for _, step := range []int{-1, 1} {
 		for k := i + step; k >= 0 && k < len(s.Matches) && s.Matches[k].Position() == m.Position(); k += step {
-			if other := s.Matches[k]; quoted[other.Signature] || isBug(m) && !isBug(other) {
+			other := s.Rules.Signature(s.Matches[k].Signature)
+			if quoted[other.ID] || isBug && other.Bug == nil && other.Severity != diagnosis.Info {
 				return true
 			}
 		}

@@ -112,8 +112,7 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 		textutil.Duration(longest))
 }
 
-// interruptionNote sums up the brief failures that ended. It sets them apart from any findings, which it does not
-// count.
+// interruptionNote sums up the brief failures that ended. Those during a finding are not among them.
 func interruptionNote(r *diagnosis.Result) []string {
 	i, kind := r.Interruptions, "burst"
 	if i == nil {
@@ -122,13 +121,13 @@ func interruptionNote(r *diagnosis.Result) []string {
 	if i.Count == 1 || i.Longest() < 10*time.Minute {
 		kind = "brief " + kind
 	}
-	if len(r.Diagnoses) > 0 {
-		kind = "other " + kind
-	}
 	subject := textutil.Count(i.Count, kind, kind+"s") + " of errors"
 	isOnly := func(s diagnosis.Signature) bool { return len(i.Signatures) == 1 && s.ID == i.Signatures[0] }
 	if k := slices.IndexFunc(r.Signatures, isOnly); k >= 0 {
 		subject = textutil.Count(i.Count, kind, kind+"s") + ` of "` + r.Signatures[k].Title + `"`
+	}
+	if len(r.Diagnoses) > 0 {
+		subject = "At other times, " + subject
 	}
 	switch {
 	case i.Longest() < time.Second:

@@ -38,8 +38,8 @@ func TestEventNotes_CountPlannedRestarts(t *testing.T) {
 
 func TestInterruptionNote_IsApartFromFindings(t *testing.T) {
 	for want, found := range map[string][]diagnosis.Diagnosis{
-		"5 brief bursts of errors ended; the longest lasted 21s.":       nil,
-		"5 other brief bursts of errors ended; the longest lasted 21s.": {{ID: "planned-restart"}},
+		"5 brief bursts of errors ended; the longest lasted 21s.":                 nil,
+		"At other times, 5 brief bursts of errors ended; the longest lasted 21s.": {{ID: "planned-restart"}},
 	} {
 		r := &diagnosis.Result{Diagnoses: found, Interruptions: &diagnosis.Interruptions{Count: 5, LongestMS: 21_000}}
 		if got := interruptionNote(r)[0]; got != want {
