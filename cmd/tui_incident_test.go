@@ -52,7 +52,8 @@ func TestTUI_PlainShowsTheIncident(t *testing.T) {
 	}
 	for _, want := range []string{
 		"Incident 1 of 1: The cluster is read-only", "Impact: Dials to service",
-		"Nodes involved: ctrl1, ctrl2, ctrl3, ci-runner, laptop-ivo, turku-app01", "It led to finding 2: Service ",
+		"Nodes involved: ctrl1, ctrl2, ctrl3, turku-app01, ci-runner, er-ams, er-syd, laptop-ivo",
+		"It led to finding 2: Service ",
 		"Finding 2, an effect of finding 1", "host turku-app01 failed", "create.circuit",
 	} {
 		if !strings.Contains(out.String(), want) {

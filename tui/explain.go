@@ -57,14 +57,13 @@ type explanationPart struct {
 // explanationParts returns the paragraphs that explain e, most important first.
 func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	plain := m.styles.plain.Render
-	findings := k.findings
 	out := []explanationPart{{"Meaning", k.Means, plain}}
 	switch {
 	case k.ID == "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
 		out[0] = explanationPart{"Meaning", "Informational. No rule matches this message.", m.styles.dim.Render}
 	case k.ID == "":
 		out[0] = explanationPart{"Meaning", "No rule matches this message.", m.styles.dim.Render}
-	case k.Title != "" && k.Title != findings && !strings.EqualFold(strings.TrimSuffix(k.Means, "."), k.Title):
+	case k.Title != "" && k.Title != k.findings && !strings.EqualFold(strings.TrimSuffix(k.Means, "."), k.Title):
 		out[0].text = k.Title + ". " + k.Means
 	}
 	if k.ID != "" {
@@ -72,7 +71,7 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	} else {
 		out = append(out, explanationPart{"Error", k.Because, plain})
 	}
-	out = append(out, explanationPart{"Finding", findings, m.styles.bold.Render})
+	out = append(out, explanationPart{"Finding", k.findings, m.styles.bold.Render})
 	for i, c := range k.Causes[:min(3, len(k.Causes))] {
 		out = append(out, explanationPart{map[bool]string{true: "Possibly"}[i == 0], c, plain})
 	}

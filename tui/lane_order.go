@@ -12,18 +12,22 @@ import (
 type involvement int
 
 const (
-	atFault   involvement = iota // the place of the fault
-	reporting                    // the finding is about it
-	affected                     // a client or a host that it cuts off
-	observing                    // it logged evidence or an effect, or is on the path of a failing dial
-	peer                         // a controller that is not involved, although another one is
+	atFault        involvement = iota // the place of the fault
+	reporting                         // the finding is about it
+	affectedHost                      // it hosts a service that the incident leaves without terminators
+	affectedClient                    // its dials or requests fail
+	observing                         // it logged evidence or an effect, or is on the path of a failing dial
+	unlogged                          // it is affected, but has no log and therefore an empty lane
+	peer                              // a controller that is not involved, although another one is
 	uninvolved
 )
 
 var involvements = map[diagnosis.Involvement]involvement{
 	diagnosis.AtFault: atFault, diagnosis.Observer: reporting,
-	diagnosis.AffectedClient: affected, diagnosis.AffectedHost: affected,
+	diagnosis.AffectedClient: affectedClient, diagnosis.AffectedHost: affectedHost,
 }
+
+func (p involvement) isAffected() bool { return p == affectedHost || p == affectedClient }
 
 // involvedNodes returns the part of each node in the incident that root leads. Other nodes are absent.
 func involvedNodes(r *diagnosis.Result, root *chainLink) map[string]involvement {
@@ -86,6 +90,8 @@ func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
 		}
 		part, ok := parts[l.Node]
 		switch {
+		case ok && part.isAffected() && n.Name == "":
+			part = unlogged
 		case ok:
 		case n.Kind == diagnosis.Controller && (aboutController || root == nil):
 			part = peer
@@ -110,7 +116,7 @@ func chooseLanes(ranked []rankedLane, room int) []rankedLane {
 	if ranked[0].part < peer {
 		out = slices.DeleteFunc(out, func(l rankedLane) bool { return l.part == uninvolved })
 	}
-	if i := slices.IndexFunc(ranked, func(l rankedLane) bool { return l.part == affected }); i >= room && room > 1 {
+	if i := slices.IndexFunc(ranked, func(l rankedLane) bool { return l.part.isAffected() }); i >= room && room > 1 {
 		out[room-1] = ranked[i]
 	}
 	return out
@@ -124,7 +130,7 @@ func (m *Model) visibleLanes() []rankedLane {
 		room = 9
 	case m.h >= 28:
 		room = 5
-	case m.h >= 24 && len(ranked) > 3 && ranked[3].part <= affected:
+	case m.h >= 24 && len(ranked) > 3 && ranked[3].part <= affectedClient:
 		room = 4
 	case m.h >= 20:
 		room = 3

@@ -164,10 +164,16 @@ func (m *Model) drawStrip(w, y int) []string {
 	var out []string
 	for _, l := range lanes {
 		role := ""
+		if side > 0 && len(l.Spans) == 1 && l.Spans[0].State == "unseen" {
+			role = "no log"
+		}
 		for i := range states {
 			if states[i].Node == l.Node && states[i].Role != "unknown" {
 				role = laneRole(&states[i], l.Links, side)
 			}
+		}
+		if role == "stopped" && isRestarting(l.Lane, m.cursorTime) {
+			role = "restart"
 		}
 		label := m.renderInNodeColor(l.Node, fitWidth(sanitize(l.Node), nw))
 		out = append(out, " "+label+" "+s.drawLane(m, l.Lane, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
@@ -183,6 +189,16 @@ func (m *Model) drawStrip(w, y int) []string {
 		}
 	}
 	return out
+}
+
+// isRestarting reports whether a node that is down at a time is back so soon that its lane may not show it.
+func isRestarting(l *diagnosis.Lane, at time.Time) bool {
+	const maxRestart = 2 * time.Minute
+	return slices.ContainsFunc(l.Spans, func(down diagnosis.Span) bool {
+		return down.State == "down" && !at.Before(down.From.Time) && at.Before(down.To.Time) &&
+			down.To.Sub(down.From.Time) <= maxRestart &&
+			slices.ContainsFunc(l.Spans, func(s diagnosis.Span) bool { return s.State == "up" && s.From.After(at) })
+	})
 }
 
 // laneRole describes a node's state beside its lane, in a column of w cells. Like the lane, whose lost connections are
