@@ -204,7 +204,11 @@ func (m *Model) inputSizeText() string {
 			failed++
 		}
 	}
-	t := plural(len(m.result.Nodes), "node") + " " + m.symbols.dot + " " + plural(lines, "line")
+	t := plural(len(m.result.Nodes), "node")
+	if len(m.result.Timeline.Lanes) > len(m.result.Nodes) { // an involved node has a lane even without a log
+		t = "logs of " + t
+	}
+	t += " " + m.symbols.dot + " " + plural(lines, "line")
 	if failed > 0 {
 		t += fmt.Sprintf(", %s unreadable (page 4)", plural(failed, "file"))
 	}
