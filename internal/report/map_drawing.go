@@ -103,7 +103,8 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 		names = shortenDistinct(names, room)
 	}
 	for _, name := range names {
-		if head := textutil.Truncate(name, room, ""); len(g.names) == 1 && head != name { // it may take two lines
+		if len(g.names) == 1 && textutil.Width(name) > room { // it may take two lines
+			head := firstLineOfName(name, room)
 			add("name", nameLineHeight, head)
 			name = strings.TrimPrefix(name, head)
 		}
@@ -125,6 +126,16 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 	}
 	b.H = y + 12
 	return b
+}
+
+// firstLineOfName returns the part of a name that goes on the first of two lines. It ends at a separator if the rest
+// then fits, because half of a port or an address reads as a different one.
+func firstLineOfName(name string, width int) string {
+	head := textutil.Truncate(name, width, "")
+	if end := strings.LastIndexAny(head, ".:-_/ ") + 1; end > 0 && textutil.Width(name[end:]) <= width {
+		return head[:end]
+	}
+	return head
 }
 
 // clipMiddle shortens a name to width cells. It keeps the end, which often tells similar names apart.

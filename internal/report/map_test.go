@@ -114,6 +114,24 @@ func TestMap_ConnectedControllersKeepTheirBoxes(t *testing.T) {
 	}
 }
 
+func TestMap_LongNameBreaksAtSeparator(t *testing.T) {
+	const width = 2*boxPadding + 20.5*nameCharWidth
+	for name, want := range map[string]string{
+		"db.internal:5432":                    "db.internal:5432",
+		"payrolls.internal:8080":              "payrolls.internal:|8080",
+		"tcp://192.168.100.200":               "tcp://192.168.100.|200",
+		"a.verylongnamewithoutanyseparatorin": "a.verylongnamewithou|tanyseparatorin",
+	} {
+		var lines []string
+		for _, text := range newMapBox(&mapGroup{names: []string{name}}, width).Texts[1:] {
+			lines = append(lines, text.Text)
+		}
+		if got := strings.Join(lines, "|"); got != want {
+			t.Errorf("%s is drawn as %q, want %q", name, got, want)
+		}
+	}
+}
+
 func TestHTML_NoMapWithoutProblem(t *testing.T) {
 	if out := renderHTML(t, Page{Result: loadResult(t, "healthy")}); strings.Contains(out, `<svg class="map`) {
 		t.Error("a healthy report has a map")
