@@ -72,7 +72,8 @@ func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 
 // isBorrowed reports whether the time at, which resolve returned for own and wrap, is that of an earlier record.
 func isBorrowed(at, own, wrap timestamp) bool {
-	return own.clock == event.ClockNone && wrap.clock == event.ClockNone && at.clock != event.ClockNone
+	return own.ifPlausible().clock == event.ClockNone && wrap.ifPlausible().clock == event.ClockNone &&
+		at.clock != event.ClockNone
 }
 
 // hasAbsoluteTime reports whether a record can be timed without counting seconds since midnight or startup: its own

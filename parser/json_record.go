@@ -153,6 +153,7 @@ func isFragmentWithoutMessage(p []byte, torn bool, m *lineInfo) bool {
 
 // resolveTime returns a record's time and the length of the silence before it, or 0 if that is below Options.Silence.
 func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (timestamp, time.Duration) {
+	own, wrapperTime = own.ifPlausible(), wrapperTime.ifPlausible()
 	a.inferYear(st, wrapperTime)
 	before := st.clock.silenceStart(own, wrapperTime)
 	at := st.clock.resolve(own, wrapperTime)

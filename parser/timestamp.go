@@ -25,6 +25,16 @@ func fromTime(t time.Time) timestamp {
 	return timestamp{sec: t.Unix(), nsec: int32(t.Nanosecond()), clock: event.ClockLocal}
 }
 
+// ifPlausible returns t, or no time if no clock shows such a date, as with Go's zero time in the year 1. Any two
+// plausible times differ by less than the largest time.Duration.
+func (t timestamp) ifPlausible() timestamp {
+	const earliest, latest = -86400, 250 * 365 * 86400
+	if t.sec < earliest || t.sec > latest {
+		return timestamp{}
+	}
+	return t
+}
+
 func (t timestamp) before(o timestamp) bool {
 	return t.sec < o.sec || t.sec == o.sec && t.nsec < o.nsec
 }
