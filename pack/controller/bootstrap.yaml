@@ -97,6 +97,7 @@ diagnoses:
       - cause: The controllers joined after these logs end.
         check: analyze the later logs too.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
+    evidence: [add-peer-failed, agent-op-failed, join-member-unreachable]
     when:
       - confidence: possible # the clusters may be separate on purpose
         steps:

@@ -232,7 +232,16 @@ signatures:
       - The cluster has no quorum, in which case `leadership lost` follows a long wait.
       - cause: The change would remove the only voter, which includes re-adding a sole member with a new address or ID.
         if: {text: [need at least one voter in configuration]}
-    remedy: Run `ziti agent cluster list` on the leader, confirm that a quorum is connected, and retry.
+    steps:
+      - do: Confirm that a quorum is connected, and then retry the change.
+        command: '@cluster list'
+        run-on: the leader
+        if: {not-text: [need at least one voter in configuration]}
+      - do: Check which cluster {node} belongs to. Raft never removes the only voter, so a retry fails too.
+        command: '@cluster list'
+        run-on: '{node}'
+        warning: do not add a controller that has its own cluster to another one, which would mix two databases.
+        if: {text: [need at least one voter in configuration]}
     samples:
       match:
         - '{"error":"add peer failed: leadership lost while committing log","level":"error","msg":"failed to add member","time":"2026-11-22T19:33:06.328Z"}'

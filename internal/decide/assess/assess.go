@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 	"zlog/parser"
 )
 
@@ -133,7 +134,7 @@ func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 		NotAssessable: slices.Clip(r.NotAssessable),
 	}
 	for _, d := range r.Diagnoses {
-		if d.Cluster == s.Cluster {
+		if d.Cluster == s.Cluster || d.Cluster == "" && textutil.Intersect(d.Nodes, nodeNames(s)) {
 			own.Diagnoses = append(own.Diagnoses, d)
 		}
 	}

@@ -122,7 +122,8 @@ func (r *relation) apply(all []*finding.Candidate) []*finding.Candidate {
 		replaced := false
 		for c, cause := range all {
 			switch {
-			case c == e || replaced || cause.Scope != effect.Scope && cause.Kind != finding.Check:
+			case c == e || replaced:
+			case cause.Scope != effect.Scope && cause.Kind != finding.Check && !r.crossesClusters:
 			case cause.FailedCommand && effect.FailedCommand: // each ended a command of its own
 			case !r.declared && effect.Origin != nil:
 			case !r.holds(cause, effect):

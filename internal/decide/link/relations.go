@@ -15,9 +15,10 @@ import (
 
 // A relation is one way in which a candidate can account for another.
 type relation struct {
-	holds    func(cause, effect *finding.Candidate) bool
-	replaces bool // the effect adds nothing and is dropped; otherwise it becomes a consequence
-	declared bool // the pack states it, so it also applies to an effect that has a cause
+	holds           func(cause, effect *finding.Candidate) bool
+	replaces        bool // the effect adds nothing and is dropped; otherwise it becomes a consequence
+	declared        bool // the pack states it, so it also applies to an effect that has a cause
+	crossesClusters bool // cause and effect may belong to different clusters, as they always may for a check
 }
 
 // relations are applied in this order, from the strongest evidence to the weakest.
@@ -31,6 +32,7 @@ var relations = []relation{
 	{holds: coincidesThroughSymptom},
 	{holds: accountsForUnknown, replaces: true},
 	{holds: precedesVagueSymptom},
+	{holds: spansClusterOf, declared: true, crossesClusters: true},
 	{holds: checkExplains, declared: true},
 }
 
@@ -163,6 +165,14 @@ func accountsForUnknown(cause, effect *finding.Candidate) bool {
 func precedesVagueSymptom(cause, effect *finding.Candidate) bool {
 	return cause.Kind == finding.Unknown && cause.Severity == diagnosis.Error && isIndependentProblem(effect) &&
 		slices.ContainsFunc(cause.Lines, effect.Lines[0].Follows) && isVague(effect)
+}
+
+// spansClusterOf holds if a rule about several clusters lists, as its evidence, what one of their nodes logged later.
+// A command that fails because the clusters are separate is then reported after that condition.
+func spansClusterOf(cause, effect *finding.Candidate) bool {
+	return cause.Kind == finding.Rule && cause.Scope != effect.Scope &&
+		slices.Contains(cause.Rule.Evidence, effect.ID) &&
+		textutil.Intersect(cause.Nodes, effect.Nodes) && !effect.First.Before(cause.First.Time)
 }
 
 // checkExplains holds if the rule of a failed check lists an unresolved finding about something that it examined.
