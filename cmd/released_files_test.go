@@ -20,7 +20,7 @@ const (
 
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
-	for _, release := range []string{"6ede854", "a5a221d", "009a0f0"} {
+	for _, release := range []string{"6ede854", "a5a221d", "009a0f0", "626725d"} {
 		t.Run(release, func(t *testing.T) {
 			dir := t.TempDir() + "/"
 			must(t, os.CopyFS(dir, os.DirFS(releasedDir+release)))

@@ -75,6 +75,9 @@ func (c *checker) countExpandedSteps(list []RemediationStep, n int) int {
 
 // checkRecipeArgs checks that the recipe r has a placeholder for each argument that a step passes to it in with.
 func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) {
+	if c.set.builtin[p.file] && !c.set.builtin[r.pos.file] {
+		return // a user's version of a recipe need not use what the pack passes to it
+	}
 	names := map[string]bool{}
 	use := func(name string) {
 		head, _, _ := strings.Cut(name, ".")

@@ -34,6 +34,7 @@ type compiledPack struct {
 	Network       network
 	Operations    []*Operation
 	Reasons       []*Reason
+	Moves         []Move
 }
 
 type positioned[T any] struct {
@@ -48,7 +49,7 @@ var ErrStale = errors.New("the compiled pack does not match the rule files")
 // Compile serializes s for LoadCompiled. sum is a checksum of the files that s was loaded from.
 func (s *Set) Compile(sum string) []byte {
 	s.storeAnchors()
-	c := compiledPack{Files: s.Files, Effects: textutil.SortedKeys(s.effects)}
+	c := compiledPack{Files: s.Files, Effects: textutil.SortedKeys(s.effects), Moves: s.moves}
 	for _, name := range textutil.SortedKeys(s.shared) {
 		c.Shared = append(c.Shared, Capture{name, s.shared[name]})
 	}
@@ -96,6 +97,7 @@ func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) 
 	types.codecFor(reflect.TypeFor[compiledPack]()).read(&u, reflect.ValueOf(&c).Elem())
 	s := newSet()
 	s.Files, s.precompiled = c.Files, true
+	s.moves = c.Moves
 	for _, f := range c.Files {
 		s.builtin[f] = true
 	}

@@ -59,9 +59,12 @@ func (l *fileLoader) addReason(r *Reason) {
 }
 
 func (l *fileLoader) addSignature(id string, n *yaml.Node) {
+	if !l.file.Builtin {
+		l.set.recordOverride(id, n)
+	}
 	for _, current := range l.set.CurrentIDs(id) {
 		sig := copyOf(l.set.byID[current])
-		inherited := sig.Capture
+		inherited, exceptions := sig.Capture, sig.Unless
 		if mappingValue(n, "harmless") != nil || mappingValue(n, "retried") != nil {
 			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
 		}
@@ -78,6 +81,12 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		}
 		if l.file.Builtin {
 			l.set.effects[string(sig.Effect)] = true
+		} else {
+			sig.userUnless = slices.Concat(sig.userUnless, newConditions(sig.Unless, exceptions))
+			// A copy of an earlier pack may list an alias that has since become a signature again.
+			sig.Aliases = slices.DeleteFunc(slices.Clone(sig.Aliases), func(alias string) bool {
+				return l.set.isInPack(alias) && l.set.isInPack(current)
+			})
 		}
 		sig.ID, sig.files = current, append(slices.Clip(sig.files), l.file.Name)
 		l.set.byID[current] = sig
@@ -103,6 +112,15 @@ func mergeCaptures(overrides, inherited Captures) Captures {
 	merged := slices.Concat(overrides, inherited)
 	slices.SortStableFunc(merged, func(a, b Capture) int { return strings.Compare(a.Name, b.Name) })
 	return slices.CompactFunc(merged, func(a, b Capture) bool { return a.Name == b.Name })
+}
+
+func (s *Set) isInPack(id string) bool { return s.byID[id] != nil && s.builtin[s.byID[id].files[0]] }
+
+// newConditions returns the conditions that are not among the earlier ones.
+func newConditions(all, earlier []Condition) []Condition {
+	return slices.DeleteFunc(slices.Clone(all), func(c Condition) bool {
+		return slices.ContainsFunc(earlier, func(e Condition) bool { return e.String() == c.String() })
+	})
 }
 
 // copyOf returns a shallow copy of *p, or a new zero value if p is nil.

@@ -25,7 +25,10 @@ func (a *Analyzer) newFilter(aliases map[string]string, since, until time.Time) 
 
 // selects reports whether a finding passes --only, --skip and --node.
 func (f *filter) selects(d *diagnosis.Diagnosis) bool {
-	return isSelected(d.ID, f.Only, f.Skip) && (f.Node == "" || concerns(d, cmp.Or(f.aliases[f.Node], f.Node)))
+	wanted := slices.ContainsFunc(d.IDLists(f.Rules.AllIDs), func(ids []string) bool {
+		return (len(f.Only) == 0 || matchesAny(f.Only, ids)) && !matchesAny(f.Skip, ids)
+	})
+	return wanted && (f.Node == "" || concerns(d, cmp.Or(f.aliases[f.Node], f.Node)))
 }
 
 // concerns reports whether a node logged d, is at fault in its incident or is affected by it.
@@ -92,26 +95,28 @@ func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis
 	return all
 }
 
-// MatchesDiagnosis reports whether an ID or pattern given to --only or --skip matches any diagnosis.
+// MatchesDiagnosis reports whether an ID or pattern given to --only or --skip can match a finding.
 func (a *Analyzer) MatchesDiagnosis(pattern string) bool {
+	var ids []string
 	for _, d := range a.Rules.Diagnoses {
-		if isSelected(d.ID, []string{pattern}, nil) {
-			return true
-		}
+		ids = append(ids, d.ID)
 	}
-	return a.Rules.Diagnosis(pattern) != nil ||
+	for _, sig := range a.Rules.Signatures {
+		ids = append(ids, a.Rules.AllIDs(sig.ID)...)
+	}
+	defined := a.Rules.Diagnosis(pattern) != nil || a.Rules.Signature(pattern) != nil // it may be disabled
+	return defined || matchesAny([]string{pattern}, ids) ||
 		strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))
 }
 
-// isSelected reports whether id passes the patterns of --only and --skip.
-func isSelected(id string, only, skip []string) bool {
-	match := func(list []string) bool {
-		for _, p := range list {
-			if ok, _ := path.Match(p, id); ok {
+// matchesAny reports whether one of the patterns matches one of the IDs.
+func matchesAny(patterns, ids []string) bool {
+	for _, pattern := range patterns {
+		for _, id := range ids {
+			if ok, _ := path.Match(pattern, id); ok {
 				return true
 			}
 		}
-		return false
 	}
-	return (len(only) == 0 || match(only)) && !match(skip)
+	return false
 }

@@ -146,7 +146,7 @@ func (c *comparison) latestRecurrence(d *diagnosis.Diagnosis, nodes []string) *d
 // sameProblem reports whether two findings have the same rule or share a symptom. Shorter logs may show the symptom
 // without its cause.
 func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
-	if slices.Contains(c.rules.AllIDs(current.ID), earlier.ID) {
+	if slices.Contains(slices.Concat(current.IDLists(c.rules.AllIDs)...), earlier.ID) {
 		return true
 	}
 	isSymptom := func(e diagnosis.Evidence) bool {

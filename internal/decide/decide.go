@@ -59,6 +59,10 @@ func Run(in Input, r *diagnosis.Result) {
 	}
 	judge.Checks(checks)
 
+	for _, c := range slices.Concat(all, doubts) {
+		c.LineIDs = c.Scope.Rules.LineIDs(c.ID, c.Lines)
+	}
+
 	linked := link.Run(append(all, checks...))
 	found := linked.Found
 	r.Interruptions = linked.Interruptions

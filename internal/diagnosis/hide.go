@@ -255,15 +255,29 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 	}
 	for i := range all {
 		d := &all[i]
-		file := a.acceptingFile(func(l *acceptedList) bool {
-			return slices.ContainsFunc(a.allIDs(d.ID),
-				func(id string) bool { return l.matchesID(id) || l.inBaseline(id, d) })
-		})
+		var file string
+		for _, ids := range d.IDLists(a.allIDs) {
+			file = a.acceptingFile(func(l *acceptedList) bool {
+				return slices.ContainsFunc(ids, func(id string) bool { return l.matchesID(id) || l.inBaseline(id, d) })
+			})
+			if file == "" {
+				break
+			}
+		}
 		if file != "" {
 			accept(i, file, d.Severity)
 		}
 	}
 	return files
+}
+
+// IDLists returns, for each kind of line of d, the IDs under which it has been reported. To hide d, a user must name an
+// ID from every list. allIDs returns an ID and its aliases.
+func (d *Diagnosis) IDLists(allIDs func(id string) []string) [][]string {
+	if len(d.LineIDs) > 0 {
+		return d.LineIDs
+	}
+	return [][]string{allIDs(d.ID)}
 }
 
 // acceptingFile returns the file of the first list for which accepts is true, or "".

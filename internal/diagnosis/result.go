@@ -293,6 +293,8 @@ type Diagnosis struct {
 	SharedTitle string `json:"-"`
 	// PlacesDiffer is set if Headline names a fault or a place that is not that of every occurrence.
 	PlacesDiffer bool `json:"-"`
+	// LineIDs is set if earlier versions reported some of its lines under other IDs; see IDLists.
+	LineIDs [][]string `json:"-"`
 	// AfterRecovery is set if Remediation investigates a resolved incident instead of fixing a current one.
 	AfterRecovery bool `json:"after_recovery,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.

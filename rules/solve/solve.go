@@ -230,7 +230,7 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield 
 			if s.checks -= cost; s.checks < 0 || !to.IsZero() && m.At.After(to) {
 				break
 			}
-			if !from.IsZero() && m.LastAt.Before(from) || !s.satisfies(st, m, a, &where) {
+			if !from.IsZero() && m.LastAt.Before(from) || !st.Admits(m) || !s.satisfies(st, m, a, &where) {
 				continue
 			}
 			// a run that began earlier is not a recurrence

@@ -44,7 +44,7 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 	heads := stackHeaders(s, best)
 	var all []*finding.Candidate
 	for _, id := range s.IDs() {
-		sig := s.Rules.Signature(id)
+		sig := s.Signature(id)
 		if sig == nil {
 			continue
 		}
@@ -58,7 +58,7 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 			c.DependsOn = op.DependsOn
 		}
 		for _, m := range s.Of(id) {
-			if best[m.Position()] != sig {
+			if best[m.Position()].ID != sig.ID {
 				continue
 			}
 			if head := heads[m.Position()]; head != nil {

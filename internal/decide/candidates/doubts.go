@@ -33,9 +33,9 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 	var all []*finding.Candidate
 	for _, id := range s.IDs() {
 		c := newCandidate(s, finding.Doubt, id)
-		c.Signature = s.Rules.Signature(id)
+		c.Signature = s.Signature(id)
 		c.Lines = slices.DeleteFunc(slices.Clone(s.Of(id)), func(m *event.Match) bool {
-			return c.Signature == nil || best[m.Position()] != c.Signature
+			return c.Signature == nil || best[m.Position()] != s.Rules.Signature(id)
 		})
 		if premises[id].required {
 			c.Rule = premises[id].fault

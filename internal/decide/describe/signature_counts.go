@@ -25,7 +25,7 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.C
 				continue
 			}
 			if t == nil {
-				sig := s.Rules.Signature(m.Signature)
+				sig := s.Signature(m.Signature)
 				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, Normal: sig.HarmlessNote,
 					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
 				if sig.Bug != nil && !isReportedBug(sig, found) {

@@ -56,6 +56,9 @@ func (s *Scope) PossibleVersions(node string) rules.VersionRange {
 	return s.versions[node]
 }
 
+// Signature returns a signature as it applies to its lines in these logs, or nil if there is none with that ID.
+func (s *Scope) Signature(id string) *rules.Signature { return s.Rules.SignatureFor(id, s.Of(id)) }
+
 // Source returns the statistics of a source, or zero values if it is unknown.
 func (s *Scope) Source(name string) *diagnosis.Source {
 	if i := slices.IndexFunc(s.Sources, func(x diagnosis.Source) bool { return x.Name == name }); i >= 0 {
