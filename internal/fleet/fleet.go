@@ -90,7 +90,7 @@ func (opt *Options) discover(ctx context.Context) ([]string, map[string]*logstor
 	}
 	opt.Query.Label, q.Label = q.Label, opt.ClusterLabel
 	width := max(time.Minute, q.Span.To.Sub(q.Span.From)/activityBuckets).Truncate(time.Minute)
-	buckets, err := q.Store.Histogram(ctx, q.Selection, width)
+	buckets, err := logstore.Histogram(ctx, q.Store, q.Selection, width)
 	return names, logstore.ActivityByNode(buckets), err
 }
 

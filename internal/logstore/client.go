@@ -147,7 +147,12 @@ type statusError struct {
 	status     int
 	retryAfter time.Duration // from the Retry-After header
 	text       string        // the server's message, without the echoed query
+	errorType  string        // for Elasticsearch and OpenSearch, the type of the underlying error
 }
+
+// exceedsBucketLimit reports whether a histogram exceeded search.max_buckets, which it will do on every attempt.
+// Elasticsearch responds with status 400, and OpenSearch with 503 (MultiBucketConsumerService.java).
+func (e *statusError) exceedsBucketLimit() bool { return e.errorType == "too_many_buckets_exception" }
 
 func (e *statusError) Error() string {
 	s := fmt.Sprintf("status %d", e.status)
@@ -174,7 +179,7 @@ func isRetryable(err error) bool {
 	var r *statusError
 	if errors.As(err, &r) {
 		return r.status == http.StatusTooManyRequests || r.status == http.StatusRequestTimeout ||
-			r.status >= 500 && r.status != http.StatusNotImplemented ||
+			r.status >= 500 && r.status != http.StatusNotImplemented && !r.exceedsBucketLimit() ||
 			r.status == http.StatusBadRequest && storageNodeDown.MatchString(r.text)
 	}
 	var cert *tls.CertificateVerificationError
@@ -348,18 +353,29 @@ var echoedQuery = regexp.MustCompile(`(?s)cannot execute query \[.*\]: |; query=
 // newStatusError returns a statusError with the message from an unsuccessful response.
 func newStatusError(resp *http.Response) error {
 	text, _ := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
-	// Elasticsearch; omit the chain of causes
-	if why := gjson.GetBytes(text, "error.reason"); why.Type == gjson.String {
-		root := gjson.GetBytes(text, "error.root_cause.0.reason").String()
-		if text = []byte(why.Str); root != why.Str {
-			text = append(append(text, ' '), root...)
+	r := &statusError{status: resp.StatusCode}
+	if outer := gjson.GetBytes(text, "error"); outer.Get("reason").Type == gjson.String { // Elasticsearch
+		why, root := outer.Get("reason").Str, rootCause(outer)
+		if reason := root.Get("reason").Str; reason != why {
+			why += " " + reason
 		}
+		text, r.errorType = []byte(why), root.Get("type").Str
 	}
-	r := &statusError{status: resp.StatusCode, text: sanitize(echoedQuery.ReplaceAllString(string(text), ""))}
+	r.text = sanitize(echoedQuery.ReplaceAllString(string(text), ""))
 	if n, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && n > 0 {
 		r.retryAfter = time.Duration(n) * time.Second
 	}
 	return r
+}
+
+// rootCause returns what underlies an Elasticsearch error. An error in merging the shards' results has no root_cause.
+func rootCause(outer gjson.Result) gjson.Result {
+	for _, path := range []string{"root_cause.0", "caused_by"} {
+		if cause := outer.Get(path); cause.Exists() {
+			return cause
+		}
+	}
+	return outer
 }
 
 // sanitize makes a server's message safe to display: one line of about 300 bytes at most, without control characters.

@@ -337,3 +337,26 @@ func TestElasticLines_WithoutSequenceNumbers(t *testing.T) {
 		}
 	}
 }
+
+func TestHistogram_BucketLimitSplitsWithoutRetry(t *testing.T) {
+	const cause = `{"type":"too_many_buckets_exception","reason":"Trying to create too many buckets."}`
+	for kind, status := range map[string]int{"opensearch": 503, "elasticsearch": 400} {
+		for _, body := range []string{
+			cause,
+			`{"type":"search_phase_execution_exception","reason":"all shards failed","root_cause":[` + cause + `]}`,
+			`{"type":"search_phase_execution_exception","reason":"","root_cause":[],"caused_by":` + cause + `}`,
+		} {
+			s, st, sel := newElasticFixture(t, kind, 10)
+			s.fail = func(_ string, n int) (int, string) {
+				if n == 2 { // the first search, so a retry would succeed
+					return status, `{"error":` + body + `}`
+				}
+				return 0, ""
+			}
+			buckets, err := Histogram(t.Context(), st, sel, time.Minute)
+			if err != nil || len(buckets) != 2 || len(s.queries) != 2 {
+				t.Errorf("%s, %s: %d buckets from %d queries: %v", kind, body, len(buckets), len(s.queries), err)
+			}
+		}
+	}
+}

@@ -119,6 +119,11 @@ func (f *Fetch) Run(ctx context.Context) ([]NodeStats, []MissingRange, error) {
 	return nodes, r.missing, err
 }
 
+// Histogram calls store.Histogram, in several requests if the span is too large for the store.
+func Histogram(ctx context.Context, store Store, sel Selection, width time.Duration) ([]Bucket, error) {
+	return (&fetchRun{Fetch: &Fetch{Store: store}}).histogram(ctx, sel, width)
+}
+
 // histogram calls Store.Histogram, and splits the span at a bucket boundary if it is too large for the store.
 func (r *fetchRun) histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	all, err := r.Store.Histogram(ctx, sel, width)
@@ -280,8 +285,7 @@ func shouldSplit(err error) bool {
 		case http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity, http.StatusGatewayTimeout:
 			return true
 		case http.StatusServiceUnavailable:
-			return strings.Contains(rejected.text, "couldn't be executed in") ||
-				strings.Contains(rejected.text, "too_many_buckets")
+			return strings.Contains(rejected.text, "couldn't be executed in") || rejected.exceedsBucketLimit()
 		case http.StatusBadRequest:
 			return queryTooLarge.MatchString(rejected.text)
 		}
