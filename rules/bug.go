@@ -37,6 +37,13 @@ func (b *Bug) Affects(version string) (has, known bool) {
 	return newest == [3]int{} || slices.Compare(v[:], newest[:]) < 0, true
 }
 
+// IsAbsentFrom reports whether a version is known not to have the bug. A prerelease may precede its release's fix.
+func (b *Bug) IsAbsentFrom(version string) bool {
+	has, known := b.Affects(version)
+	release, _, isPrerelease := strings.Cut(strings.TrimPrefix(version, "v"), "-")
+	return known && !has && (!isPrerelease || !slices.Contains(b.Fixed, release))
+}
+
 // NearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
 func (b *Bug) NearestFix(version string) string {
 	v, _ := parseVersion(version)
@@ -61,6 +68,9 @@ func (b *Bug) DescribeCauseAndFix(version string) string {
 		verb = "may be"
 	}
 	switch {
+	case b.IsAbsentFrom(version):
+		return fmt.Sprintf("This resembles a known bug (%s) that %s should not have, so the cause may differ.",
+			b.Issue, version)
 	case len(b.Fixed) == 0:
 		return fmt.Sprintf("This %s a known bug (%s) that has no released fix.", verb, b.Issue)
 	case !isKnownVersion(version):
@@ -91,7 +101,7 @@ func (b *Bug) Explains(version string) bool {
 // RuledOut reports whether the version is known not to have the bug, and the line can have other causes.
 func (b *Bug) RuledOut(version string) bool {
 	has, known := b.Affects(version)
-	return known && !has && !b.IsConclusive()
+	return known && !has && (!b.IsConclusive() || b.Unaffected != nil)
 }
 
 // ForReport returns the bug as it appears in reports, or nil if b is nil.

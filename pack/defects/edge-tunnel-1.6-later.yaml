@@ -41,10 +41,17 @@ signatures:
     texts:
       - op[open new config] failed
       - op[write new config] failed
-    bug: {issue: openziti/ziti-tunnel-sdk-c#1403, fixed: [1.18.7], since: '0.17.24'}
+    bug:
+      issue: openziti/ziti-tunnel-sdk-c#1403
+      fixed: [1.18.7]
+      since: '0.17.24'
+      unaffected: # 1.18.7 writes to a temporary file (programs/ziti-edge-tunnel/config-utils.c)
+        title: Tunneler could not save an update to an identity file
+        meaning: The update was not saved. The existing identity file is intact.
+        remedy: Free disk space, or give the tunneler permission to write to the identity directory.
     meaning: >-
-      The old file was renamed before the write failed, for example on a full disk. The new file is missing or
-      incomplete, so the identity will not load after a restart.
+      The write failed, for example on a full disk. Affected versions rename the old file first, so the identity file is
+      then missing or incomplete and will not load after a restart.
     steps:
       - do: >-
           Free disk space or fix permissions. If the identity file is missing or incomplete, restore it from its `.bak`

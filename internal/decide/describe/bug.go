@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 	d.Summary += " " + bug.DescribeCauseAndFix(version)
 	fix := bug.NearestFix(version)
 	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
-	if fix != "" && !slices.ContainsFunc(d.Remediation, mentionsFix) {
+	if fix != "" && !bug.IsAbsentFrom(version) && !slices.ContainsFunc(d.Remediation, mentionsFix) {
 		upgrade := diagnosis.Step{Do: "Upgrade to " + bug.WithProduct(fix) + " or a later patch release."}
 		if version == "" && len(bug.Fixed) > 1 {
 			upgrade.Do = "Upgrade to at least " + bug.WithProduct(textutil.Or(bug.Fixed)) +
@@ -33,6 +34,10 @@ func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string)
 	d.Cause, d.Alternatives, d.Defect = "", []diagnosis.AlternativeCause{}, nil
 	d.Remediation = []diagnosis.Step{
 		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
+	}
+	if m := bug.Unaffected; m != nil {
+		d.Title, d.Summary = cmp.Or(m.Title, d.Title), cmp.Or(m.Meaning, d.Summary)
+		d.Remediation[0].Do = cmp.Or(m.Remedy, d.Remediation[0].Do)
 	}
 }
 
