@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -28,4 +30,54 @@ func TestKnownBug_IsNotClaimedInFixedVersion(t *testing.T) {
 	checkText(t, out, "will not load.*Upgrade", "intact")
 	_, out, _ = runZlog(t, strings.Replace(log, "VERSION", "v1.18.7", 1), "diagnose")
 	checkText(t, out, "not saved.*intact", `loses|will not load|Upgrade|\.bak`)
+}
+
+func TestPackCommands_SearchMatchesWholeIndex(t *testing.T) {
+	pack := builtInPack(t)
+	steps := stepList{steps: pack.Signature("cluster-change-failed-here").Steps.Get()}
+	_, filter, _ := strings.Cut(steps.expand(pack, func(string) string { return "11" })[0].Command, " | ")
+	for _, field := range []string{`"index":N,`, `index=N`, `{index=[N]}`} {
+		for index, want := range map[string]bool{"11": true, "19": false, "110": false, "211": false} {
+			line := "2026-11-11T11:11:11Z applying log resulted in error " + strings.Replace(field, "N", index, 1)
+			search := exec.CommandContext(t.Context(), "sh", "-c", filter)
+			search.Stdin = strings.NewReader(line + "\n")
+			if found := search.Run() == nil; found != want {
+				t.Errorf("%s: found is %v in %s", filter, found, line)
+			}
+		}
+	}
+}
+
+// A value that is used as a plain pattern also matches parts of dates and of other values.
+func TestPackCommands_SearchForValueIsExact(t *testing.T) {
+	loose := regexp.MustCompile(`grep (-[^wF ]+ )*["']?` + regexp.QuoteMeta(plainValue))
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		if loose.MatchString(c.command) {
+			t.Errorf("%s: %s needs -w or -F", c.ruleID, c.command)
+		}
+	}
+}
+
+func TestPack_MissingPathNamesEveryCause(t *testing.T) {
+	for _, id := range []string{"circuit-no-path", "dial-no-path", "dial-no-path-between-routers"} {
+		_, out, _ := runZlog(t, "", "rules", "show", id)
+		checkText(t, out, "no-traversal.*disconnected from this controller", "")
+	}
+}
+
+func TestPack_OnlyMissingConfigurationMeansUnconfigured(t *testing.T) {
+	for file, want := range map[string]bool{"config.yml": true, "/srv/ctrl.yaml": true, "JWT file /srv/a.jwt": false} {
+		_, out, _ := runZlog(t, "ERROR: "+file+" does not exist\n", "diagnose")
+		if strings.Contains(out, "package-not-configured") != want {
+			t.Errorf("%s:\n%s", file, out)
+		}
+	}
+}
+
+func TestPack_MessageOfCustomBuildIsNotExpected(t *testing.T) {
+	for _, s := range builtInPack(t).Signatures {
+		if strings.Contains(s.Meaning.Get(), "No official version") && s.HarmlessNote != "" {
+			t.Errorf("%s: %s", s.ID, s.HarmlessNote)
+		}
+	}
 }

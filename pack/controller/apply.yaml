@@ -128,7 +128,7 @@ signatures:
       - applying log resulted in error # controller/raft/fsm.go
       - unable to update raft index in database # controller/raft/fsm.go
     capture: [index, cmdType, error]
-    harmless-note: This is harmless if every member logs it and the error concerns the request instead of the disk.
+    harmless-note: This is harmless if every member logs the same error at the same index, and it is not a disk error.
     harmless:
       - {when: {error: {not: {regex: 'no space|input/output|read-only file|permission denied|quota|mmap|too large|not open'}}}}
     retried: {}
@@ -144,11 +144,15 @@ signatures:
       - cause: This member's data had already diverged.
         check: only this member logs an error such as `not found` or `must be unique`.
     steps:
-      - do: Check whether the other members logged the same error at this index.
-        command: "@log ziti-controller | grep 'applying log resulted in error' | grep {index}"
+      - do: Find the error at this index, and compare its `error` field with this controller's.
+        command: '@log ziti-controller | grep ''applying log resulted in error'' | grep -wE ''index"?[:=]\[?{index}'''
         run-on: each of the other members
-      - do: If every member logged it, correct or ignore the request. The cluster is consistent.
-      - do: If only this member logged it, check its disk and free space as needed.
+      - do: >-
+          If every member logged the same error about the request, none applied it, so correct or ignore the request.
+          Repeat the comparison for each index that failed.
+      - do: >-
+          If another member logged a different error, or none although its log covers that time, the data may have
+          diverged. Check the disk and free space as needed.
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
       - do: If this is the only controller, repeat the change. No further action is needed.

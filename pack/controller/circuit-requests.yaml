@@ -147,7 +147,7 @@ signatures:
     harmless-note: This is expected for a few seconds after a router or link comes up.
     retried: {subject: [error]}
     meaning: >-
-      The initiating and terminating routers are online, but no path of links connects them, so dials fail. The error
+      The initiating and terminating routers are online, but no usable path connects them, so dials fail. The error
       lists one pair of router IDs per terminator.
     causes:
       - cause: Neither router has a link listener that the other can reach, and no public router connects them.
@@ -161,6 +161,8 @@ signatures:
           router-links 'name="ROUTER"'`.
       - cause: The only intermediate router is set to no-traversal.
         check: look at the No Traversal column in `ziti fabric list routers`.
+      - cause: An intermediate router is disconnected from this controller.
+        check: look at the Online column in `ziti fabric list routers`, logged in to this controller.
       - cause: The dialer and listener have no link group in common.
         check: compare `link.dialers.groups` with `link.listeners.groups` in the router configurations.
     steps:

@@ -30,7 +30,7 @@ signatures:
       - do: >-
           Search for `circuit creation failed after` with this circuit ID. A retry that finds no terminator or path
           logs only `responded with error`, without the ID.
-        command: '@log-recent ziti-controller 1h | grep {circuitId}'
+        command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
         run-on: the controller's host
       - do: If the retry also failed, resolve the innermost error on the router in `[r/…]`.
     see-also: >-
@@ -62,7 +62,7 @@ signatures:
           path.
     steps:
       - do: Search the terminating router's log for the circuit. The error may appear a minute or two later.
-        command: '@log-recent ziti-router 1h | grep {circuitId}'
+        command: '@log-recent ziti-router 1h | grep -wF {circuitId}'
         run-on: the terminating router's host
       - do: Test the connection to the service's server.
         command: '@test-port {.host} {.port}'

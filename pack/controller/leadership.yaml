@@ -86,16 +86,15 @@ signatures:
     severity: warning
     when:
       - {msg: "new leader elected, stepping down"}
-    harmless-note: Stepping down is expected after a leadership transfer or a failover that this controller missed.
     meaning: >-
       A leadership verification failed to reach quorum. No official version through 2.1 runs this verification, so the
       message indicates a custom build.
     causes:
-      - >-
-        The cluster failed over while this controller was partitioned or paused, in which case a peer logs `election
-        won` with a higher term.
-      - Leadership was transferred, in which case a transfer request appears just before.
-    remedy: Ignore a single occurrence. If it recurs within minutes, find out why the leader is slow.
+      - cause: A custom build verified its leadership after another controller had been elected.
+        check: a peer logs `election won` with a higher term.
+    remedy: >-
+      Check `version` and `revision` in the startup message to identify the build. If the message recurs within minutes,
+      find out why the leader is slow.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"warning","msg":"new leader elected, stepping down","time":"2026-11-22T20:15:32.372Z"}'

@@ -34,7 +34,8 @@ signatures:
     program: controller
     operation: start a controller
     texts:
-      - 'ERROR: %s does not exist' # 1.6.8
+      - 'ERROR: %s.yml does not exist' # entrypoint.bash, 1.1 to 1.6
+      - 'ERROR: %s.yaml does not exist'
     meaning: >-
       The service's pre-start check found no `config.yml` in /var/lib/ziti-controller, so the controller never ran.
     causes:

@@ -346,7 +346,7 @@ signatures:
         confirmed-by: [timeout creating routes]
     steps:
       - do: Find the circuit's failed attempts and address the error in the innermost parentheses.
-        command: '@log-recent ziti-controller 1h | grep {circuitId}'
+        command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
         run-on: the controller's host
     see-also: >-
       The initiating router (`failed to dial fabric`) and the client log the same error chain: `exceeded maximum …

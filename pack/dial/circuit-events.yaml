@@ -127,11 +127,20 @@ signatures:
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: path no-path}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
     harmless-note: For a few seconds after a router restarts.
-    meaning: The terminating router is online, but no chain of links connects it to the initiating router.
+    meaning: The terminating router is online, but the controller has no usable path to it from the initiating router.
+    causes:
+      - cause: No links connect the two routers, directly or through others.
+        check: run `ziti fabric list links`.
+      - cause: An intermediate router is set to no-traversal.
+        check: look at the No Traversal column in `ziti fabric list routers`.
+      - cause: An intermediate router is disconnected from this controller.
+        check: look at the Online column in `ziti fabric list routers`, logged in to this controller.
     steps:
       - do: List the links between routers.
         command: ziti fabric list links 'true limit none'
       - do: If a link is missing, make one router's link listener reachable from the other.
+      - do: If the links exist, check that each intermediate router is online and allows traversal.
+        command: ziti fabric list routers 'true limit none'
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_PATH"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

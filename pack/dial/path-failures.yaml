@@ -16,7 +16,7 @@ diagnoses:
     resolved-summary: >-
       The controller had no path from {dial.from|the initiating router} to {dial.to|the terminating router}.
       {dial.changed| }
-    cause: No link connects the two, directly or through another router.
+    cause: No link connects the two, directly or through an online router that allows traversal.
     remedy:
       - do: Check that one of the two routers advertises a link listener, in the Listeners column.
         command: ziti fabric list routers 'true limit none'
@@ -29,6 +29,10 @@ diagnoses:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers
     alternatives:
+      - cause: An intermediate router is set to no-traversal.
+        check: look at the No Traversal column in `ziti fabric list routers`.
+      - cause: An intermediate router is disconnected from this controller.
+        check: look at the Online column in `ziti fabric list routers`, logged in to this controller.
       - cause: The controller has lost track of a link that is still up.
         check: a router's log would show the link established and never closed.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]

@@ -285,7 +285,7 @@ signatures:
         check: run `kubectl get svc -A | grep PORT`.
     steps:
       - do: Find the Service that uses the port.
-        command: kubectl get svc -A | grep {.port}
+        command: kubectl get svc -A | grep -w {.port}
       - do: Choose a different port in the new release's values.
         warning: do not change the Service that clients and routers already use; they would lose connectivity.
 

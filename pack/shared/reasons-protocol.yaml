@@ -79,7 +79,7 @@ reasons:
           `tls:HOST:PORT`.
         if: {text: [raft peer, appendEntries]}
       - do: Find the address in the configuration.
-        command: grep -n "{.address}" {.file|the configuration file}
+        command: grep -nF "{.address}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
         if: {not-text: [raft peer, appendEntries]}
       - do: >-
@@ -384,7 +384,7 @@ reasons:
         if: {text: [parsing]}
     steps:
       - do: Search the configuration for the value quoted in the message.
-        command: grep -n "{.value}" {.file|the configuration file}
+        command: grep -nF "{.value}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
       - do: Correct the value, using a plain number or a duration such as 30s, 5m or 24h, and start the process.
         run-on: '{.at|the affected host}'
