@@ -110,3 +110,24 @@ installations:
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestPackCommands_AddressTunnelerPod(t *testing.T) {
+	pack := builtInPack(t)
+	pod := pack.InstallationDetector().ByWrapper("kubectl", "ziti-edge-tunnel-q4w8z")
+	for _, c := range packCommands(t, pack, plainValues) {
+		got, _ := pod.Command(c.step.Script, "")
+		if strings.Contains(got, "deployment/") && matchesPattern(`ziti-edge-tunnel|@tunneler|@resolve`, c.step.Script) ||
+			strings.Contains(got, "deployment/ziti-edge") || strings.Contains(got, "delete pod/") && strings.Count(got, "q4w8z") > 1 {
+			t.Errorf("%s: %s", c.ruleID, got)
+		}
+	}
+	for _, c := range []struct{ pod, script, want string }{
+		{"ziti-edge-tunnel-q4w8z", "@restart ziti-edge-tunnel", `delete pod/ziti-edge-tunnel-q4w8z$`},
+		{"ziti-edge-tunnel-q4w8z", "@stop ziti-edge-tunnel", `^$`},
+		{"ziti-host-7d9c6bb5f4-q4w8z", "@stop ziti-edge-tunnel", `deployment/ziti-host$`},
+		{"ziti-router-q4w8z", "@restart ziti-router", `MY_DEPLOYMENT`},
+	} {
+		got, _ := pack.InstallationDetector().ByWrapper("kubectl", c.pod).Command(c.script, "")
+		checkText(t, got, c.want, "")
+	}
+}

@@ -25,8 +25,9 @@ type ActionForm struct {
 	First     string `yaml:"first"`     // it fits only this first argument
 	Versions  string `yaml:"versions"`  // it fits only these OpenZiti versions
 	Clustered bool   `yaml:"clustered"` // it fits only a controller that runs Raft
-	Command   string `yaml:"command"`
-	Omit      bool   `yaml:"omit"` // the action is not needed there
+	Unknown   string `yaml:"unknown"`   // it fits only if the log does not give this name, such as deployment
+	Command   string `yaml:"command"`   // empty if the action is not possible there
+	Omit      bool   `yaml:"omit"`      // the action is not needed there
 }
 
 // packageInstallation is the installation type for which commands are written.
@@ -111,8 +112,11 @@ func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 	for i := range c.action.Forms {
 		f := &c.action.Forms[i]
 		if f.In == in.ID() && (f.First == "" || slices.Index(c.args, f.First) == 0) &&
-			(!f.Clustered || in.Clustered) &&
+			(!f.Clustered || in.Clustered) && in.placeholderValue(f.Unknown) == "" &&
 			fitsKnownVersion(f.Versions, version) {
+			if f.Command == "" && !f.Omit {
+				return nil
+			}
 			return f
 		}
 	}

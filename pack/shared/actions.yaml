@@ -6,6 +6,7 @@
 # - The images keep configuration and data in /ziti-controller, /ziti-router and /ziti-edge-tunnel. The charts use
 #   /etc/ziti and /persistent.
 # - In the chart, a clustered controller's agent listens on a TCP port instead of a socket in /tmp.
+# - The ziti-edge-tunnel chart creates a DaemonSet, which cannot be scaled. Only the pod selects the right node.
 # - On Windows, the tunneler is the service "ziti". The macOS app has no CLI.
 version: 1
 
@@ -16,6 +17,7 @@ actions:
     command: 'sudo systemctl start {unit}'
     forms:
       - {in: docker, command: '{tool} start {container|the container name}'}
+      - {in: kubernetes, first: ziti-edge-tunnel, unknown: deployment}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=1 deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Restart-Service ziti'}
 
@@ -24,6 +26,7 @@ actions:
     command: 'sudo systemctl stop {unit}'
     forms:
       - {in: docker, command: '{tool} stop {container|the container name}'}
+      - {in: kubernetes, first: ziti-edge-tunnel, unknown: deployment}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=0 deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Stop-Service ziti'}
 
@@ -32,6 +35,7 @@ actions:
     command: 'sudo systemctl restart {unit}'
     forms:
       - {in: docker, command: '{tool} restart {container|the container name}'}
+      - {in: kubernetes, first: ziti-edge-tunnel, command: 'kubectl -n {namespace|the namespace} delete pod/{pod|the pod name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} rollout restart deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Restart-Service ziti'}
 
@@ -40,6 +44,7 @@ actions:
     command: 'sudo systemctl enable --now {unit}'
     forms:
       - {in: docker, command: '{tool} start {container|the container name}'}
+      - {in: kubernetes, first: ziti-edge-tunnel, unknown: deployment}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=1 deployment/{deployment|the deployment name}'}
 
   - name: disable
@@ -47,6 +52,7 @@ actions:
     command: 'sudo systemctl disable --now {unit}'
     forms:
       - {in: docker, command: '{tool} stop {container|the container name}'}
+      - {in: kubernetes, first: ziti-edge-tunnel, unknown: deployment}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} scale --replicas=0 deployment/{deployment|the deployment name}'}
 
   - name: status
@@ -63,6 +69,7 @@ actions:
     command: 'sudo journalctl -u {unit}'
     forms:
       - {in: docker, command: '{tool} logs {container|the container name} 2>&1'}
+      - {in: kubernetes, first: ziti-edge-tunnel, command: 'kubectl -n {namespace|the namespace} logs pod/{pod|the pod name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 5000'}
 
@@ -71,6 +78,7 @@ actions:
     command: 'sudo journalctl -u {unit} -n {lines} --no-pager'
     forms:
       - {in: docker, command: '{tool} logs --tail {lines} {container|the container name} 2>&1'}
+      - {in: kubernetes, first: ziti-edge-tunnel, command: 'kubectl -n {namespace|the namespace} logs --tail={lines} pod/{pod|the pod name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --tail={lines} deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail {lines}'}
 
@@ -79,6 +87,7 @@ actions:
     command: 'sudo journalctl -u {unit} --since -{age}'
     forms:
       - {in: docker, command: '{tool} logs --since {age} {container|the container name} 2>&1'}
+      - {in: kubernetes, first: ziti-edge-tunnel, command: 'kubectl -n {namespace|the namespace} logs --since={age} pod/{pod|the pod name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --since={age} deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 5000'}
 
@@ -87,6 +96,7 @@ actions:
     command: 'sudo journalctl -u {unit} --since {time}'
     forms:
       - {in: docker, command: '{tool} logs --since {time.rfc3339} {container|the container name} 2>&1'}
+      - {in: kubernetes, first: ziti-edge-tunnel, command: 'kubectl -n {namespace|the namespace} logs --since-time={time.rfc3339} pod/{pod|the pod name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --since-time={time.rfc3339} deployment/{deployment|the deployment name}'}
       - {in: windows, first: ziti-edge-tunnel, command: 'Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 5000'}
 
@@ -95,6 +105,7 @@ actions:
     command: 'sudo journalctl -u {unit} -f'
     forms:
       - {in: docker, command: '{tool} logs --tail 10 -f {container|the container name} 2>&1'}
+      - {in: kubernetes, first: ziti-edge-tunnel, command: 'kubectl -n {namespace|the namespace} logs --tail=10 -f pod/{pod|the pod name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} logs --tail=10 -f deployment/{deployment|the deployment name}'}
 
   - name: search
@@ -147,6 +158,7 @@ actions:
     command: 'getent hosts {name}'
     forms:
       - {in: docker, command: '{tool} exec {container|the container name} getent hosts {name}'}
+      - {in: kubernetes, unknown: deployment, command: 'kubectl -n {namespace|the namespace} exec pod/{pod|the pod name} -- getent hosts {name}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- getent hosts {name}'}
       - {in: windows, command: 'Resolve-DnsName {name}'}
       - {in: macos, command: 'dscacheutil -q host -a name {name}'}
@@ -155,6 +167,7 @@ actions:
     command: 'cat /etc/resolv.conf'
     forms:
       - {in: docker, command: '{tool} exec {container|the container name} cat /etc/resolv.conf'}
+      - {in: kubernetes, unknown: deployment, command: 'kubectl -n {namespace|the namespace} exec pod/{pod|the pod name} -- cat /etc/resolv.conf'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- cat /etc/resolv.conf'}
       - {in: windows, command: 'Get-DnsClientServerAddress'}
       - {in: macos, command: 'scutil --dns'}
@@ -242,7 +255,7 @@ actions:
     command: 'sudo ziti-edge-tunnel {args}'
     forms:
       - {in: docker, command: '{tool} exec {container|the container name} ziti-edge-tunnel {args}'}
-      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti-edge-tunnel {args}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec pod/{pod|the pod name} -- ziti-edge-tunnel {args}'}
       - {in: windows, command: '& "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\ziti-edge-tunnel.exe" {args}'}
 
   # Files

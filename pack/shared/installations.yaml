@@ -27,9 +27,11 @@ installations:
       wrappers: {cri: "", kubectl: "", stern: ""}
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
       pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
-      names: # the chart names the volume claim after the deployment
-        deployment: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'
-        claim: '^(.+?)(?:-[a-z0-9]{6,10}-[a-z0-9]{5})?$'
+      # Only a deployment's pod has a hash, which has no vowels. The chart names the volume claim after the deployment.
+      names:
+        pod: '^(.+)$'
+        deployment: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
+        claim: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
       run-on: with kubectl
       unsupported: 'sudo |systemctl|journalctl|nsenter|DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
 
