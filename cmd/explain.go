@@ -290,7 +290,8 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	for _, c := range m.Causes {
 		x.Causes = append(x.Causes, report.Cause{Cause: c.Cause, Check: c.Check, Confirmed: c.Confirmed})
 	}
-	x.Steps, x.References, x.Remedy = append(x.Steps, m.Steps...), append(x.References, m.References...), m.Remedy
+	x.Steps = append(x.Steps, diagnosis.AskForBranch(m.Steps, nil)...)
+	x.References, x.Remedy = append(x.References, m.References...), m.Remedy
 	if len(m.Steps) > 0 {
 		x.Remedy = m.Steps[0].Do
 	}

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/rules"
 )
 
 // checkText requires that text, with its lines joined, matches the pattern want and does not match the pattern not.
@@ -18,7 +20,7 @@ func checkText(t *testing.T, text, want, not string) {
 func TestKnownBug_IsNotClaimedInFixedVersion(t *testing.T) {
 	for _, s := range builtInPack(t).Signatures {
 		for i := 0; s.Bug != nil && i < len(s.Bug.Fixed); i++ {
-			if fixed := s.Bug.Fixed[i]; !strings.Contains(fixed, "-") {
+			if fixed := s.Bug.Fixed[i]; rules.IsVersion(fixed) {
 				checkText(t, s.Bug.DescribeCauseAndFix(fixed), "resembles", "fixed in")
 			}
 		}

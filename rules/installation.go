@@ -37,6 +37,14 @@ type InstallationType struct {
 	Excludes    string    `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
 	Unsupported string    `yaml:"unsupported,lacks"` // commands other than actions that match are dropped
 	Rewrites    []Rewrite `yaml:"rewrites,calls"`    // the first that matches applies; only for users' files
+
+	Orchestrator Orchestrator `yaml:"orchestrator"`
+}
+
+// An Orchestrator is a second value of {tool}, such as Docker Compose, which knows a program by a different name.
+type Orchestrator struct {
+	Tool  string `yaml:"tool"`
+	Names Terms  `yaml:"names"` // per placeholder, the placeholder that replaces it with this tool
 }
 
 // An InstallationDetector determines from a log how a program is installed.
@@ -166,6 +174,21 @@ func (i DetectedInstallation) WithoutProgramName() DetectedInstallation {
 	return i
 }
 
+// WithToolFor returns i with the orchestrator as its tool if a recipe among the steps needs that anyway, so that the
+// reader has to supply only one name for each program.
+func (i DetectedInstallation) WithToolFor(steps []diagnosis.Step, version string) DetectedInstallation {
+	if i.typ == nil || i.typ.Orchestrator.Tool == "" || i.label != "" {
+		return i
+	}
+	if slices.ContainsFunc(steps, func(st diagnosis.Step) bool {
+		command, _ := i.Command(st.Script, version)
+		return st.Recipe != nil && strings.Contains(command, i.typ.Orchestrator.Tool)
+	}) {
+		i.tool = i.typ.Orchestrator.Tool
+	}
+	return i
+}
+
 // AdaptStep adapts the command of a step and its run-on text to the installation. needed is false if the step applies
 // only to other installations.
 func (i DetectedInstallation) AdaptStep(st diagnosis.Step, version string) (adapted diagnosis.Step, needed bool) {
@@ -220,6 +243,7 @@ func (i DetectedInstallation) Command(script, version string) (command string, n
 			}
 		case form != nil:
 			simple = form.Command
+		case strings.HasPrefix(simple, `: "$`): // it only checks variables
 		case i.detector.matches(i.typ.Unsupported, strings.ReplaceAll(simple, hiddenBrace, "{")):
 			return "", true
 		}
@@ -234,8 +258,18 @@ func (i DetectedInstallation) Command(script, version string) (command string, n
 	if b.Len() == 0 {
 		return "", script == ""
 	}
-	command, _ = FillCommand(strings.ReplaceAll(b.String(), "{tool}", i.tool), i.placeholderValue)
+	command, _ = FillCommand(i.insertTool(b.String()), i.placeholderValue)
 	return strings.ReplaceAll(command, hiddenBrace, "{"), true
+}
+
+// insertTool fills in {tool}, and replaces the placeholders for which that tool has its own.
+func (i DetectedInstallation) insertTool(command string) string {
+	return replacePlaceholders(strings.ReplaceAll(command, "{tool}", i.tool), func(p, name, _ string) string {
+		if other, ok := i.typ.Orchestrator.Names.argument(name); ok && i.tool == i.typ.Orchestrator.Tool {
+			return other
+		}
+		return p
+	})
 }
 
 // placeholderValue extracts the value of a placeholder from the program's name in the log wrapper.

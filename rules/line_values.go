@@ -124,6 +124,25 @@ func (s *Set) SimplifyReadOnly(st *diagnosis.Step) {
 	})
 }
 
+// SimplifySteps applies SimplifyReadOnly to each step, but keeps the variables of a command if a recipe among the steps
+// has the reader set one of them anyway.
+func (s *Set) SimplifySteps(steps []diagnosis.Step) {
+	original := slices.Clone(steps)
+	var required []string
+	for i := range steps {
+		if s.SimplifyReadOnly(&steps[i]); steps[i].Recipe != nil {
+			required = append(required, requiredVariable().FindAllString(steps[i].Command, -1)...)
+		}
+	}
+	for i, st := range original {
+		if slices.ContainsFunc(required, func(v string) bool { return strings.Contains(st.Command, v) }) {
+			steps[i].Command = st.Command
+		}
+	}
+}
+
+var requiredVariable = textutil.LazyRegexp(`\$\{\w+:\?`)
+
 // AddressIn returns the host and the port that a line names as the other end of a connection, or "" for each.
 func (s *Set) AddressIn(text string) (host, port string) {
 	return s.lineValues.extract(".host", text), s.lineValues.extract(".port", text)

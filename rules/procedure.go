@@ -15,6 +15,7 @@ const DocumentationURL = "https://netfoundry.io/docs/openziti"
 type Procedure struct {
 	*Recipe
 	Installation string           // the ID of its type; "" if unknown
+	Flags        string           // those of "zlog rules show" that select its target
 	Setup        []diagnosis.Step // the steps of the nested recipes that are marked once
 	Steps        []diagnosis.Step
 	// The steps that change something, but whose command has no form for the installation. If there are any, the
@@ -27,6 +28,17 @@ type Target struct {
 	Node         string // fills the recipe's {node}
 	Version      string
 	Installation DetectedInstallation
+}
+
+// flags returns the flags of "zlog rules show" for the known parts of t, each after a space.
+func (t Target) flags() string {
+	var b strings.Builder
+	for _, flag := range (Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.ID()}}) {
+		if flag.Value != "" {
+			b.WriteString(" --" + flag.Name + " " + shellQuote(flag.Value))
+		}
+	}
+	return b.String()
 }
 
 var plainName = textutil.LazyRegexp(`^\w[\w.-]*$`)
@@ -46,7 +58,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 		return parsed.Contains(version)
 	}
 	expand := func(id string, skip map[string]bool) []diagnosis.Step {
-		at := LineContext{set: s, Installation: in.ID()}
+		at := LineContext{set: s, Version: version, Installation: in.ID()}
 		steps := at.expand([]RemediationStep{{Recipe: id, With: with}}, skip)
 		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })
@@ -54,7 +66,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	included, setup := map[string]bool{}, map[string]bool{}
 	in.Clustered = slices.ContainsFunc(expand(r.ID, included),
 		func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") })
-	p := &Procedure{Recipe: r, Installation: in.ID()}
+	p := &Procedure{Recipe: r, Installation: in.ID(), Flags: target.flags()}
 	for _, id := range textutil.SortedKeys(included) {
 		if id != r.ID && s.recipes[id].Once {
 			p.Setup = append(p.Setup, expand(id, setup)...)
@@ -62,6 +74,11 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	}
 	p.Setup, p.Steps = p.adapt(s, p.Setup, version, in), p.adapt(s, expand(r.ID, setup), version, in)
 	s.SeparateHostVariables(p.Steps)
+	for i, st := range p.Steps {
+		if id, ok := strings.CutPrefix(st.Command, "zlog rules show "); ok && s.recipes[id] != nil {
+			p.Steps[i].Command += Target{Version: version, Installation: in}.flags()
+		}
+	}
 	return p
 }
 
@@ -74,6 +91,7 @@ func (s *Set) IsUnavailable(original, adapted diagnosis.Step) bool {
 // adapt returns the steps that an installation needs, with its commands, and records those that are unavailable.
 func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in DetectedInstallation) []diagnosis.Step {
 	var out []diagnosis.Step
+	in = in.WithToolFor(steps, version)
 	for _, st := range steps {
 		if version != "" {
 			st.Versions = ""

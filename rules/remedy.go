@@ -103,7 +103,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			out = append(out, diagnosis.Step{
 				Do: open.prefixWithConditions(t.Do), Command: t.Command, Machine: t.RunOn,
 				Danger: t.Warning, Versions: t.Versions,
-				Impact: t.Impact, Member: t.Member,
+				Impact: t.Impact, Member: t.Member, OpenPlatform: len(open.Platform) > 0,
 			})
 			continue
 		}
@@ -115,7 +115,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		inner.value = t.With.valuesFrom(l.value)
 		for _, st := range inner.expand(inner.applicableSteps(r.Steps.Get()), used) {
 			st.Do = open.prefixWithConditions(st.Do)
-			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
+			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
 				*text = t.With.substitute(*text)
 			}

@@ -26,6 +26,8 @@ type Step struct {
 	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.
 	Purpose, Risk string `json:"-"`
 	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
+	Setup         bool   `json:"-"` // it is from a recipe that is marked once
+	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

@@ -13,9 +13,20 @@ import (
 	"zlog/rules/authoring"
 )
 
-// Procedure writes a recipe: what it achieves, its prerequisites and its steps.
+// Procedure writes a recipe: what it achieves, its prerequisites and its steps. If the steps branch on a version or an
+// installation that is unknown, it asks for that instead.
 func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	p := newTermWriter(o)
+	if missing := diagnosis.MissingFlags(proc.Steps); len(missing) > 0 {
+		p.ruleTitle(proc.Title, proc.ID)
+		p.ruleText(proc.Summary)
+		p.blank()
+		p.step("  ", []diagnosis.Step{{
+			Do:      "The steps depend on your deployment.",
+			Command: "zlog rules show " + proc.ID + proc.Flags + " " + strings.Join(missing, " "),
+		}}, map[string]bool{})
+		return p.flush(w, o)
+	}
 	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(proc.Steps), "step", "steps"))
 	p.ruleText(proc.Summary)
 	if len(proc.Requires)+len(proc.Setup) > 0 {
@@ -32,7 +43,7 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		p.stepList("Steps without a command for this installation", proc.Unavailable)
 		p.blank()
 		p.wrapped(indentBy(0), "The other steps are withheld, because a partial procedure can do harm. See OpenZiti's "+
-			"documentation at "+rules.DocumentationURL+", or omit --installation to read them.", plain)
+			"documentation at "+rules.DocumentationURL+", or use --installation package to read them.", plain)
 	case len(proc.Steps) == 0:
 		p.ruleText("No step applies to this version and installation.")
 	default:
@@ -77,7 +88,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Check: check})
 	}
 	tw.causeList("Possible causes", causes, true)
-	tw.stepList("Steps", set.ExpandSteps(s.Steps.Get()))
+	tw.stepList("Steps", diagnosis.AskForBranch(set.ExpandSteps(s.Steps.Get()), nil))
 	tw.ruleSection("See also", s.SeeAlso.Get())
 	tw.writeUnwrappedSection("References", s.References)
 
@@ -109,7 +120,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	tw.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	tw.ruleText(d.Summary, d.Cause)
-	tw.stepList("Steps", set.ExpandSteps(d.Remedy.Get()))
+	tw.stepList("Steps", diagnosis.AskForBranch(set.ExpandSteps(d.Remedy.Get()), nil))
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
 		checks = append(

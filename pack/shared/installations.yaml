@@ -19,6 +19,7 @@ installations:
       wrappers: {compose: docker compose, docker-json: docker}
       pattern: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/'
       tool: docker
+      orchestrator: {tool: docker compose, names: {container: '{compose|the Compose service}'}}
       names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
       unsupported: '(?:systemctl|journalctl) [^;|&]*ziti|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run'
 
@@ -33,7 +34,8 @@ installations:
         deployment: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
         claim: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
       run-on: with kubectl
-      unsupported: 'sudo |systemctl|journalctl|nsenter|DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
+      # Only kubectl can reach the data directory.
+      unsupported: 'sudo |systemctl|journalctl|nsenter|^(?:[^k].*)?DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
 
     - id: windows
       # "No such host is known" is Winsock's wording. Other nodes may relay it, so match only the tunneler's own line.

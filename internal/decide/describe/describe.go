@@ -35,6 +35,8 @@ func Findings(
 				addOtherSide(d, effect)
 			}
 		}
+		d.Remediation = diagnosis.AskForBranch(d.Remediation,
+			func(st diagnosis.Step) diagnosis.Step { return adapter.addContextToPointers(st, d.Nodes) })
 		if h := c.Scope.History; h != nil {
 			repaired[c] = dropCompletedSteps(d, h, repaired[c.Origin])
 			warnOfQuorumRisk(d, h)
@@ -60,6 +62,7 @@ func Findings(
 // Alone describes a candidate that is not among the findings.
 func Alone(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := One(c, nodes)
+	d.Remediation = diagnosis.AskForBranch(d.Remediation, nil)
 	finishSteps(&d, c.Scope.Rules, nodes)
 	return d
 }

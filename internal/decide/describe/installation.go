@@ -65,8 +65,8 @@ func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for i, original := range all {
-		home, version := a.targetInstallation(original.Command, original.Machine, about)
-		st, needed := home.AdaptStep(original, version)
+		home, version := a.targetInstallation(commandsOnHost(original, all), original.Machine, about)
+		st, needed := home.WithToolFor(all, version).AdaptStep(original, version)
 		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
 			return withhold(out, st, home)
 		}
@@ -77,6 +77,22 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		}
 	}
 	return out
+}
+
+// commandsOnHost returns the command of a step, and the others that its recipe runs on the same host. One command alone
+// may not show which component runs there.
+func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
+	host, _, _ := strings.Cut(st.Machine, ", ")
+	if st.Recipe == nil || host == "" {
+		return st.Command
+	}
+	var commands []string
+	for _, other := range all {
+		if other.Recipe != nil && *other.Recipe == *st.Recipe && strings.HasPrefix(other.Machine+", ", host+", ") {
+			commands = append(commands, other.Command)
+		}
+	}
+	return strings.Join(commands, "\n")
 }
 
 // markClustered records which nodes have logged Raft messages.

@@ -51,7 +51,8 @@ func (a *stepAdapter) possibleTargets(id string) []diagnosis.Node {
 	var kind diagnosis.Kind
 	for _, st := range a.set.ExpandSteps([]rules.RemediationStep{{Recipe: id}}) {
 		target, _ := a.detector.StepTargetKind(st.Command, st.Machine)
-		kind = cmp.Or(kind, target)
+		byCommand, _ := a.detector.StepTargetKind(st.Command, "")
+		kind = cmp.Or(kind, target, byCommand)
 	}
 	return slices.DeleteFunc(slices.Clone(a.nodes), func(n diagnosis.Node) bool { return kind == "" || n.Kind != kind })
 }

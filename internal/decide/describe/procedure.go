@@ -50,9 +50,23 @@ func procedure(
 	if assumed.ID() != "" {
 		at.Installation = assumed.ID()
 	}
-	possible := possibleVersions(c)
 	out := []diagnosis.Step{}
-	for _, st := range c.Scope.Rules.Steps(list, withClusterState(c, value), at) {
+	for _, st := range fitVersions(c.Scope.Rules.Steps(list, withClusterState(c, value), at), possibleVersions(c)) {
+		needed := true
+		if assumed.ID() != "" {
+			st, needed = assumed.AdaptStep(st, c.Scope.Node(c.Nodes[0]).Version)
+		}
+		if needed {
+			out = append(out, st)
+		}
+	}
+	return out
+}
+
+// fitVersions returns the steps that apply to any of the possible versions.
+func fitVersions(steps []diagnosis.Step, possible []rules.VersionRange) []diagnosis.Step {
+	out := steps[:0:0]
+	for _, st := range steps {
 		versions, _ := rules.ParseVersionRange(st.Versions)
 		if !slices.ContainsFunc(possible, versions.Overlaps) {
 			continue
@@ -61,13 +75,7 @@ func procedure(
 		if st.Recipe != nil && !slices.ContainsFunc(possible, uncertain) {
 			st.Versions = "" // the reader of a procedure need not check them at each step
 		}
-		needed := true
-		if assumed.ID() != "" {
-			st, needed = assumed.AdaptStep(st, c.Scope.Node(c.Nodes[0]).Version)
-		}
-		if needed {
-			out = append(out, st)
-		}
+		out = append(out, st)
 	}
 	return out
 }

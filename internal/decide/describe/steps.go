@@ -48,6 +48,7 @@ func appendSentence(danger, more string) string {
 
 // finishSteps names the host of each step as well as the logs allow, and simplifies the read-only commands.
 func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node) {
+	set.SimplifySteps(d.Remediation)
 	hosts := map[string]bool{"": true}
 	for _, st := range d.Remediation {
 		host, _, _ := strings.Cut(st.Machine, ", ")
@@ -56,7 +57,6 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 	sameHost := len(hosts) <= 2 // no step is for another host, from which the reader would have to tell this one
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
-		set.SimplifyReadOnly(st)
 		st.Script = ""
 		place, rest, _ := strings.Cut(st.Machine, ", ")
 		if inventory.IsLoopback(place) && len(d.Nodes) == 1 {

@@ -1,7 +1,6 @@
 package summary
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -36,41 +35,17 @@ func LosesData(steps []diagnosis.Step) bool {
 	for steps[0].Command == "" && steps[0].Recipe == nil && n < len(steps) && steps[n].Recipe != nil {
 		n++
 	}
-	return hasImpact(steps[:n], diagnosis.ImpactReset)
-}
-
-func hasImpact(steps []diagnosis.Step, impact diagnosis.StepImpact) bool {
-	return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact == impact })
+	return diagnosis.HasImpact(steps[:n], diagnosis.ImpactReset)
 }
 
 // collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
-// through a procedure. A step that ends with a colon introduces the recipe after it, and supplies the
-// reference's text and warning.
+// through a procedure.
 func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Step {
-	var out []diagnosis.Step
-	for len(steps) > 0 {
-		n, recipe := 1, steps[0].Recipe
-		for recipe != nil && n < len(steps) && steps[n].Recipe != nil && *steps[n].Recipe == *recipe {
-			n++
-		}
-		if n > maxInlineSteps {
-			reference := diagnosis.Step{Do: EnsurePeriod(cmp.Or(steps[0].Purpose, recipe.Title)), Danger: steps[0].Risk}
-			if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
-				reference, out = out[last], out[:last]
-			}
-			reference.Command = "zlog rules show " + recipe.ID + diagnosis.RecipeFlags(hostsOf(steps[:n], nodes))
-			reference.Collapsed = n
-			reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
-			if hasImpact(steps[:n], diagnosis.ImpactReset) {
-				reference.Impact = diagnosis.ImpactReset
-			}
-			out = append(out, reference)
-		} else {
-			out = append(out, steps[:n]...)
-		}
-		steps = steps[n:]
-	}
-	return out
+	return diagnosis.ReplaceRecipes(steps, func(reference *diagnosis.Step, recipe []diagnosis.Step) bool {
+		reference.Command += diagnosis.RecipeFlags(hostsOf(recipe, nodes))
+		reference.Collapsed = len(recipe)
+		return len(recipe) > maxInlineSteps
+	})
 }
 
 // hostsOf returns the nodes that the steps of a procedure name or, if they name none, the only node.
@@ -81,20 +56,4 @@ func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
 			return n.Name == host || len(nodes) == 1 && n.Kind == diagnosis.Controller && s.Impact != ""
 		})
 	})
-}
-
-// procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
-func procedureWarning(steps []diagnosis.Step) string {
-	switch {
-	case hasImpact(steps, diagnosis.ImpactReset):
-		return "this procedure replaces a controller's data. Read all of it before you start."
-	case hasImpact(steps, diagnosis.ImpactRemove) || hasImpact(steps, diagnosis.ImpactStop):
-		return "this procedure takes a controller offline. Read all of it before you start."
-	}
-	for _, s := range steps {
-		if s.Danger != "" {
-			return s.Danger
-		}
-	}
-	return ""
 }

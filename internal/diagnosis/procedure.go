@@ -1,0 +1,98 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// maxMixedSteps is the length of the longest procedure that is shown for several versions or installations at once.
+const maxMixedSteps = 5
+
+// MissingFlags returns the flags of "zlog rules show" that the reader must supply to select one branch of a procedure,
+// each with a required shell variable. It returns none if the steps can be followed as they are.
+func MissingFlags(steps []Step) []string {
+	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.Setup })
+	if len(steps) <= maxMixedSteps {
+		return nil
+	}
+	var flags []string
+	if slices.ContainsFunc(steps, func(s Step) bool { return s.Versions != steps[0].Versions }) {
+		flags = append(flags, `--ziti-version "${MY_VERSION:?the OpenZiti version}"`)
+	}
+	if slices.ContainsFunc(steps, func(s Step) bool { return s.OpenPlatform }) {
+		flags = append(flags, `--installation "${MY_INSTALLATION:?package, docker or kubernetes}"`)
+	}
+	return flags
+}
+
+// AskForBranch replaces each recipe that has MissingFlags by a reference that asks for them. addKnown, which may be
+// nil, adds to a reference the flags that are known.
+func AskForBranch(steps []Step, addKnown func(Step) Step) []Step {
+	return ReplaceRecipes(steps, func(reference *Step, recipe []Step) bool {
+		missing := MissingFlags(recipe)
+		if len(missing) > 0 && addKnown != nil {
+			*reference = addKnown(*reference)
+		}
+		for _, flag := range missing {
+			if name, _, _ := strings.Cut(flag, " "); !strings.Contains(reference.Command, " "+name+" ") {
+				reference.Command += " " + flag
+			}
+		}
+		return len(missing) > 0
+	})
+}
+
+// ReplaceRecipes replaces the steps of a recipe by one that refers to it, if replace returns true. replace may complete
+// that reference. A step that ends with a colon introduces the recipe after it, and supplies the text and the warning.
+func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) bool) []Step {
+	out := steps[:0:0]
+	for len(steps) > 0 {
+		n, recipe := 1, steps[0].Recipe
+		if recipe == nil {
+			out, steps = append(out, steps[0]), steps[1:]
+			continue
+		}
+		for n < len(steps) && steps[n].Recipe != nil && *steps[n].Recipe == *recipe {
+			n++
+		}
+		reference, before := Step{Do: cmp.Or(steps[0].Purpose, recipe.Title), Danger: steps[0].Risk}, out
+		if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
+			reference, before = out[last], out[:last]
+		}
+		reference.Do = strings.TrimRight(reference.Do, ".:") + "."
+		reference.Command = "zlog rules show " + recipe.ID
+		reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
+		if i := slices.IndexFunc(steps[:n], func(s Step) bool { return s.Impact == ImpactReset }); i >= 0 {
+			reference.Impact, reference.Member = ImpactReset, steps[i].Member
+		}
+		if replace(&reference, steps[:n]) {
+			out = slices.Concat(before, []Step{reference})
+		} else {
+			out = append(out, steps[:n]...)
+		}
+		steps = steps[n:]
+	}
+	return out
+}
+
+// HasImpact reports whether any of the steps has the given impact.
+func HasImpact(steps []Step, impact StepImpact) bool {
+	return slices.ContainsFunc(steps, func(s Step) bool { return s.Impact == impact })
+}
+
+// procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
+func procedureWarning(steps []Step) string {
+	switch {
+	case HasImpact(steps, ImpactReset):
+		return "this procedure replaces a controller's data. Read all of it before you start."
+	case HasImpact(steps, ImpactRemove) || HasImpact(steps, ImpactStop):
+		return "this procedure takes a controller offline. Read all of it before you start."
+	}
+	for _, s := range steps {
+		if s.Danger != "" {
+			return s.Danger
+		}
+	}
+	return ""
+}
