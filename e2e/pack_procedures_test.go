@@ -75,7 +75,7 @@ func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 		`\$ ziti edge create auth-policy .*expired-allowed`: `\$ ziti edge delete auth-policy`,
 		`\$ ziti edge create identity restore-test`:         `\$ ziti edge delete identity restore-test`,
 		`\$ .*add-debug-admin`:                              `\$ ziti edge delete identity debug-admin`,
-		`\$ .*--allow-downgrades`:                           `upgrade .*\$ .*apt-get install`,
+		`\$ .*--allow-downgrades`:                           `Upgrade .*\$ .*apt-get install`,
 		`\$ .*set-log-level (fatal|debug|trace)`:            `\$ .*set-log-level info`,
 		`\$ .*ethtool -K .* off`:                            `\$ .*ethtool -K .* on`,
 		"Set `raft.minClusterSize` to 99":                   "`raft.minClusterSize` back",
@@ -183,8 +183,7 @@ func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 	pack := builtInPack(t)
 	withheld := map[string]bool{
 		"kubernetes recipe-controller-certificate": true, "kubernetes recipe-model-from-snapshot": true,
-		"kubernetes preflight-provide-files": true, "kubernetes recipe-recover-without-quorum v2.1.0": true,
-		"docker recipe-recover-without-quorum v2.1.0": true,
+		"kubernetes preflight-provide-files": true,
 	}
 	for _, typ := range []string{"package", "docker", "kubernetes"} {
 		in, err := pack.InstallationDetector().ByID(typ)
@@ -193,7 +192,7 @@ func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 		}
 		for _, r := range pack.Recipes() {
 			for _, version := range releaseSeries {
-				want := withheld[typ+" "+r.ID] || withheld[typ+" "+r.ID+" "+version]
+				want := withheld[typ+" "+r.ID]
 				if p := pack.Procedure(r, rules.Target{Version: version, Installation: in}); (len(p.Unavailable) > 0) != want {
 					t.Errorf("%s, %s, %s: unavailable steps: %v", r.ID, typ, version, p.Unavailable)
 				}
@@ -392,7 +391,7 @@ func TestPack_AdviceFitsTheMessage(t *testing.T) {
 
 // A file that replaces a database must get the service's owner, whoever owns the backup.
 func TestPackCommands_RestoredDatabaseGetsItsOwner(t *testing.T) {
-	restores := regexp.MustCompile(`(cp|install) [^&;]*\$\{?COPY|gzip -dc`)
+	restores := regexp.MustCompile(`(cp|install) [^&;$]*\$\{?COPY|gzip -dc`)
 	seen := 0
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		if restores.MatchString(c.command) {

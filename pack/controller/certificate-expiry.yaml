@@ -159,26 +159,40 @@ diagnoses:
       {node} cannot connect to the controller at {refusal.address}, whose certificate expired at {refusal.until}.
     cause: New connections that use it fail until it is replaced.
     remedy:
-      - do: "If the package, image or chart issued the controller's certificates, renew them:"
+      - do: If the chart, or a 2.x package or image, issued the certificates, renew them.
+        command: zlog rules show recipe-renew-certificates
         warning: this restarts the controller, so confirm first that the other voters have quorum.
-      - recipe: recipe-renew-certificates
-        with: {node: '{refusal.address.name,refusal.address|the rejected controller}'}
-      - do: 'If you issued them yourself, reissue them:'
+        versions: '>=2.0'
+        impact: stop
+        member: '{refusal.address.name,refusal.address}'
+      # Only cluster members log this error, and 1.x renews without the SPIFFE ID that they need.
+      - do: If you issued the certificates yourself, or a 1.x package or image did, reissue them.
+        command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
-      - recipe: recipe-controller-certificate
-        with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
-      - do: If the files were already renewed, restart the controller to load them.
+        if: {platform: [package, docker, windows, macos]}
+        impact: stop
+        member: '{refusal.address.name,refusal.address}'
+      - do: With Kubernetes, have cert-manager renew the certificates.
+        command: zlog rules show recipe-renew-certificates
+        warning: confirm that the other voters have quorum before you restart the controller.
+        versions: <2.0
+        if: {platform: kubernetes}
+        impact: stop
+        member: '{refusal.address.name,refusal.address}'
+      - do: If the files were already renewed, only restart the controller.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address|the rejected controller}'
         warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{refusal.address.name,refusal.address}'
+      - do: Confirm that the certificate that the controller now presents expires in the future.
+        command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -enddate
       - do: Check whether the other controllers' certificates expire soon.
         command: sudo openssl x509 -noout -dates -in "${CERT:?the identity.server_cert path}" && sudo openssl x509 -noout -dates -in "${CLIENT_CERT:?the identity.cert path}"
         run-on: every other controller
     prevention: >-
       Monitor certificate expiration dates and renew early, because established connections hide an expired
-      certificate.
+      certificate. A Linux package that was upgraded from 1.x to 2.0 no longer renews its certificates.
     confirm:
       - command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -dates
         expect: a notAfter date in the past

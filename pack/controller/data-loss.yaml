@@ -15,20 +15,21 @@ diagnoses:
       deleted or replaced.
     remedy:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
-        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"; findmnt -T "$DATADIR"
+        command: sudo ls -lR {datadir,node.datadir|the dataDir path}; findmnt -T {datadir,node.datadir|the dataDir path}
         run-on: '{node}'
       - do: "If the cluster has other members, reset this one and rejoin it, because it may be missing changes:"
         warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
-      - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.
+      - do: If this is the only member, instead restore its `ctrl-ha.db` as you would a backup.
+        if: {unknown: node.other-voters}
         command: zlog rules show recipe-restore-alone
         warning: do not initialize the controller. Later changes would be silently lost.
         impact: reset
         member: '{node}'
     after-recovery:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
-        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        command: findmnt -T {datadir,node.datadir|the dataDir path}
         run-on: '{node}'
       # No impact: resending the lost log looks like a completed reset, which would drop this step.
       - do: Reset {node} and rejoin it, because it may be missing changes.
@@ -75,7 +76,7 @@ diagnoses:
       persistent storage.
     remedy:
       - do: Check that the data directory is on persistent storage that is mounted before the service starts.
-        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        command: findmnt -T {datadir,node.datadir|the dataDir path}
         run-on: '{node}'
         warning: until it is, every restart erases this voter's data and its record of past votes.
       - do: >-
@@ -89,7 +90,7 @@ diagnoses:
         member: '{node}'
     after-recovery:
       - do: Check that the data directory is on persistent storage that is mounted before the service starts.
-        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        command: findmnt -T {datadir,node.datadir|the dataDir path}
         run-on: '{node}'
         warning: until it is, every restart erases this voter's data and its record of past votes.
     confirm:
@@ -135,7 +136,7 @@ diagnoses:
       - do: >-
           Check for snapshots that predate the loss. If there are none, the database is complete and no action is
           needed.
-        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
+        command: sudo ls -lR {datadir,node.datadir|the dataDir path}
         run-on: '{node}'
         warning: >-
           do not make changes through this controller until it has been reset. It may serve an almost empty data
@@ -144,7 +145,8 @@ diagnoses:
         warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
-      - do: If this is the only member, recover the database from a Raft snapshot with this procedure.
+      - do: If this is the only member, recover the database from a Raft snapshot instead.
+        if: {unknown: node.other-voters}
         command: zlog rules show recipe-model-from-snapshot
         warning: do not delete anything or initialize the controller, or its data may be lost permanently.
         impact: stop

@@ -268,13 +268,15 @@ diagnoses:
         warning: anything that exists only on {node} will be lost.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
-      - do: If this is the cluster's only member, restore the latest backup with this procedure.
+      - do: If this is the cluster's only member, restore the latest backup instead.
+        if: {unknown: node.other-voters}
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
         member: '{node}'
-      - do: If this is a standalone controller, replace its `db:` file with the latest backup.
-        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller'
+      - do: If this is a standalone controller, replace its `db:` file with the latest backup instead.
+        if: {unknown: node.other-voters}
+        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller && @status ziti-controller'
         run-on: '{node}'
         warning: all changes since the backup will be lost.
         impact: stop

@@ -191,21 +191,15 @@ signatures:
           If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
           again until it has been removed:
       - recipe: recipe-rejoin-node
-      - do: If this is the only member, move the empty database aside and extract the newest snapshot in its place.
-        command: sudo sh -c 'cd "$1" && gzip -dc "snapshots/$2/state.bin" > ctrl-ha.db.new && chown --reference=. ctrl-ha.db.new && mv -n ctrl-ha.db ctrl-ha.db.empty && mv -n ctrl-ha.db.new ctrl-ha.db' sh {.datadir|the cluster.dataDir path} {.name|the name of the snapshot directory}
-        run-on: this controller's host
+      - do: If this is the only member, recover the database from the newest Raft snapshot instead.
+        command: zlog rules show recipe-model-from-snapshot
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
-          older `ctrl-ha.db`; later changes would be lost permanently.
-      - do: Start the controller, which replays the changes made since the snapshot.
-        command: '@start ziti-controller'
-        run-on: this controller's host
-        warning: >-
-          if it had peers that are now gone, it cannot elect a leader. Recovering with `recipe-recover-without-quorum`
-          loses the changes since the snapshot.
+          older `ctrl-ha.db`; later changes would be lost permanently. If the controller had peers that are now gone,
+          it cannot elect a leader, and `recipe-recover-without-quorum` loses the changes since the snapshot.
       - do: >-
-          If a snapshot postdates the loss, extract the last earlier one elsewhere, start the controller and restore
-          that file with this procedure.
+          If this is the only member and a snapshot postdates the loss, instead extract the last earlier one elsewhere,
+          start the controller and restore that file.
         command: zlog rules show recipe-restore-cluster
         warning: changes made after that snapshot are lost.
     see-also: >-

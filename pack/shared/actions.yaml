@@ -230,6 +230,13 @@ actions:
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent list'}
       - {in: windows, command: 'ziti agent list'}
 
+  # A package's binary may be newer than the running process. The chart's agent reports no version.
+  - name: running-version
+    command: 'sudo ziti agent list'
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} ziti version'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti version'}
+
   # Routers have an agent too, so only the subcommands that the pack sends to controllers alone enter the 1.x namespace.
   - name: agent
     args: [...args]
@@ -294,9 +301,33 @@ actions:
     command: sudo sh -c 'cd "$1" && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
     forms:
       - in: docker
-        command: docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service of this controller} -c 'cd "$1" && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
+        command: docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service} -c 'cd "$1" && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
       - in: kubernetes # without its marker file, a sidecar bootstraps or joins a cluster at startup
         command: kubectl -n {namespace|the namespace} run ziti-reset --rm -i --restart=Never --image=busybox --overrides='{"spec":{"securityContext":{"runAsUser":2171,"fsGroup":2171},"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"{claim|the volume claim of this controller}"}}],"containers":[{"name":"ziti-reset","image":"busybox","volumeMounts":[{"name":"data","mountPath":"/persistent"}],"command":["sh","-c","cd /persistent/raft && touch ../cluster.initialized ../cluster.joined && test -e raft.db -o -e ctrl-ha.db && old=old-$(date +%s) && flock -n raft.db flock -n ctrl-ha.db mkdir $old && mv ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db"]}]}}'
+
+  - name: duplicate-data
+    args: [dir]
+    command: sudo sh -c 'cd "$1" && test -e raft.db -a -e ctrl-ha.db && old=before-$(date +%s) && flock -n raft.db mkdir $old && cp -a ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
+    forms:
+      - in: docker
+        command: docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service} -c 'cd "$1" && test -e raft.db -a -e ctrl-ha.db && old=before-$(date +%s) && flock -n raft.db mkdir $old && cp -a ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db' sh {dir}
+      - in: kubernetes
+        command: kubectl -n {namespace|the namespace} run ziti-backup --rm -i --restart=Never --image=busybox --overrides='{"spec":{"securityContext":{"runAsUser":2171,"fsGroup":2171},"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"{claim|the volume claim of this controller}"}}],"containers":[{"name":"ziti-backup","image":"busybox","volumeMounts":[{"name":"data","mountPath":"/persistent"}],"command":["sh","-c","cd /persistent/raft && test -e raft.db -a -e ctrl-ha.db && old=before-$(date +%s) && flock -n raft.db mkdir $old && cp -a ctrl-ha.db raft.db snapshots $old/ && ls $old/*.db"]}]}}'
+
+  - name: recover-cluster
+    command: sudo -u ziti-controller sh -c 'cd /var/lib/ziti-controller && ziti ops cluster recover config.yml'
+    forms:
+      - in: docker
+        command: docker compose run --rm --no-deps --entrypoint ziti {compose|the Compose service} ops cluster recover config.yml
+      - in: kubernetes # it loads the configuration and the certificates, so it needs the deployment's image and mounts
+        command: pod=$(kubectl -n {namespace|the namespace} get deployment/{deployment|the deployment name} -o json | jq -ce '.spec.template.spec | .restartPolicy="Never" | .containers=[.containers[0] | del(.args,.readinessProbe,.livenessProbe) | .name="ziti-recover" | .stdin=true | .tty=true | .command=["ziti","ops","cluster","recover","/etc/ziti/ziti-controller.yaml"]] | {"spec":.}') && kubectl -n {namespace|the namespace} run ziti-recover --rm -it --restart=Never --image=busybox --overrides="$pod"
+
+  - name: copy-out
+    args: [file, to]
+    command: 'sudo cp -n {file} {to}'
+    forms:
+      - {in: docker, command: '{tool} cp {container|the container name}:{file} {to}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- cat {file} > {to}'}
 
   - name: copy-data
     args: [dir, to]
@@ -308,20 +339,20 @@ actions:
     args: [sed]
     command: 'sudo sed -i -E {sed} /var/lib/ziti-controller/config.yml'
     forms:
-      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint sed {compose|the Compose service of this controller} -i -E {sed} config.yml'}
+      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint sed {compose|the Compose service} -i -E {sed} config.yml'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} edit configmap {deployment|the deployment name}-config'}
 
   - name: unset-db
     command: sudo sed -i 's/^db:/#db:/' /var/lib/ziti-controller/config.yml
     forms:
-      - {in: docker, command: "docker compose run --rm --no-deps --entrypoint sed {compose|the Compose service of this controller} -i 's/^db:/#db:/' config.yml"}
+      - {in: docker, command: "docker compose run --rm --no-deps --entrypoint sed {compose|the Compose service} -i 's/^db:/#db:/' config.yml"}
       - {in: kubernetes, omit: true} # the chart sets it for a cluster only during a migration
 
   - name: recreate-container
     args: [check]
-    command: 'docker compose run --rm --no-deps --entrypoint sh "${SERVICE:?the Compose service of this controller}" -c {check} && docker compose up --no-start "$SERVICE"'
+    command: 'docker compose run --rm --no-deps --entrypoint sh "${MY_COMPOSE:?the Compose service}" -c {check} && docker compose up --no-start "$MY_COMPOSE"'
     forms:
-      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service of this controller} -c {check} && docker compose up --no-start {compose|the Compose service of this controller}'}
+      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint sh {compose|the Compose service} -c {check} && docker compose up --no-start {compose|the Compose service}'}
 
   - name: back-up-router
     command: 'sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"'

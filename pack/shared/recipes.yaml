@@ -20,7 +20,8 @@
 # - A `cluster-init` release of the chart runs `cluster init` unless /persistent/cluster.initialized exists, and a
 #   `cluster-join` release runs `cluster add` unless cluster.joined does. The chart sets `replicas: 1`.
 # - From 1.6.6, the image reissues the controller's certificates if ZITI_AUTO_RENEW_CERTS is true. The 1.x package does
-#   so in its pre-start check, and the 2.0 package uses a timer.
+#   so in its pre-start check, and the 2.0 package uses a timer. Only its bootstrap script creates that timer, and an
+#   upgrade from 1.x does not run the script.
 version: 1
 
 recipes:
@@ -116,14 +117,14 @@ recipes:
         versions: <2.0
         if: {platform: package}
       - do: >-
-          With Docker, set `ZITI_BOOTSTRAP_DATABASE` to `false` in the Compose file and recreate the container, which
+          Set `ZITI_BOOTSTRAP_DATABASE` to `false` in the Compose file and recreate the container, which
           otherwise exits without `db:`. The command checks the variable first.
         command: '@recreate-container ''test "$ZITI_BOOTSTRAP_DATABASE" = false || ! echo ZITI_BOOTSTRAP_DATABASE is not false'''
         run-on: '{node|the affected host}'
         versions: <2.0
         if: {platform: docker}
       - do: >-
-          With Docker, clear `ZITI_PWD` in the Compose or .env file and recreate the container. The command checks the
+          Clear `ZITI_PWD` in the Compose or .env file and recreate the container. The command checks the
           variable first.
         command: '@recreate-container ''test -z "$ZITI_PWD" || ! echo ZITI_PWD is still set'''
         run-on: '{node|the affected host}'
@@ -194,15 +195,15 @@ recipes:
       - do: Wait until the controller is listed as connected. It may exit once to load the data, and is then restarted.
         command: '@cluster list'
         run-on: '{other|a healthy member}, as root'
-      - do: Make the controller a voter by adding it again.
-        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
+      - do: Make the controller a voter by adding it again, and confirm that it is listed as one.
+        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
         run-on: '{other|a healthy member}, as root'
         versions: '>=1.2.1'
         if: {unknown: [member, node.other-voters]}
       - do: >-
-          Make the controller a voter. This version cannot promote a member, so the command removes it and adds it
-          again.
-        command: '@cluster remove {id,node.id|its ID in the member list} && @cluster add {address,node.address|its advertised address, such as tls:host:6262}'
+          Make the controller a voter, and confirm that it is listed as one. This version cannot promote a member, so
+          the command removes it and adds it again.
+        command: '@cluster remove {id,node.id|its ID in the member list} && @cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
         run-on: '{other|a healthy member}, as root'
         warning: with two voters, writes fail whenever either is down.
         versions: <1.2.1
@@ -285,13 +286,19 @@ recipes:
         command: zlog rules show recipe-restore-alone
         warning: that procedure stops every member, and all changes since the backup will be lost.
         versions: '>=1.2 <1.4'
+      - recipe: recipe-fetch-copy
+        with: {node: the leader}
+        versions: <1.2
+      - recipe: recipe-fetch-copy
+        with: {node: the leader}
+        versions: '>=1.4'
       - recipe: recipe-copy-model
         with: {node: the leader}
       - recipe: recipe-place-copy
         with: {node: the leader}
         versions: <1.2
       - do: Restore the backup, which replaces the database on every member.
-        command: '@controller init-from-db "${STAGED:?the full path of restore.db on the controller}"'
+        command: '@controller init-from-db {datadir,node.datadir|the dataDir path}/restore.db'
         run-on: the leader, as root
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
@@ -301,13 +308,24 @@ recipes:
         with: {node: the leader}
         versions: '>=1.4'
       - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
-        command: '@cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m'
+        command: '@cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
         run-on: the leader, as root
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
           once; after a timeout, check first whether the controllers are restarting.
         versions: '>=1.4'
+      - do: Once the controllers have restarted, confirm that every member is connected and that one is the leader.
+        command: '@cluster list'
+        run-on: the leader, as root
       - recipe: recipe-test-changes
+
+  - id: recipe-fetch-copy
+    title: Copy a database backup out of a container
+    steps:
+      - do: If the backup is in the controller's volume, where `snapshot-db` writes it, copy it out to a new file.
+        command: 'test ! -e "${COPY:?the path of the backup on this host}" && @copy-out "${SNAPSHOT:?the full path that snapshot-db printed}" "$COPY" && ls -l "$COPY"'
+        run-on: '{node|the affected host}'
+        if: {platform: [docker, kubernetes]}
 
   - id: recipe-place-copy
     title: Stage a database backup for a restore
@@ -316,16 +334,16 @@ recipes:
         warning: >-
           the version is not validated, and a backup from a newer version leaves every controller unable to start. The
           restore modifies the staged file, so keep the original.
-      - do: For a Linux service, stage the backup as restore.db in the data directory.
-        command: sudo install -m 600 "${COPY:?the backup to restore}" {datadir,node.datadir|the dataDir path}/restore.db && sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
+      - do: Stage the backup as restore.db in the data directory.
+        command: sudo install -m 600 "${COPY:?the path of the backup on this host}" {datadir,node.datadir|the dataDir path}/restore.db && sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
         run-on: '{node|the affected host}'
         if: {platform: package}
-      - do: With Docker, stage the backup as /ziti-controller/restore.db.
-        command: docker compose exec -T "${SERVICE:?the Compose service of this controller}" sh -c 'cat > /ziti-controller/restore.db' < "${COPY:?the backup to restore}"
+      - do: Stage the backup as restore.db in the data directory.
+        command: docker compose exec -T {compose|the Compose service} sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
         run-on: '{node|the affected host}'
         if: {platform: docker}
-      - do: With Kubernetes, stage the backup as /persistent/restore.db.
-        command: kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > /persistent/restore.db' < "${COPY:?the backup to restore}"
+      - do: Stage the backup as restore.db in the data directory.
+        command: kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
         run-on: '{node|the affected host}'
         if: {platform: kubernetes}
 
@@ -354,11 +372,14 @@ recipes:
       - do: >-
           Recover from a member's data, or from a full node backup copied into its empty data directory, instead of
           restoring a database backup.
-        command: zlog rules show recipe-recover-without-quorum --ziti-version 2.1.0
+        command: zlog rules show recipe-recover-without-quorum
         warning: >-
           do not restore a database backup into a new cluster. 2.1.0-pre2 then silently drops later writes, and 2.0
           cannot read a 2.1 database.
         versions: '>=2.1'
+      - recipe: recipe-fetch-copy
+        with: {node: '{node|the first controller}'}
+        versions: <2.1
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: '@disable ziti-controller'
         run-on: every member
@@ -374,21 +395,19 @@ recipes:
           2.0.2, which the restore needs, lacks eight security fixes. Two of the flaws let an unauthenticated client
           crash it.
         versions: '>=2.0.3 <2.1'
-      - do: For a Linux service, downgrade to OpenZiti 2.0.2 for the restore. Use `dnf downgrade` for the RPM package.
+      - do: Downgrade to OpenZiti 2.0.2 for the restore. Use `dnf downgrade` for the RPM package.
         command: sudo apt-get install --allow-downgrades openziti=2.0.2
         run-on: '{node|the first controller}'
         warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
         versions: '>=2.0.3 <2.1'
         if: {platform: package}
-      - do: >-
-          With Docker, change the image tag to 2.0.2 in the Compose file for the restore. Do not start the container
-          yet.
+      - do: Change the image tag to 2.0.2 in the Compose file for the restore. Do not start the container yet.
         run-on: '{node|the first controller}'
         warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
         versions: '>=2.0.3 <2.1'
         if: {platform: docker}
       - do: >-
-          With Kubernetes, change the image to 2.0.2 for the restore. Do not use `helm upgrade`, which would start the
+          Change the image to 2.0.2 for the restore. Do not use `helm upgrade`, which would start the
           controller with its old data.
         command: kubectl -n {namespace|the namespace} set image deployment/{deployment|the deployment name} '*=openziti/ziti-controller:2.0.2'
         run-on: '{node|the first controller}'
@@ -415,41 +434,55 @@ recipes:
         run-on: '{node|the first controller}'
         versions: <2.0
       - do: Restore the backup.
-        command: '@controller init-from-db "${STAGED:?the full path of restore.db on the controller}"'
+        command: '@controller init-from-db {datadir,node.datadir|the dataDir path}/restore.db'
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: <1.4
       - do: Restore the backup.
-        command: '@cluster restore-from-db "${STAGED:?the full path of restore.db on the controller}" --timeout 2m'
+        command: '@cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=1.4 <2.0.3'
-      - do: >-
-          Restore the backup. The command does nothing unless the agent reports OpenZiti 2.0.2. With Helm, it reports
-          no version, so check the image tag and run only the part after `&&`.
-        command: 'test -n "${STAGED:?the full path of restore.db on the controller}" && @list-agents | grep -w v2.0.2 && @cluster restore-from-db "$STAGED" --timeout 2m'
+      - do: Restore the backup. The command does nothing unless the controller runs OpenZiti 2.0.2.
+        command: '@running-version | grep -w v2.0.2 && @cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
         run-on: '{node|the first controller}, as root'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=2.0.3 <2.1'
-      - do: >-
-          With Docker or Kubernetes, once the controller has restarted with the restored data, change the image tag to
-          the version that the other members run.
-        run-on: '{node|the first controller}'
-        warning: clients cannot authenticate during the restart.
-        versions: '>=2.0.3 <2.1'
-        impact: stop
-        member: '{.another}'
-        if: {platform: [docker, kubernetes]}
-      - do: >-
-          For a Linux service, once the controller has restarted with the restored data, upgrade to the version that
-          the other members run.
-        command: 'sudo apt-get install openziti="${VERSION:?the version of the other members}" && @restart ziti-controller'
+      - do: Wait until the controller has restarted, and confirm that it is listed as the only member and the leader.
+        command: '@cluster list'
+        run-on: '{node|the first controller}, as root'
+        versions: <2.1
+      - do: Upgrade to the version that the other members run.
+        command: 'sudo apt-get install openziti="${VERSION:?the version of the other members, such as 2.0.3}" && @restart ziti-controller'
         run-on: '{node|the first controller}'
         warning: clients cannot authenticate during the restart.
         versions: '>=2.0.3 <2.1'
         impact: stop
         member: '{.another}'
         if: {platform: package}
+      - do: Change the image tag in the Compose file back to that of the other members, and replace the container.
+        command: docker compose up -d --no-deps {compose|the Compose service}
+        run-on: '{node|the first controller}'
+        warning: clients cannot authenticate during the restart.
+        versions: '>=2.0.3 <2.1'
+        impact: stop
+        member: '{.another}'
+        if: {platform: docker}
+      - do: Change the image back to that of the other members, and wait for the new pod.
+        command: kubectl -n {namespace|the namespace} set image deployment/{deployment|the deployment name} "*=openziti/ziti-controller:${VERSION:?the version of the other members, such as 2.0.3}" && kubectl -n {namespace|the namespace} rollout status deployment/{deployment|the deployment name}
+        run-on: '{node|the first controller}'
+        warning: clients cannot authenticate during the restart.
+        versions: '>=2.0.3 <2.1'
+        impact: stop
+        member: '{.another}'
+        if: {platform: kubernetes}
+      - do: Confirm that the controller runs the same version as the other members.
+        command: '@running-version'
+        run-on: '{node|the first controller}'
+        warning: >-
+          do not continue while it reports v2.0.2. That version is vulnerable, and adding a member with a different
+          version makes the cluster read-only.
+        versions: '>=2.0.3 <2.1'
       - recipe: recipe-test-changes
         versions: <2.1
       - do: Unblock the controller's ports.
@@ -469,12 +502,12 @@ recipes:
         Plan for an outage: clients cannot authenticate until recovery is complete.
     steps:
       - do: >-
-          If the missing members cannot be recovered, back up each surviving member. Type `DB_DIR` and `RAFT_INDEX`
+          Back up the database if the controller is still running. Type `DB_DIR` and `RAFT_INDEX`
           literally; the controller expands them, and the highest index has the newest data.
         command: '@controller snapshot-db DB_DIR/save-RAFT_INDEX.db'
-        run-on: each remaining member, as root
+        run-on: every member, as root
         warning: >-
-          if the missing members can be brought back, do that instead. The following steps lose any writes that had
+          if the missing members can be brought back, do that instead. This recovery loses any writes that had
           not reached the survivors.
       - recipe: recipe-agent
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
@@ -485,8 +518,8 @@ recipes:
         versions: '>=2.1'
         impact: stop
         member: '{.another}'
-      - do: Back up the stopped controller's data, using a different directory name if `before` exists.
-        command: sudo mkdir "${DATADIR:?the dataDir path}/before" && sudo cp -a "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/before/"
+      - do: Copy the stopped controller's data into a new subdirectory. The command lists the copied databases.
+        command: '@duplicate-data {datadir,node.datadir|the dataDir path}'
         run-on: the member with the highest index
         warning: >-
           confirm that all three of ctrl-ha.db, raft.db and snapshots exist. Without ctrl-ha.db, the next step loses
@@ -495,21 +528,21 @@ recipes:
       - do: >-
           Recover this controller as the only member, answering `y` at the prompt. If the command hangs, a controller
           is still running; if it fails with `database not open`, run it again.
-        command: sudo -u ziti-controller sh -c 'cd /var/lib/ziti-controller && ziti ops cluster recover config.yml'
-        run-on: only the member with the highest index
+        command: '@recover-cluster'
+        run-on: the member with the highest index
         warning: >-
           recovering more than one member creates separate clusters. Do not run `ziti` as root here, or the service
           will be unable to open its files.
         versions: '>=2.1'
       - do: Start the controller and confirm that it is listed as the only member and the leader.
         command: '@enable ziti-controller; sleep 20; @cluster list'
-        run-on: the same member, as root
+        run-on: the member with the highest index, as root
         versions: '>=2.1'
       - recipe: recipe-restore-alone
         versions: <2.1
         with: {node: the member with the highest index}
       - recipe: recipe-fresh-data
-        with: {do: 'Stop the controller, and finish these steps for one member before you begin the next.', node: each of the other members, other: the recovered member}
+        with: {do: 'Stop the controller, and finish these steps for one member before you begin the next.', node: each of the other members, other: the member with the highest index}
 
   - id: recipe-model-from-snapshot
     title: Recover a single controller's database from a Raft snapshot
@@ -536,6 +569,8 @@ recipes:
       - do: Start the controller, which replays the changes made since the snapshot.
         command: '@start ziti-controller'
         run-on: '{node|the affected host}'
+      - do: Log in and confirm that your identities are listed.
+        command: ziti edge list identities
 
   - id: recipe-start
     title: Start a controller after a failed startup
@@ -569,25 +604,40 @@ recipes:
     title: Renew the certificates that a controller's installation issued
     summary: Let the package, the image or cert-manager reissue the server and client certificates.
     steps:
-      - do: With the 2.0 Linux package, run the renewal service.
+      - do: Check that the renewal service exists. A package upgraded from 1.x has none, and has stopped renewing.
+        command: systemctl cat ziti-controller-cert-renewal.service
+        run-on: '{node|the affected host}'
+        versions: '>=2.0'
+        if: {platform: package}
+      - do: If the service does not exist, stop here and reissue the certificates instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
+        versions: '>=2.0'
+        if: {platform: package}
+      - do: Run the renewal service.
         command: sudo systemctl start ziti-controller-cert-renewal.service
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: package}
       - do: >-
-          With Docker, set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates. If
+          Set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates. If
           you change it, restart with `docker compose up -d`.
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: docker}
+      - do: In a cluster, or with an image before 1.6.6, stop here and reissue the certificates instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
+        versions: <2.0
+        if: {platform: [package, docker]}
       - do: >-
-          For a standalone controller on the 1.x package, or the image from 1.6.6, set `ZITI_BOOTSTRAP` and
-          `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
-          Restart a changed container with `docker compose up -d`. Older images never renew them.
+          Set `ZITI_BOOTSTRAP` and `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
+          Restart a changed container with `docker compose up -d`.
         run-on: '{node|the affected host}'
         warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
         versions: <2.0
-      - do: With Kubernetes, find out why cert-manager has not renewed them, and fix that.
+        if: {platform: [package, docker]}
+      - do: Find out why cert-manager has not renewed the certificates, and fix that.
         command: kubectl -n {namespace|the namespace} describe certificates
         run-on: '{node|the affected host}'
         if: {platform: kubernetes}
@@ -599,6 +649,14 @@ recipes:
           is back.
         impact: stop
         member: '{node}'
+      - do: Confirm that both expiry dates are in the future. If they are, do not reissue the certificates.
+        command: '@read-data ziti-controller pki/intermediate/certs/server.cert | openssl x509 -noout -enddate; @read-data ziti-controller pki/intermediate/certs/client.cert | openssl x509 -noout -enddate'
+        run-on: '{node|the affected host}'
+        if: {platform: [package, docker]}
+      - do: Confirm that every expiry date is in the future.
+        command: kubectl -n {namespace|the namespace} get certificates -o custom-columns=name:.metadata.name,expires:.status.notAfter
+        run-on: '{node|the affected host}'
+        if: {platform: kubernetes}
 
   - id: recipe-keep-certificates
     title: Keep automatic renewal from overwriting a controller's certificates
@@ -607,8 +665,8 @@ recipes:
       - do: >-
           If the image or package issued the old certificates, turn off its renewal, which would overwrite yours. Set
           `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or disable ziti-controller-cert-renewal.timer
-          for the 2.0 package. For a container, run `docker compose up -d` in place of the next restart, which would
-          keep the old value.
+          if the 2.0 package has it. For a container, run `docker compose up -d` in place of the next restart, which
+          would keep the old value.
         run-on: the controller's host
         warning: >-
           you must then renew the certificates yourself within a year, or peers and clients will reject the
@@ -655,6 +713,9 @@ recipes:
           is back.
         impact: stop
         member: '{node}'
+      - do: Confirm that both certificates expire in the future and have the intended SANs.
+        command: 'sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?the identity.server_cert path}" && sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CLIENT_CERT:?the identity.cert path}"'
+        run-on: '{node|the affected host}'
 
   - id: recipe-enrol-router
     title: Re-enroll a router
@@ -684,6 +745,8 @@ recipes:
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: "{host|the router's host}"
         warning: restarting drops all connections through this router.
+      - do: Confirm that the router is listed as online. If it is, no further step is needed.
+        command: ziti edge list edge-routers 'true limit none'
 
   - id: recipe-remove-debug-admin
     title: Remove the debug administrator after regaining access
