@@ -81,14 +81,12 @@ diagnoses:
         warning: >-
           do not join the clusters as they are, which would mix two databases. Leave the one you are keeping
           unchanged.
-      - do: Back up the database.
-        command: '@controller snapshot-db'
-        run-on: a controller of the other cluster, as root
-      - do: Continue only if the other cluster has nothing you need. Reset its controllers one at a time.
+      - recipe: recipe-compare-clusters
+        with: {keep: the controller to keep, node: the joining controller}
+      - do: Continue only if you discard the other cluster's data. Reset its controllers one at a time.
       - recipe: recipe-fresh-data
         do: Reset each controller of the other cluster, and add it to the one that you keep.
         with: {node: the joining controller, other: the controller to keep}
-      - recipe: recipe-agent
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: '@cluster list'

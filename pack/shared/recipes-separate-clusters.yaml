@@ -8,7 +8,7 @@ recipes:
     summary: Find out what exists on only one of two controllers, to choose which one's data to keep.
     requires:
       - Confirm that both controllers are running.
-      - Have the administrator's password of each controller.
+      - Have the administrator's password of each controller, and `jq`.
     steps:
       - do: Start the controller, which has stopped.
         command: '@start ziti-controller'
@@ -29,21 +29,23 @@ recipes:
       - do: Back up the database.
         command: '@controller snapshot-db'
         run-on: '{node|the second controller}, as root'
-      - do: Save a list of the entities on {keep|the first controller}.
-        command: ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} && for type in identities services edge-routers configs service-policies; do ziti edge list $type 'true limit none' --csv; done > first.csv
-      - do: Save the same list for {node|the second controller}.
-        command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && for type in identities services edge-routers configs service-policies; do ziti edge list $type 'true limit none' --csv; done > second.csv
+      - do: Export the entities on {keep|the first controller} as JSON.
+        command: ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} && for type in identities services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > first-$type.json; done
+      - do: Export the same from {node|the second controller}.
+        command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && for type in identities services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > second-$type.json; done
       - do: >-
-          Compare the lists to choose which data to keep. Lines with `<` exist only on {keep|the first controller}, and
-          lines with `>` only on {node|the second}; re-create any that you need after the repair.
-        command: diff first.csv second.csv
+          Compare the exports to choose which data to keep. Lines with `<` exist only on {keep|the first controller},
+          and lines with `>` only on {node|the second}. After the repair, re-create any that you need from the JSON.
+          Routers and identities that enrolled only with the discarded controller must enroll again.
+        command: for side in first second; do jq -c '.data[] | [(input_filename | sub("^[a-z]+-"; "")), .name, .id]' $side-*.json > $side.txt; done; diff first.txt second.txt
         if: {unknown: [kept-writes, lost-writes]}
       - do: >-
-          Compare the lists to choose which data to keep. Lines with `<` exist only on {keep|the first controller}, and
-          lines with `>` only on {node|the second}; re-create any that you need after the repair. From before any
-          join, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller}, and
-          {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
-        command: diff first.csv second.csv
+          Compare the exports to choose which data to keep. Lines with `<` exist only on {keep|the first controller},
+          and lines with `>` only on {node|the second}. After the repair, re-create any that you need from the JSON.
+          Routers and identities that enrolled only with the discarded controller must enroll again.
+          From before any join, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller},
+          and {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
+        command: for side in first second; do jq -c '.data[] | [(input_filename | sub("^[a-z]+-"; "")), .name, .id]' $side-*.json > $side.txt; done; diff first.txt second.txt
         if: {known: [kept-writes, lost-writes]}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
       - do: >-

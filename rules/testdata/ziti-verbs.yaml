@@ -41,14 +41,20 @@ verbs:
   - {verb: "ziti edge create edge-router", min: 1, max: 1, flags: [-o]}
   - {verb: "ziti edge create identity", min: 1, max: 1}
   - {verb: "ziti edge create service-policy", min: 2, max: 2, flags: [--identity-roles, --service-roles]}
-  - {verb: "ziti edge list cas", max: 1}
-  - {verb: "ziti edge list configs", max: 1}
+  - {verb: "ziti edge list auth-policies", max: 1, flags: [-j]}
+  - {verb: "ziti edge list cas", max: 1, flags: [-j]}
+  - {verb: "ziti edge list config-types", max: 1, flags: [-j]}
+  - {verb: "ziti edge list configs", max: 1, flags: [-j]}
+  - {verb: "ziti edge list edge-router-policies", max: 1, flags: [-j]}
   - {verb: "ziti edge list edge-routers", max: 1, flags: [-j]}
-  - {verb: "ziti edge list ext-jwt-signers", max: 1}
-  - {verb: "ziti edge list identities", max: 1}
-  - {verb: "ziti edge list posture-checks", max: 1}
-  - {verb: "ziti edge list service-policies", max: 1}
+  - {verb: "ziti edge list ext-jwt-signers", max: 1, flags: [-j]}
+  - {verb: "ziti edge list identities", max: 1, flags: [-j]}
+  - {verb: "ziti edge list posture-checks", max: 1, flags: [-j]}
+  - {verb: "ziti edge list service-edge-router-policies", max: 1, flags: [-j]}
+  - {verb: "ziti edge list service-policies", max: 1, flags: [-j]}
+  - {verb: "ziti edge list services", max: 1, flags: [-j]}
   - {verb: "ziti edge list terminators", max: 1, flags: [-j]}
+  - {verb: "ziti edge list transit-routers", max: 1, flags: [-j]}
   - {verb: "ziti edge policy-advisor identities", max: 2, flags: [-q]}
   - {verb: "ziti edge policy-advisor services", max: 2, flags: [-q]}
   - {verb: "ziti edge re-enroll edge-router", min: 1, max: 1, flags: [-o]}
