@@ -1,0 +1,158 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+	"zlog/rules"
+)
+
+const leaderless = "cluster running without leader for longer than configured threshold"
+
+// linePrefixes has, for each installation type, the start of a log line that reveals it.
+var linePrefixes = map[string]string{
+	"package":    "2026-03-02T08:00:00+0000 ctrl1 ziti[7]: ",
+	"docker":     "ctrl1-1  | ",
+	"kubernetes": "2026-03-02T08:00:00.000000000Z stderr F ",
+}
+
+// quorumRecovery returns the steps for a controller without a leader. The installation may be unknown.
+func quorumRecovery(t *testing.T, version, installation string) []diagnosis.Step {
+	t.Helper()
+	prefix, path := linePrefixes[installation], filepath.Join(t.TempDir(), "ctrl1.log")
+	log := prefix + `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","version":"` + version + `","time":"2026-03-02T08:00:00Z"}` + "\n" +
+		prefix + `{"level":"warning","msg":"` + leaderless + `","time":"2026-03-02T08:10:00Z"}` + "\n"
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return remediation(t, path)
+}
+
+// stepsText returns the instructions, commands and warnings of steps, one step per line.
+func stepsText(steps []diagnosis.Step) string {
+	var b strings.Builder
+	for _, st := range steps {
+		b.WriteString(st.Instruction() + " $ " + st.Command + " ! " + st.Danger + "\n")
+	}
+	return b.String()
+}
+
+// recipeBranch returns the steps of a recipe for one version and installation.
+func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.Step {
+	t.Helper()
+	pack := builtInPack(t)
+	in, err := pack.InstallationDetector().ByID(installation)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return pack.Procedure(pack.Recipe(id), rules.Target{Version: version, Installation: in}).Steps
+}
+
+func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
+	const both, procedure = `without-quorum --ziti-version "\$.* --installation "\$`, `snapshot-db`
+	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), both, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation "\$`, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), `--installation docker --ziti-version "\$`, procedure)
+	for _, subject := range []string{leaderless, "leaderless-threshold", "recipe-recover-without-quorum"} {
+		_, out, _ := runZlog(t, "", "explain", subject)
+		checkText(t, out, both, procedure)
+	}
+}
+
+// The backup leaves the container before that stops, and the vulnerable version is replaced before the ports open.
+func TestQuorumRecovery_ShowsOneCompleteBranch(t *testing.T) {
+	foreign := map[string]string{"package": "docker|kubectl", "docker": "sudo|kubectl", "kubernetes": "sudo|docker"}
+	for _, c := range []struct{ version, installation, want string }{
+		{"v2.0.3", "package", `restore-from-db.*apt-get install.*agent list.*unblock`},
+		{"v2.0.3", "docker", `compose cp .*COPY.*compose stop.*restore-from-db.*compose up -d.*ziti version.*unblock`},
+		{"v2.0.3", "kubernetes", `-- cat .*COPY.*replicas=0.*restore-from-db.*set image.*rollout status.*ziti version.*unblock`},
+		{"v1.6.20", "docker", `compose cp .*COPY.*compose stop.*restore-from-db`},
+		{"v2.1.0", "docker", `compose stop.*cp -a.*ops cluster recover.*compose start`},
+		{"v2.1.0", "kubernetes", `replicas=0.*cp -a.*"cluster","recover".*replicas=1`},
+	} {
+		for _, steps := range [][]diagnosis.Step{
+			quorumRecovery(t, c.version, c.installation),
+			recipeBranch(t, "recipe-recover-without-quorum", c.version, c.installation),
+		} {
+			checkText(t, stepsText(steps), c.want, foreign[c.installation]+`|\(OpenZiti |the platform is`)
+			checkOneVariablePerValue(t, c.version+" "+c.installation, steps)
+		}
+	}
+}
+
+// checkOneVariablePerValue requires that a procedure writes each unknown value in one way.
+func checkOneVariablePerValue(t *testing.T, name string, steps []diagnosis.Step) {
+	t.Helper()
+	text := stepsText(steps)
+	for _, m := range requiredVariable.FindAllStringSubmatch(text, -1) {
+		others := []string{"${MY_" + m[1] + ":", "<" + strings.ToLower(strings.TrimPrefix(m[1], "MY_")) + ">"}
+		if m[1] == "MY_COMPOSE" {
+			others = append(others, "${MY_CONTAINER", "<container", "${SERVICE")
+		}
+		if i := slices.IndexFunc(others, func(other string) bool { return strings.Contains(text, other) }); i >= 0 {
+			t.Errorf("%s has both %s and %s", name, m[1], others[i])
+			return
+		}
+	}
+}
+
+func TestPackProcedures_OneVariablePerValue(t *testing.T) {
+	for _, p := range packStepLists(builtInPack(t)) {
+		if slices.ContainsFunc(p.steps, func(st rules.RemediationStep) bool { return st.Recipe != "" }) {
+			checkOneVariablePerValue(t, p.id, p.expand(builtInPack(t), noneSet))
+		}
+	}
+	for _, in := range controllerInstallations {
+		checkOneVariablePerValue(t, in.name, remediation(t, separateClusterCases[4].install(t, in)))
+	}
+}
+
+// After its check, a repair may only undo its temporary changes.
+func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
+	cleanup := regexp.MustCompile("^Unblock|^Delete the test|`raft.minClusterSize` back")
+	check := regexp.MustCompile(`(?i)confirm that|^wait `)
+	for _, r := range builtInPack(t).Recipes() {
+		if !matchesPattern(`^(Reset|Restore|Recover a|Renew|Reissue|Re-enroll) `, r.Title) {
+			continue
+		}
+		for installation := range linePrefixes {
+			for _, version := range releaseSeries {
+				steps, name := recipeBranch(t, r.ID, version, installation), r.ID+" "+version+" "+installation
+				checkOneVariablePerValue(t, name, steps)
+				if missing := diagnosis.MissingFlags(steps); missing != nil {
+					t.Errorf("%s still asks for %s", name, missing)
+				}
+				steps = slices.DeleteFunc(steps, func(st diagnosis.Step) bool { return cleanup.MatchString(st.Do) })
+				if last := steps[len(steps)-1]; !check.MatchString(last.Do) && !strings.HasPrefix(last.Command, "zlog rules") {
+					t.Errorf("%s ends with %q", name, last.Do)
+				}
+			}
+		}
+	}
+}
+
+func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
+	const sequence = `systemctl restart.*systemctl restart|turn off its renewal|do not do this in a cluster`
+	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired-2.0")),
+		`recipe-renew-certificates --ziti-version 2.*recipe-controller-certificate.*restart.*-enddate`, sequence)
+	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired")),
+		`^[^$]*\$ zlog rules show recipe-controller-certificate --node ctrl3`, sequence)
+}
+
+func TestRenewal_UpgradedPackageFallsBackToReissuing(t *testing.T) {
+	checkText(t, stepsText(recipeBranch(t, "recipe-renew-certificates", "2.0.3", "package")),
+		`upgraded from 1.x.*systemctl cat.*recipe-controller-certificate --ziti-version 2.0.3 --installation package.*systemctl start`, "")
+}
+
+func TestTwoBootstraps_ExportsWhatMustBeRecreated(t *testing.T) {
+	text := stepsText(remediation(t, "testdata/logs/two-bootstrapped-join"))
+	for _, kind := range strings.Fields(`identities services edge-routers configs config-types service-policies
+		edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers`) {
+		checkText(t, text, ` `+kind+`\b.* -j > first.* `+kind+`\b.* -j > second.*enroll again.*systemctl stop`, "--csv")
+	}
+}
