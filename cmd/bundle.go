@@ -113,6 +113,10 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if !e.quiet {
 		e.printBundleSummary(bf.file, archive)
 	}
+	if names := archive.Manifest.LeftOut; len(names) > 0 {
+		fmt.Fprintf(e.err, "Left out, because zlog can redact only the logs and evidence that it recognizes:\n  %s\n",
+			strings.Join(mapSlice(names, textutil.Escape), "\n  "))
+	}
 	if bf.issue {
 		if err := e.writeIssueText(bf.file, shared, archive); err != nil {
 			return err

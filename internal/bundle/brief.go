@@ -52,7 +52,7 @@ func Brief(
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
 	s.findPeriods()
-	s.lists = findEntityLists(ctx, in, o.Result)
+	s.unknown = findUnknownFiles(ctx, in, o)
 	for _, src := range in.Open() {
 		src.Read(
 			ctx,
@@ -65,10 +65,11 @@ func Brief(
 
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
-	res.Unrecognized = slices.Concat(res.Unrecognized, slices.Concat(sections[:]...))
+	unrecognized := s.unknown.sharedMessages(res.Unrecognized)
+	res.Unrecognized = slices.Concat(unrecognized, slices.Concat(sections[:]...))
 	extended := *o
 	extended.Result = &res
-	shared, err := Redact(ctx, in, &extended, r, CitedLines)
+	shared, err := newReport(in, &extended, r, CitedLines, s.unknown).redact(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +79,7 @@ func Brief(
 		head, all = all[:n:n], all[n:]
 		return head
 	}
-	b.Result.Unrecognized = take(len(o.Result.Unrecognized))
+	b.Result.Unrecognized = take(len(unrecognized))
 	for i, list := range [numSections]*[]diagnosis.Unknown{&b.Unexplained, &b.Changes, &b.Recognized, &b.Routine} {
 		*list = take(len(sections[i]))
 	}
@@ -91,9 +92,9 @@ func Brief(
 type messageSurvey struct {
 	set        *rules.Set
 	outcome    *analysis.Outcome
-	lists      map[string]bool // files that are not logs
-	incident   time.Time       // start of the main finding; zero if there is none
-	periods    [][2]time.Time  // in which there was a problem, in order and without overlap
+	unknown    unknownFiles
+	incident   time.Time      // start of the main finding; zero if there is none
+	periods    [][2]time.Time // in which there was a problem, in order and without overlap
 	groups     map[event.Level]map[string]*messageGroup
 	begin, end time.Time
 	source     string    // of the previous record
@@ -163,7 +164,7 @@ func (s *messageSurvey) commonTime(e *event.Event) time.Time {
 }
 
 func (s *messageSurvey) add(e *event.Event) {
-	if s.lists[e.Source] {
+	if s.unknown.omitsLine(e.Source, e.Line) {
 		return
 	}
 	if e.Source != s.source {

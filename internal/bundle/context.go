@@ -98,6 +98,9 @@ func (rep *Report) redactContext(
 			var lines []diagnosis.ContextLine
 			stream := rep.Redactor.ArchiveMemberStream(src.Name, i)
 			for _, l := range held[memberKey(src.Name, i)] {
+				if rep.unknown.omitsLine(name, l.number) {
+					continue
+				}
 				lines = append(lines, diagnosis.ContextLine{Number: l.number, Text: stream.RedactSaved(l.line)})
 			}
 			for _, at := range rep.cited[name] {

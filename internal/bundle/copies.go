@@ -35,17 +35,26 @@ type CopyOptions struct {
 // Copies is the result of CopyLogs. Its messages are redacted.
 type Copies struct {
 	Files    int
-	Warnings []string // about lines that were left out
+	Warnings []string // about files and lines that were left out
 	Errors   []string // about logs that could not be read completely
 }
 
-// CopyLogs writes a redacted copy of each log. Files appear only once all copies are complete.
+// CopyLogs writes a redacted copy of each log. Files appear only once all copies are complete. Files that are
+// neither logs nor evidence are left out, unless the input is nothing but one such file: that gets a warning.
 func CopyLogs(
 	ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, opts CopyOptions,
 ) (*Copies, error) {
-	rep := newReport(ctx, in, o, r, WholeLogs)
+	unknown, warn := findUnknownFiles(ctx, in, o), false
+	if sources := o.Result.Sources; len(sources) == 1 {
+		unknown, warn = nil, unknown.notice(&sources[0]) != ""
+	}
+	rep := newReport(in, o, r, WholeLogs, unknown)
 	rep.learnPrivateValues(ctx)
-	return rep.writeCopies(ctx, opts)
+	copies, err := rep.writeCopies(ctx, opts)
+	if err == nil && warn {
+		copies.Warnings = append(copies.Warnings, rep.logName(o.Result.Sources[0].Name)+": "+unsafeCopyNotice)
+	}
+	return copies, err
 }
 
 func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, error) {
@@ -69,8 +78,8 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 	result := &Copies{}
 	for _, src := range in.Open() {
 		c := &copier{opts: opts, redactor: r, source: src.Name, names: names[src.Name], member: -1}
-		logs := src.ReadRaw(ctx, in.Limits, func(l parser.RawLine) {
-			if skip := l.Evidence && opts.logsOnly || rep.isEntityList(src.Name, l.Member); !skip {
+		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
+			if !l.Evidence || !opts.logsOnly {
 				c.line(l)
 			}
 		})
@@ -87,15 +96,17 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 				logName(src.Name), textutil.Count(c.longLines, "line", "lines"), in.Limits.Line))
 		}
 		for _, log := range logs {
-			if rep.lists[log.Name] {
-				log.Notice = entityListNotice
-			}
 			if log.Notice != "" {
 				result.Warnings = append(result.Warnings, logName(log.Name)+": "+log.Notice)
 			}
 			if log.Error != "" {
 				result.Errors = append(result.Errors, r.RedactText(log.Error))
 			}
+		}
+	}
+	for _, s := range rep.original.Sources {
+		if notice := rep.unknown.notice(&s); notice != "" {
+			result.Warnings = append(result.Warnings, logName(s.Name)+": "+notice)
 		}
 	}
 	if result.Files = len(pending); result.Files == 0 {

@@ -1,6 +1,9 @@
 package bundle
 
 import (
+	"slices"
+
+	"zlog/internal/diagnosis"
 	ev "zlog/internal/evidence"
 	"zlog/internal/redact"
 )
@@ -15,7 +18,10 @@ func (rep *Report) evidenceSummary() []byte {
 	as := func(c redact.Class) func(string) string {
 		return func(value string) string { return rep.Redactor.Alias(c, value) }
 	}
-	return rep.outcome.Evidence.RedactedJSON(ev.AliasFuncs{
+	leftOut := slices.ContainsFunc(rep.original.Sources, func(s diagnosis.Source) bool {
+		return slices.Contains(s.Skipped, ev.NotRecognized) || slices.Contains(s.Skipped, ev.LeftOut)
+	})
+	return rep.outcome.Evidence.RedactedJSON(leftOut, ev.AliasFuncs{
 		File: rep.logName, Text: rep.Redactor.RedactText,
 		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
 		Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),

@@ -133,6 +133,9 @@ func (rep *Report) learnPrivateValues(ctx context.Context) {
 		for i, log := range logs {
 			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, rep.dir))
 			r.KeepNodeNames(redact.FileStem(log.Name))
+			if rep.unknown.omitsFile(log.Name) {
+				r.ForgetSource(memberKey(src.Name, i))
+			}
 			index.members[src.Name] = append(index.members[src.Name], log.Name)
 			index.longLines[log.Name] = long[i]
 		}

@@ -7,6 +7,7 @@
 package bundle
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -47,14 +48,19 @@ type Report struct {
 	original *diagnosis.Result // not redacted; lines are numbered in reading order
 	cited    map[string][]int  // sorted line numbers by log name, as in original
 	logs     logIndex
-	lists    map[string]bool // names of the files that list entities but are not evidence, and are not shared
-	excerpt  lineSet         // only for scope Excerpts
-	dir      string          // the directory that contains all sources, which is omitted from their names
+	unknown  unknownFiles
+	excerpt  lineSet // only for scope Excerpts
+	dir      string  // the directory that contains all sources, which is omitted from their names
 }
 
 // Redact returns a redacted copy of o's result, with the lines around its evidence.
 func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) (*Report, error) {
-	rep := newReport(ctx, in, o, r, scope)
+	return newReport(in, o, r, scope, findUnknownFiles(ctx, in, o)).redact(ctx)
+}
+
+// redact fills in rep.Page and returns rep.
+func (rep *Report) redact(ctx context.Context) (*Report, error) {
+	in, r, scope := rep.input, rep.Redactor, rep.scope
 	if scope == Excerpts {
 		rep.excerpt = rep.selectExcerpt(ctx)
 	}
@@ -77,8 +83,9 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 
 // newReport returns a Report without a Page, and tells r what the analysis knows about the input. Everything that is
 // shared starts here, so that all outputs replace the same names.
-func newReport(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) *Report {
+func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, unknown unknownFiles) *Report {
 	res := o.Result.Clone()
+	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
 	for _, node := range res.Nodes {
 		r.KeepNodeNames(node.ID)
@@ -90,7 +97,7 @@ func newReport(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Red
 	r.KeepCommands(func() []string { return ruleCommands(o.Rules) })
 	return &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,
-		original: res, cited: citedLines(res), dir: commonDir(in.Open()), lists: findEntityLists(ctx, in, res),
+		original: res, cited: citedLines(res), dir: commonDir(in.Open()), unknown: unknown,
 	}
 }
 
@@ -101,9 +108,8 @@ func (rep *Report) resultToRedact() *diagnosis.Result {
 		rep.logs.omitLongLines(res)
 	}
 	for i := range res.Sources {
-		if s := &res.Sources[i]; rep.lists[s.Name] {
-			s.Notice = entityListNotice
-		}
+		s := &res.Sources[i]
+		s.Notice = cmp.Or(rep.unknown.notice(s), s.Notice)
 	}
 	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
 	return res

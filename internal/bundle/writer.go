@@ -171,6 +171,7 @@ func (w *writer) manifest() diagnosis.Manifest {
 	m := diagnosis.Manifest{
 		Schema: diagnosis.BundleSchema, Zlog: r.Zlog, Made: diagnosis.Time{Time: w.opts.Time}, Verdict: r.Verdict,
 		Diagnoses: diagnosisIDs(r), Redaction: r.Redaction, Logs: "excerpts", Checklist: report.Checklist(r),
+		LeftOut: w.rep.leftOut(),
 	}
 	if m.Made.IsZero() {
 		m.Made.Time = r.End()
@@ -229,8 +230,8 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 	for _, src := range sources {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
 		var stream *redact.Stream
-		logs := src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
-			if l.Evidence || rep.isEntityList(src.Name, l.Member) {
+		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
+			if l.Evidence {
 				return
 			}
 			c := copies[l.Member]

@@ -15,6 +15,7 @@ type Manifest struct {
 	Why       string          `json:"why"`  // why whole logs are included although they were not requested
 	Rules     []BundleFile    `json:"rules"`
 	Files     []BundleFile    `json:"files"`
+	LeftOut   []string        `json:"left_out,omitempty"` // input files that are neither logs nor evidence
 	Checklist []ChecklistItem `json:"asked"`
 }
 

@@ -12,6 +12,7 @@ type Reason = diagnosis.SkipReason
 // The reasons.
 const (
 	NotRecognized       Reason = "skipped-file-not-recognized"
+	LeftOut             Reason = "skipped-files-left-out"
 	UnknownForm         Reason = "skipped-file-in-unknown-form"
 	InsideLog           Reason = "skipped-evidence-inside-log"
 	ConfigCopy          Reason = "skipped-configuration-copy"
@@ -28,7 +29,8 @@ const (
 // MayHideProblem reports whether a file that was provided could show a problem that the checks did not find. The other
 // reasons concern files that are not in use or were not provided.
 func MayHideProblem(r Reason) bool {
-	return slices.Contains([]Reason{NotRecognized, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete}, r)
+	return slices.Contains(
+		[]Reason{NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete}, r)
 }
 
 // Skip is a file that was not used, or for which a check could not run.

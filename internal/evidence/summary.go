@@ -24,6 +24,7 @@ type reducedSet struct {
 	Routers      []Router               `json:"routers,omitempty"`
 	RouterTotal  int                    `json:"router_total,omitempty"`
 	Collections  []*Collection          `json:"collections,omitempty"`
+	LeftOut      bool                   `json:"left_out,omitempty"`
 }
 
 // AliasFuncs holds one function per kind of private value, which returns the alias that replaces it. Each function must
@@ -50,17 +51,18 @@ func (r *Report) Names() []string {
 }
 
 // RedactedJSON returns a JSON file from which the same checks yield the same outcomes, or nil if there is no evidence.
-func (r *Report) RedactedJSON(alias AliasFuncs) []byte {
+// leftOut records that unrecognized files were not shared, so that the rest does not pass for the whole input.
+func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	s := r.set
 	rows := len(s.terminators.Rows) + len(s.routers.Rows)
-	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 {
+	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 && !leftOut {
 		return nil
 	}
 	// Encoding and decoding makes a deep copy that has none of the unexported fields.
 	var out reducedSet
 	data, _ := json.Marshal(reducedSet{
 		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.routers.Total,
-		s.collections,
+		s.collections, leftOut,
 	})
 	_ = json.Unmarshal(data, &out)
 
@@ -240,6 +242,9 @@ func (s *Set) addSummary(data []byte) error {
 	}
 	s.configs, s.certificates = append(s.configs, in.Configs...), append(s.certificates, in.Certificates...)
 	s.memberLists, s.collections = append(s.memberLists, in.MemberLists...), append(s.collections, in.Collections...)
+	if in.LeftOut {
+		s.skipped = append(s.skipped, Skip{Reason: LeftOut})
+	}
 	s.mergeTerminators(in.Terminators.Rows, in.Terminators.Total)
 	s.mergeRouters(in.Routers, in.RouterTotal)
 	return nil

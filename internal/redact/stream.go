@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -289,6 +290,11 @@ func (r *Redactor) RenameSource(from, to string) {
 			s.previousName, s.Name = from, to
 		}
 	}
+}
+
+// ForgetSource removes a stream that was renamed from the Summary, because it is not shared. Its values stay private.
+func (r *Redactor) ForgetSource(previousName string) {
+	r.sources = slices.DeleteFunc(r.sources, func(s *Stream) bool { return s.previousName == previousName })
 }
 
 // ArchiveMemberStream returns the rewound stream of the archive member with index member in the archive named source.

@@ -117,6 +117,9 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 		}
 		md.printf("| %s | %s |\n", escapeCell(sanitize(f.Name)), what)
 	}
+	for _, name := range m.LeftOut {
+		md.printf("| %s | left out, apart from any recognized messages |\n", escapeCell(sanitize(name)))
+	}
 	md.printf("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
 	md.printf("# What support may ask for\n\n")
 	for _, a := range m.Checklist {

@@ -8,6 +8,11 @@ recipes:
     steps:
       - do: "Save logs and command output unmodified, or leave out unrelated files."
 
+  - id: skipped-files-left-out
+    title: Files that zlog did not recognize were left out of this bundle
+    steps:
+      - do: "Check the list in checklist.md, and ask the sender for any that you need."
+
   - id: skipped-file-in-unknown-form
     title: Not read, because the configuration or certificate is part of other text
     steps:
