@@ -35,7 +35,7 @@ func bundleCommand(e *env) *cobra.Command {
 		Long: `Create an archive for a support ticket. It contains HTML, Markdown and JSON reports, log excerpts from
 every node, a manifest with checksums, and a checklist of what else support may need. Secrets, addresses
 and names are redacted by default; see --level. If excerpts would not reproduce the diagnosis, the whole
-logs are included.`,
+logs are included. Files that are neither logs nor evidence are left out and listed.`,
 		Example: `  zlog bundle ctrl1.log ctrl2.log ctrl3.log -o ticket.tar.gz
   zlog bundle logs/ -o ticket.tar.gz --issue
   zlog bundle logs/ -o ticket.tar.gz --full --level strict

@@ -30,7 +30,8 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 	files := lineSet{}
 	var names []string
 	for _, s := range res.Sources {
-		if !s.Evidence && s.UsableEvents() == 0 && s.Lines > s.Blank {
+		isLog := s.UsableEvents() > 0 && s.Format != diagnosis.FormatPlainText // any file may quote an error
+		if !s.Evidence && !isLog && s.Lines > s.Blank {
 			files[s.Name], names = map[int]bool{}, append(names, s.Name)
 		}
 	}
@@ -59,7 +60,7 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 	for _, s := range res.Sources {
 		// The parser also understands stack dumps, terminal sessions and what systemd or Kubernetes says about a node.
 		used := s.Events > 0 || len(files[s.Name]) > 0 || !s.First.IsZero()
-		if used && s.Continuation >= s.Unparsed && s.Continuation > 0 && !slices.Contains(lists, s.Name) {
+		if used && s.UsableEvents()+s.Continuation > s.Unparsed && !slices.Contains(lists, s.Name) {
 			delete(files, s.Name)
 		}
 	}
