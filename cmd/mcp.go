@@ -45,7 +45,7 @@ service, but the assistant may send the results to its provider.`,
 		if f, ok := e.in.(*os.File); inputErr != nil && ok && isTTY(f) {
 			return inputErr
 		}
-		r, err := x.newRedactor(e.pack, sources)
+		r, err := x.newRedactor(e.pack)
 		if err != nil {
 			return err
 		}

@@ -24,7 +24,8 @@ func redactCommand(e *env) *cobra.Command {
 		Short: "Remove secrets, addresses and names from logs",
 		Long: `Copy logs to a directory, replacing secrets, addresses, hostnames and other names with aliases such as
 host-2 and router-1. A value gets the same alias in every file, and line numbers are preserved, so the copies produce
-the same diagnosis. Lines longer than 1 MiB are replaced with a notice.`,
+the same diagnosis. Lines longer than 1 MiB are replaced with a notice. Files that are neither logs nor evidence are
+left out; if the whole input is one such file, it is copied with a warning.`,
 		Example: `  zlog redact ctrl1.log ctrl2.log ctrl3.log -o redacted/
   journalctl -u ziti-controller | zlog redact -o redacted/ --level strict`,
 	}
@@ -50,8 +51,8 @@ the same diagnosis. Lines longer than 1 MiB are replaced with a notice.`,
 
 // redactLogs writes the redacted copies and prints a summary.
 func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redactionFlags, dir string) error {
-	sources, unopened := rep.open()
-	r, err := x.newRedactor(e.pack, sources)
+	_, unopened := rep.open()
+	r, err := x.newRedactor(e.pack)
 	if err != nil {
 		return err
 	}

@@ -47,12 +47,12 @@ func (e *env) addRedactionVerbosityFlags(c *cobra.Command) {
 }
 
 // newRedactor returns the redactor that the flags describe.
-func (r *redactionFlags) newRedactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
+func (r *redactionFlags) newRedactor(pack fs.FS) (*redact.Redactor, error) {
 	level, err := redact.ParseMode(r.level)
 	if err != nil {
 		return nil, fmt.Errorf("--level %w", err)
 	}
-	return bundle.NewRedactor(pack, sources, bundle.RedactOptions{Level: level, Configs: r.configs, MapFile: r.mapFile})
+	return bundle.NewRedactor(pack, bundle.RedactOptions{Level: level, Configs: r.configs, MapFile: r.mapFile})
 }
 
 // redactedReport diagnoses the input and redacts the result.
@@ -95,7 +95,7 @@ func (e *env) analyzeForSharing(
 	if o.ReadFailed {
 		e.exitCode = exitError
 	}
-	r, err := x.newRedactor(e.pack, rep.bundleInput().Open())
+	r, err := x.newRedactor(e.pack)
 	return o, r, err
 }
 
@@ -130,22 +130,26 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 			fmt.Fprintf(e.err, "  %s: %s\n", class, textutil.Count(total[class], "occurrence", "occurrences"))
 		}
 	}
-	if len(c.Left) == 0 {
-		return
+	if len(c.Nodes) > 0 {
+		fmt.Fprintf(e.err, "Kept names of controllers and routers: %s\n", e.listKept(c.Nodes))
+		fmt.Fprintln(e.err, "  To replace them, use --level strict.")
 	}
-	maxWords := 20
-	if e.verbose {
-		maxWords = len(c.Left)
+	if len(c.Left) > 0 {
+		words := mapSlice(c.Left, func(w redact.KeptWord) string { return w.Word })
+		fmt.Fprintf(e.err, "Kept words that may be names: %s\n", e.listKept(words))
+		fmt.Fprintln(e.err,
+			`  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
 	}
-	var words []string
-	for _, w := range c.Left[:min(maxWords, len(c.Left))] {
-		words = append(words, textutil.Escape(w.Word))
+}
+
+// listKept formats the words that redaction kept. Only --verbose lists all of them.
+func (e *env) listKept(words []string) string {
+	const maxWords = 20
+	words = mapSlice(words, textutil.Escape)
+	if more := len(words) - maxWords; more > 0 && !e.verbose {
+		words = append(words[:maxWords], fmt.Sprintf("%d more", more))
 	}
-	if n := len(c.Left) - len(words); n > 0 {
-		words = append(words, fmt.Sprintf("%d more", n))
-	}
-	fmt.Fprintf(e.err, "Kept words that may be names: %s\n", textutil.And(words))
-	fmt.Fprintln(e.err, `  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
+	return textutil.And(words)
 }
 
 // replayableInput is command-line input that can be read more than once.

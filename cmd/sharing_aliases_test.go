@@ -175,7 +175,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 			inputs[filepath.Base(dir)] = dir
 		}
 	}
-	dictionary, err := bundle.NewRedactor(os.DirFS(".."), nil, bundle.RedactOptions{Level: redact.Strict})
+	dictionary, err := bundle.NewRedactor(os.DirFS(".."), bundle.RedactOptions{Level: redact.Strict})
 	must(t, err)
 	var mu sync.Mutex
 	isOrdinaryWord := func(v string) bool {
@@ -212,7 +212,7 @@ func TestMCP_AgreesWithDiagnose(t *testing.T) {
 		"potoroo-members.txt": sharedMemberList("potoroo"),
 		"server.pem":          "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
 	}}
-	limits := map[string]string{"failed collection": "connection timed out", "unreadable certificate": ".pem", "lists": "skipped"}
+	limits := map[string]string{"failed collection": "connection timed out", "unreadable certificate": ".pem", "lists": "left out"}
 	for name, f := range fixtures {
 		dir := f.write(t)
 		out, _, _ := zlog(t, "", "diagnose", "-o", "json", dir)

@@ -24,6 +24,7 @@ func (f sharingFixture) write(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	for name, content := range f.files {
+		must(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700))
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600))
 	}
 	return dir

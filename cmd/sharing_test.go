@@ -141,7 +141,8 @@ func TestBundle_PreservesDiagnoses(t *testing.T) {
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "ticket.tar.gz")
-			if _, errOut, code := zlog(t, "", "bundle", dir, "-o", file); code != 0 {
+			mapFile := file + ".json"
+			if _, errOut, code := zlog(t, "", "bundle", dir, "-o", file, "--map", mapFile); code != 0 {
 				t.Fatalf("exit code %d: %s", code, errOut)
 			}
 			short := func(lines []string) string {
@@ -155,6 +156,17 @@ func TestBundle_PreservesDiagnoses(t *testing.T) {
 			}
 			want := diagnosisOutline(t, dir)
 			got := diagnosisOutline(t, file)
+			data, err := os.ReadFile(mapFile)
+			must(t, err)
+			var aliases []redact.Entry
+			must(t, json.Unmarshal(data, &aliases))
+			for _, a := range aliases {
+				for i := range got {
+					if a.Class == redact.Node { // a node of unknown type may be a client
+						got[i] = strings.ReplaceAll(got[i], "["+a.Token+"]", "["+a.Value+"]")
+					}
+				}
+			}
 			if short(want) != short(got) {
 				t.Errorf("want\n%s\ngot\n%s", short(want), short(got))
 			}

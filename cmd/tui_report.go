@@ -20,7 +20,7 @@ func (e *env) writeRedacted(
 	if write == nil {
 		return fmt.Errorf("unknown report format %q; want %s", format, textutil.Or(formatNames()))
 	}
-	r, err := bundle.NewRedactor(e.pack, in.Open(), bundle.RedactOptions{Level: redact.Standard})
+	r, err := bundle.NewRedactor(e.pack, bundle.RedactOptions{Level: redact.Standard})
 	if err != nil {
 		return err
 	}

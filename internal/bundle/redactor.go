@@ -28,9 +28,8 @@ type RedactOptions struct {
 	MapFile string   // an alias map to continue; it need not exist
 }
 
-// NewRedactor returns a redactor for sources that knows the log statements in pack. Node names that appear as file
-// names are kept, except at level Strict.
-func NewRedactor(pack fs.FS, sources []*parser.Source, opts RedactOptions) (*redact.Redactor, error) {
+// NewRedactor returns a redactor that knows the log statements in pack.
+func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 	data, err := fs.ReadFile(pack, statementsFile)
 	if err != nil {
 		return nil, err
@@ -62,9 +61,6 @@ func NewRedactor(pack fs.FS, sources []*parser.Source, opts RedactOptions) (*red
 	if err := loadMap(r, opts.MapFile); err != nil {
 		return nil, fmt.Errorf("--map %s: cannot continue the existing map: %w; remove it or choose another file",
 			opts.MapFile, err)
-	}
-	for _, s := range sources {
-		r.KeepNodeNames(redact.FileStem(s.Name))
 	}
 	return r, nil
 }
@@ -132,7 +128,6 @@ func (rep *Report) learnPrivateValues(ctx context.Context) {
 		})
 		for i, log := range logs {
 			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, rep.dir))
-			r.KeepNodeNames(redact.FileStem(log.Name))
 			if rep.unknown.omitsFile(log.Name) {
 				r.ForgetSource(memberKey(src.Name, i))
 			}

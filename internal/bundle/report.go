@@ -87,17 +87,16 @@ func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, u
 	res := o.Result.Clone()
 	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
-	for _, node := range res.Nodes {
-		r.KeepNodeNames(node.ID)
-	}
+	dir := commonDir(in.Open())
 	r.KeepNodeNames(o.Evidence.Names()...)
-	r.AssignRoleAliases(res.Nodes)
+	r.DeclareNodes(res, dir)
 	r.DeclareEntities(o.Entities())
 	declareEntityNames(o.Evidence, r)
+	r.DeclareAffected(res)
 	r.KeepCommands(func() []string { return ruleCommands(o.Rules) })
 	return &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,
-		original: res, cited: citedLines(res), dir: commonDir(in.Open()), unknown: unknown,
+		original: res, cited: citedLines(res), dir: dir, unknown: unknown,
 	}
 }
 

@@ -182,7 +182,7 @@ func share(t *testing.T, outcome *analysis.Outcome, level redact.Mode, paths ...
 		sources, _ := parser.Expand(paths, nil, parser.DefaultLimits())
 		return sources
 	}}
-	redactor, err := bundle.NewRedactor(os.DirFS("../.."), in.Open(), bundle.RedactOptions{Level: level})
+	redactor, err := bundle.NewRedactor(os.DirFS("../.."), bundle.RedactOptions{Level: level})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,8 @@ keys:
     computer, workstation, remotehost, clienthost, serverhost, dbhost, _hostname, logsource, "host.name", "kubernetes.host",
     hosthostname, vhost, authority, upstream, proxy, gateway, san, sans, endpointhost, advertisehost]
   user: [user, users, username, "user.name", login, loginname, account, accountname, upn, preferredusername, useridentity,
-    owner, phone, telephone, mobile, fax, createdby, updatedby, requestedby, principal, subject_name, displayname, fullname, givenname, firstname, lastname, surname, actor]
+    owner, phone, telephone, mobile, fax, createdby, updatedby, requestedby, principal, subject_name, displayname, fullname, givenname, firstname, lastname, surname, actor,
+    familyname, middlename, nickname]
   email: [email, emailaddress, mail]
   identity: [identity, identities, identityname, cn, commonname, o, ou, organization, organizationalunit, endpointname, devicename,
     clientname, dialeridentity, hostingidentity, terminatoridentity, callerid,
@@ -32,6 +33,11 @@ commands:
   - {name: zrok admin create account, argument: 2, switches: [-v, --verbose, -p, --panic]}   # EMAIL PASSWORD
 patterns:
   - {class: user, regex: 'ssh-(?:rsa|ed25519|dss) [A-Za-z0-9+/=]+ (\S+@[\w.\-]+)'}
+  # The C SDK's ziti_dump, which the Apple tunneler writes to its log, and hostnamectl.
+  - {class: device, regex: '(?:Device|Machine) ID: +([\w\-]{8,})'}
+  - {class: host, regex: 'Hostname: +([\w.\-]+)/'}
+  - {class: host, regex: 'Hostname: +[\w.\-]+/([\w.\-]+)'}
+  - {class: word, regex: '\] claims(\{ .*\})'}
 allow:
   # These identify no one, and a diagnosis may depend on them. OpenZiti's packages create the users and the chain.
   values: [admin, localhost, 127.0.0.1, 0.0.0.0, "::1", "::", 255.255.255.255,

@@ -17,7 +17,7 @@ type entityLink struct {
 var entityClasses = map[string]Class{"router": Router, "tunneler": Tunneler, "service": Service}
 
 // DeclareEntities makes the aliases of entities follow their roles, and gives an ID the alias of its name. Call it
-// after AssignRoleAliases and before learning. Values keep the aliases that they have from an earlier map.
+// after DeclareNodes and before learning. Values keep the aliases that they have from an earlier map.
 func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 	for _, e := range entities {
 		class, ok := entityClasses[e.Kind]
@@ -26,7 +26,7 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 		}
 		values := e.IDs
 		switch {
-		case e.Logged: // the name of a node may be that of a file, which is not private
+		case e.Logged: // DeclareNodes has decided whether its name is private
 		case len(e.IDs) > 0:
 			r.Declare(class, e.Name)
 		default:
@@ -40,6 +40,25 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 		}
 		if e.Paired {
 			r.links = append(r.links, entityLink{class, e.Name, e.IDs[0], !e.Logged})
+		}
+	}
+}
+
+// DeclareAffected declares the clients and services that findings name, since the logs may have those names only as
+// part of a longer value. Call it after DeclareEntities.
+func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
+	declare := func(c Class, names []string) {
+		for _, name := range names {
+			isNode := slices.ContainsFunc(res.Nodes, func(n diagnosis.Node) bool { return n.Name == name })
+			if !isNode && !isGeneratedID(name) && !r.isCommonText(name) {
+				r.Declare(c, name)
+			}
+		}
+	}
+	for _, d := range slices.Concat(res.Diagnoses, res.Inconclusive) {
+		if d.Impact != nil {
+			declare(Client, d.Impact.Clients)
+			declare(Service, d.Impact.Services)
 		}
 	}
 }

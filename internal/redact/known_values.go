@@ -34,7 +34,7 @@ const (
 
 // addKnownValue registers a private value, so that it is replaced wherever it appears from now on.
 func (r *Redactor) addKnownValue(c Class, text string) {
-	if !r.filterExcludesValue(text) {
+	if !r.filterExcludesValue(c, text) {
 		r.indexForFreeTextSearch(r.aliases.findOrInsert(c, text))
 	}
 }
@@ -66,6 +66,9 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 		return
 	}
 	r.knownIndex.add(lowerASCII(text))
+	if c.isChosenName() {
+		r.indexName(text)
+	}
 	if !r.learning {
 		r.clearCaches()
 	}
@@ -82,21 +85,24 @@ func (r *Redactor) redactKnownInTail(dst []byte, from int) []byte {
 }
 
 // redactKnownValues replaces the whole-word occurrences in s of private values that were learned elsewhere.
-func (r *Redactor) redactKnownValues(s string) string {
-	if r.learning || len(r.knownIndex.lengths) == 0 {
+func (r *Redactor) redactKnownValues(s string) string { return r.redactIndexed(&r.knownIndex, s) }
+
+// redactIndexed replaces the whole-word occurrences in s of the values in index.
+func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
+	if r.learning || len(index.lengths) == 0 {
 		return s
 	}
 	sp := splicer{src: s}
-	low := r.knownIndex.lowerBuf[:0]
+	low := index.lowerBuf[:0]
 	for i := 0; i+minSearchBytes <= len(s); i++ {
 		c, d := lowerByte(s[i]), lowerByte(s[i+1])
-		if r.knownIndex.firstTwoBytes[c][d>>6]&(1<<(d&63)) == 0 {
+		if index.firstTwoBytes[c][d>>6]&(1<<(d&63)) == 0 {
 			continue
 		}
 		if i > 0 && isWordByte(s[i]) && isWordByte(s[i-1]) && !followsEscape(s, i) {
 			continue
 		}
-		lengths := r.knownIndex.lengths[[3]byte{c, d, lowerByte(s[i+2])}]
+		lengths := index.lengths[[3]byte{c, d, lowerByte(s[i+2])}]
 		if lengths == nil {
 			continue
 		}
@@ -129,7 +135,7 @@ func (r *Redactor) redactKnownValues(s string) string {
 			break
 		}
 	}
-	r.knownIndex.lowerBuf = low
+	index.lowerBuf = low
 	return sp.finish()
 }
 

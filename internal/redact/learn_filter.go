@@ -48,10 +48,18 @@ func (r *Redactor) filterExcludesField(v string) bool {
 }
 
 // filterExcludesValue reports whether learning can skip the private value v, because it cannot appear in the shared
-// text. Only the part before the first space or quote is checked, because redactClipped may cut a value there.
-func (r *Redactor) filterExcludesValue(v string) bool {
+// text. Only the part before the first space or quote is checked, because redactClipped may cut a value there. A name
+// is also needed if only one of its distinctive words is shared.
+func (r *Redactor) filterExcludesValue(c Class, v string) bool {
 	if !r.learning || r.learnFilter == nil {
 		return false
+	}
+	if c.isChosenName() && !isGeneratedID(v) {
+		for word := range r.distinctiveWords(v) {
+			if r.learnFilter.containsAll(word) {
+				return false
+			}
+		}
 	}
 	if end := strings.IndexAny(v, " \t\n\"',;"); end > 0 {
 		v = v[:end]

@@ -8,6 +8,7 @@ func (r *Redactor) appendMessage(dst []byte, s string, depth int) ([]byte, bool)
 	if r.statements == nil || r.mode < Standard || len(s) > maxMessageBytes || depth > maxDepth {
 		return dst, false
 	}
+	s = r.redactCompoundNames(s) // their punctuation could end a placeholder early
 	if out, ok := r.appendStatement(dst, s, depth); ok {
 		return out, true
 	}
@@ -63,10 +64,17 @@ func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth
 	case holdsMessage:
 		return r.appendFreeText(dst, v, depth)
 	}
-	if p.holds == holdsPrivate && strings.Contains(v, ": ") { // an address followed by an error
+	if p.holds == holdsPrivate && holdsMessageText(v) && r.aliases.find(v) == nil {
 		return r.appendFreeText(dst, v, depth)
 	}
 	return r.appendPrivate(dst, p.class, v, depth)
+}
+
+// holdsMessageText reports whether a placeholder matched more than a value: an address followed by an error, or a piece
+// of a longer message that resembles the statement, such as "service 'wiki' (dial failed".
+func holdsMessageText(v string) bool {
+	return strings.Contains(v, ": ") || strings.Contains(v, " ") &&
+		(strings.Count(v, "(") != strings.Count(v, ")") || strings.Contains(v, " '"))
 }
 
 // appendPresumedHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and

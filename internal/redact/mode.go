@@ -61,7 +61,7 @@ const (
 	Namespace   Class = "namespace" // a Kubernetes namespace
 	Word        Class = "word"      // an unknown word that may be a name
 	Phone       Class = "phone"
-	Device      Class = "device" // a MAC address
+	Device      Class = "device" // a MAC address or device ID
 	Controller  Class = "controller"
 	Tunneler    Class = "tunneler"
 	Client      Class = "client"

@@ -63,12 +63,15 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 }
 
 // appendComposite appends the redacted form of v and returns true if v has parts: a bracketed address, a value printed
-// by fmt, a known statement or a list.
+// by fmt, a quoted value, a known statement or a list.
 func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]byte, bool) {
 	if v[0] == '[' { // [fd00::53]:53
 		if out, ok := r.appendAddress(dst, v, false); ok {
 			return out, true
 		}
+	}
+	if len(v) > 2 && v[0] == '\'' && strings.IndexByte(v[1:], '\'') == len(v)-2 { // the quotes belong to the message
+		return append(r.appendPrivate(append(dst, '\''), c, v[1:len(v)-1], depth+1), '\''), true
 	}
 	if v[0] == '{' && c == Service { // the parts of a service's configuration are not services
 		c = Name
@@ -76,7 +79,9 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	if strings.IndexByte("{[&(", v[0]) >= 0 || strings.HasPrefix(v, "map[") {
 		return r.appendGoValue(dst, c, v, depth+1), true
 	}
-	if strings.IndexByte(v, '{') > 0 || strings.HasSuffix(v, "]") { // ch{ctrl}->u{classic}->i{x/y}
+	// ch{ctrl}->u{classic}->i{x/y}, ziti-sdk-c[0]@pc7, zitiConn connId=1 svcId=wiki sourceIdentity=
+	if strings.IndexByte(v, '{') > 0 || strings.HasSuffix(v, "]") || strings.Contains(v, "]@") ||
+		strings.Contains(v, "=") && strings.Contains(v, " ") {
 		if out, ok := r.appendMessage(dst, v, depth+1); ok {
 			return out, true
 		}

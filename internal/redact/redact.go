@@ -18,6 +18,8 @@ type Redactor struct {
 	secretCommands  []SecretCommand       // from configurations
 	allowedHosts    map[string]bool       // domains that are kept, with their subdomains
 	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
+	privateStems    map[string]bool       // names of files and directories that are replaced
+	serverNames     []string              // names of controllers, routers and their logs, for Review
 	commonWords     map[string]bool       // lowercase words that are not private
 	nodeNameKeys    map[string]bool       // normalized fields in which a node logs its own name
 	ruleCommands    func() string         // the commands that rules suggest, one per line; may be nil
@@ -27,6 +29,8 @@ type Redactor struct {
 	prefixCache     map[string]string     // cache of appendCollectorPrefix
 	keptWords       map[string]int        // counts of unknown words that were kept
 	knownIndex      valueIndex            // values to search for in free text
+	compoundIndex   valueIndex            // those of them that are names with spaces or punctuation
+	nameWords       map[string]bool       // lowercase distinctive words of the names among them
 	sortedKnown     *sortedValueList      // the same values, for clipped text; built on demand
 	offsets         []int                 // stack of placeholder offsets of the statements in progress
 	members         []jsonMember          // stack of members of the JSON objects in progress
@@ -67,6 +71,8 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 		classes:        map[Class]bool{},
 		allowedHosts:   map[string]bool{},
 		allowedValues:  map[string]bool{},
+		nameWords:      map[string]bool{},
+		privateStems:   map[string]bool{},
 		commonWords:    map[string]bool{},
 		nodeNameKeys:   map[string]bool{},
 		fieldCache:     map[string]*fieldInfo{},
@@ -212,7 +218,7 @@ func (r *Redactor) RedactKnown(s string) string {
 	if len(s) > maxSearchBytes { // values this long are not indexed
 		s = r.redactSecrets(s)
 	}
-	s = r.redactAddresses(s, true)
+	s = r.redactAddresses(r.redactCompoundNames(s), true)
 	return r.redactKnownValues(s)
 }
 
@@ -231,7 +237,7 @@ func (r *Redactor) replaceValue(c Class, value string) string {
 		return value
 	}
 	r.countReplacement(c)
-	if r.filterExcludesValue(value) {
+	if r.filterExcludesValue(c, value) {
 		return "name-1"
 	}
 	v := r.aliases.findOrInsert(c, abbreviate(value))
@@ -288,6 +294,7 @@ func (r *Redactor) ResetCounts() {
 type Review struct {
 	Names, Addresses, Secrets int
 	Left                      []KeptWord
+	Nodes                     []string // the distinctive names of controllers and routers that were kept
 }
 
 // KeptWord is an unknown word that was not replaced although it may be a name.
@@ -312,6 +319,11 @@ func (r *Redactor) Review() Review {
 	}
 	for _, w := range slices.Sorted(maps.Keys(r.keptWords)) {
 		c.Left = append(c.Left, KeptWord{w, r.keptWords[w]})
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(r.serverNames))) {
+		if r.isAllowed(name) && !r.isCommonText(name) {
+			c.Nodes = append(c.Nodes, name)
+		}
 	}
 	slices.SortStableFunc(c.Left, func(a, b KeptWord) int { return b.Count - a.Count })
 	return c

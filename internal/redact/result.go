@@ -2,7 +2,6 @@ package redact
 
 import (
 	"fmt"
-	"path"
 	"reflect"
 	"slices"
 	"strings"
@@ -10,59 +9,6 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
 )
-
-// logExtensionPattern splits a file name such as ctrl1.log.2.gz or ctrl1.json-20261122.zst into its stem, which may be
-// a hostname, and its extensions.
-var logExtensionPattern = newLazyRegexp(
-	`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
-		`(?:[.-]\d[\dT:_-]{0,24})?)*)$`,
-)
-
-// RedactFileName redacts the name of a source or file. Below mode Strict, a stem without dots is kept unless it is a
-// known private value.
-func (r *Redactor) RedactFileName(name string) string {
-	if r.mode < Standard || name == "" {
-		return name
-	}
-	dir, base := path.Split(name)
-	parts := logExtensionPattern.get().FindStringSubmatch(base)
-	stem, ext := parts[1], parts[2]
-	out := r.RedactText(stem)
-	if r.mode >= Strict {
-		dir = ""
-		if out == stem && couldBeNodeName(stem) && stem != "-" {
-			out = r.replaceValue(Node, stem)
-		}
-	}
-	return r.RedactText(dir) + out + ext
-}
-
-// FileStem returns the base name up to its first dot, which is often a node's name: "ctrl1" for "logs/ctrl1.log.2.gz".
-func FileStem(name string) string {
-	base := path.Base(name)
-	stem, _, _ := strings.Cut(base, ".")
-	return stem
-}
-
-// AssignRoleAliases makes the aliases of nodes follow their roles, as in router-1 and client-1. Call it before
-// learning. A name that already has an alias from an earlier map keeps it.
-func (r *Redactor) AssignRoleAliases(nodes []diagnosis.Node) {
-	for _, n := range nodes {
-		class, ok := roleClasses[n.Kind]
-		switch {
-		case r.isAlias(n.Name): // a real name that looks like an alias stays, so no other value may get it
-			c := Class(n.Name[:strings.LastIndexByte(n.Name, '-')])
-			r.aliases.lastNumber[c] = max(r.aliases.lastNumber[c], aliasNumber(n.Name))
-		case ok && couldBeNodeName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) &&
-			!r.isCommonWord(n.Name):
-			r.aliases.findOrInsert(class, n.Name)
-		}
-	}
-}
-
-var roleClasses = map[diagnosis.Kind]Class{
-	diagnosis.Controller: Controller, diagnosis.Router: Router, diagnosis.Tunneler: Tunneler, diagnosis.Client: Client,
-}
 
 // fieldTreatment says how a string field of a result is redacted.
 type fieldTreatment uint8

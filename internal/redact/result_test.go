@@ -181,7 +181,7 @@ func TestAssignRoles(t *testing.T) {
 		{Name: "nb-ines", Kind: diagnosis.Client}, {Name: "nb-old", Kind: diagnosis.Client},
 		{Name: "zc1", Kind: diagnosis.Controller}, {Name: "srv-erp", Kind: diagnosis.Tunneler},
 	}}
-	r.AssignRoleAliases(res.Nodes)
+	r.DeclareNodes(res, "")
 	r.RewoundStream("a").Learn([]byte(`{"level":"info","msg":"connected","hostname":"nb-ines"}`))
 	r.RedactResult(res)
 	for i, want := range []string{"router-2", "router-1", "client-1", "host-4", "controller-1", "tunneler-1"} {

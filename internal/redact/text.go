@@ -33,7 +33,7 @@ func (r *Redactor) redactUncached(s string, depth int) string {
 		}
 	}
 	s = r.redactHexEscaped(r.redactSecretCommands(r.redactPEM(s)), depth)
-	s = r.redactEncoded(s, depth)
+	s = r.redactCompoundNames(r.redactEncoded(s, depth))
 	s = r.redactPairs(s, depth)
 	return r.redactByPattern(s)
 }

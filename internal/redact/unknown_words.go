@@ -13,7 +13,7 @@ import (
 var dictionary string
 
 // redactUnknownWords replaces the words of s that are not in the dictionary. Unless all is set, it replaces only those
-// that have an alias or look like names, and notes the rest for Review.
+// that have an alias, look like names or are part of one, and notes the rest for Review.
 func (r *Redactor) redactUnknownWords(s string, all bool) string {
 	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
@@ -21,7 +21,8 @@ func (r *Redactor) redactUnknownWords(s string, all bool) string {
 			(hasHashLength(s[from:to]) || classFromPrecedingWords(s[:from], holdsPrivate) == ID) {
 			continue // circuit=1gW.Bb0aI, or a commit hash
 		}
-		if v := r.aliases.find(s[from:to]); !all && (v == nil || v.alias == "") && !r.looksLikeName(s[from:to]) {
+		v := r.aliases.find(s[from:to])
+		if !all && (v == nil || v.alias == "") && !r.looksLikeName(s[from:to]) && !r.hasNameWord(s[from:to]) {
 			r.noteUnknownWord(s[from:to])
 			continue
 		}
