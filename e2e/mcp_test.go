@@ -148,7 +148,8 @@ func testMCPInvestigation(t *testing.T, bin string) {
 	if got := a.call("explain_message", `{"message":%q}`, e.Text); got.ID == "" {
 		t.Errorf("no explanation for %s", e.Text)
 	}
-	if got := a.call("show_rule", `{"id":"recipe-rejoin-node"}`); !strings.Contains(got.Text, "ziti agent cluster add") {
+	const procedure = `{"id":"recipe-rejoin-node","ziti_version":"2.0.3","installation":"package"}`
+	if got := a.call("show_rule", procedure); !strings.Contains(got.Text, "ziti agent cluster add") {
 		t.Errorf("procedure: %s", got.Text)
 	}
 

@@ -300,6 +300,9 @@ func (s *server) explain(ctx context.Context, args explainArgs) (explanation, er
 
 type ruleArgs struct {
 	ID string `json:"id" jsonschema:"ID of a finding, a signature or a procedure, such as recipe-rejoin-node"`
+
+	Version      string `json:"ziti_version,omitempty" jsonschema:"for a procedure: the OpenZiti version, such as 2.0.3"`
+	Installation string `json:"installation,omitempty" jsonschema:"for a procedure: package, docker or kubernetes"`
 }
 
 type ruleResult struct {
@@ -307,7 +310,8 @@ type ruleResult struct {
 }
 
 func (s *server) rule(ctx context.Context, args ruleArgs) (ruleResult, error) {
-	text, err := s.opts.Query(ctx, "rules", "show", "--", clip(args.ID, 200))
+	text, err := s.opts.Query(ctx, "rules", "show", "--ziti-version="+clip(args.Version, 50),
+		"--installation="+clip(args.Installation, 50), "--", clip(args.ID, 200))
 	if err == nil {
 		return ruleResult{clip(fillPlaceholders(string(text)), maxRuleBytes)}, nil
 	}
