@@ -127,7 +127,6 @@ func (e *env) run(ctx context.Context, args []string) int {
 func (e *env) cleanup() {
 	e.temp.RemoveAll()
 	if e.state != nil {
-		e.state.pipe.Load().RemoveSavedCopy()
 	}
 }
 

@@ -181,3 +181,12 @@ func TestReleased_IgnoreFile(t *testing.T) {
 		t.Errorf("exit code %d\n%s", code, &out)
 	}
 }
+
+func TestReleased_FollowStateWithoutYear(t *testing.T) {
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS(releasedDir+"626725d")))
+	run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"/state-no-year.json")
+	if code := run.waitForExit(t); code != exitFound || strings.Contains(run.out.String(), "1970-") {
+		t.Errorf("exit code %d\n%s%s", code, run.out, run.err)
+	}
+}

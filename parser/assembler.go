@@ -43,7 +43,8 @@ type recordAssembler struct {
 	reuseBuffers      bool
 	hasFilter         bool // a filter searches every line
 	minSilence        time.Duration
-	near              func(source string) time.Time // see Options.Near
+	calendar          *Calendar
+	statedDate        timestamp // the last time whose line shows its year
 	classifier        classifier
 	unwrapper         unwrapper
 	unwrapped         unwrappedLine // the current line; a local variable would be allocated for every line
@@ -52,25 +53,24 @@ type recordAssembler struct {
 	crash             crashBuffer
 	session           terminalSession
 	onCommands        func(source string, commands []Command)
-	streams           map[string]*stream
+	streams           map[pieceKey]*stream
 	lastStream        *stream
 	root              *stream
 	ev                event.Event
 	fields            []event.Field // backing array for ev.Fields
 	json              *jsonScanner
-	fingerprint       fingerprinter
-	gaps              timeRangeTracker
+	pieces            pieceSet
+	wrapper           wrapperKind // of the current line
+	times             timeRange
 	formatCounts      map[string]int
 	wrapperCounts     [wrapCount]int
-	omitted           int                       // lines whose text the collector left out
-	pfxlogCount       int                       // count of pfxlog JSON records, kept out of formats for speed
-	slogCount         int                       // count of slog JSON records, likewise
-	programCache      map[string]int            // cache for programNumber, by source code location
-	kinds             map[string]diagnosis.Kind // kind of program by stream name, including evicted streams
-	versions          map[string]string         // program version by stream name
-	inspectUntil      int                       // JSON lines up to this line number are inspected in full
-	zone              *time.Location            // see DateOptions
-	undated           bool                      // some record had no date, neither its own nor its wrapper's
+	omitted           int            // lines whose text the collector left out
+	pfxlogCount       int            // count of pfxlog JSON records, kept out of formats for speed
+	slogCount         int            // count of slog JSON records, likewise
+	programCache      map[string]int // cache for programNumber, by source code location
+	inspectUntil      int            // JSON lines up to this line number are inspected in full
+	zone              *time.Location // see DateOptions
+	undated           bool           // some record had no date, neither its own nor its wrapper's
 }
 
 func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *recordAssembler {
@@ -86,14 +86,12 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 		minSilence:       opt.Silence,
 		formatCounts:     map[string]int{},
 		programCache:     map[string]int{},
-		kinds:            map[string]diagnosis.Kind{},
-		versions:         map[string]string{},
-		streams:          map[string]*stream{},
+		streams:          map[pieceKey]*stream{},
 	}
 	a.source = diagnosis.Source{Name: name, Gaps: []diagnosis.Gap{}}
 	dates := opt.Limits.Dates
 	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = dates.Zone, dates.Order, dates.Order
-	a.near, a.onCommands = opt.Near, opt.Commands
+	a.calendar, a.onCommands = opt.Limits.Calendar, opt.Commands
 	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
 	a.json.reuseBuffers = opt.ReuseBuffers
 	a.root = a.streamFor(nil)
@@ -105,6 +103,7 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 // JSON, and last whether it ends the source.
 func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *lineSpan, last bool) {
 	a.source.Lines++
+	a.wrapper = wrapNone
 	a.source.CutBytes += int64(cutBytes)
 	m := lineInfo{
 		line:          a.source.Lines,
@@ -142,6 +141,11 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 	if len(p) > 0 && startsExportEntry(p) {
 		a.export.active, a.export.info = true, *m
 		a.export.add(p, m.cutBytes, a.maxLineBytes)
+		return
+	}
+	if name, ok := parseFileHeader(p); ok {
+		a.source.Blank++
+		a.switchFile(string(name))
 		return
 	}
 	w := &a.unwrapped
@@ -229,7 +233,8 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 	if w.omitted {
 		a.omitted++
 	}
-	st := a.streamFor(w.stream)
+	st := a.processStream(a.streamFor(w.stream), w, &s)
+	a.wrapper = k
 	m.wanted = m.wanted || w.bypassFilter
 	m.marksComplete = m.marksComplete && !w.decoded
 	if (w.partial || len(st.partials) > 0) && a.addFragment(st, w, m) {
@@ -239,7 +244,8 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 	if k != wrapPrefix {
 		a.wrapperCounts[k]++
 	} else if s.kind > kindBlank {
-		a.wrapperCounts[a.unwrapper.prefixes.reportAs]++
+		a.wrapper = a.unwrapper.prefixes.reportAs
+		a.wrapperCounts[a.wrapper]++
 		if a.properties.lines > 0 && len(w.stream) == 0 {
 			st = a.streamFor(a.claimPropertyLines(a.unwrapper.prefixes.endsInKey))
 		}
@@ -316,10 +322,14 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		st.clock.syncWallClock(s.at, s.wall)
 		if s.wall.clock != event.ClockNone { // a new process, whose version may differ
 			st.program.records = 0
+			a.statedDate = s.wall
+		}
+		if s.at.clock == event.ClockStart && wrapperTime.clock == event.ClockNone {
+			a.followRun(st, &s, head)
 		}
 		st.at, st.silence = a.resolveTime(st, s.at, wrapperTime)
 		st.untimed = isBorrowed(st.at, s.at, wrapperTime)
-		a.fingerprint.add(st.at, head)
+		st.fingerprint.add(st.at, head)
 		a.appendEmbeddedLines(st, rest, m)
 		a.limitMemory(st)
 	}
@@ -364,7 +374,9 @@ func (a *recordAssembler) emitHeld(st *stream) {
 
 // onlyStreamName returns the name of the source's stream, or "" unless exactly one stream has a name.
 func (a *recordAssembler) onlyStreamName() string {
-	named := slices.DeleteFunc(a.sortedStreams(), func(st *stream) bool { return st.name == "" })
+	named := slices.DeleteFunc(a.sortedStreams(), func(st *stream) bool {
+		return st.name == "" || st.key.process != ""
+	})
 	if len(named) != 1 {
 		return ""
 	}
@@ -387,18 +399,13 @@ func (a *recordAssembler) finish() diagnosis.Source {
 		a.flush(st)
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()
-	a.source.Kinds, a.source.Versions = a.programKindsByStream(), a.versions
+	a.source.Streams, a.source.Dated = a.pieces.summarize(), a.statedDate.time()
 	a.source.Host = a.onlyStreamName()
-	a.source.Fingerprint = diagnosis.Fingerprint{
-		Samples: a.fingerprint.samples,
-		Stride:  a.fingerprint.stride,
-		Coarse:  2*a.fingerprint.wholeSeconds > len(a.fingerprint.samples),
-	}
 	if a.onCommands != nil && len(a.session.commands) > 0 {
 		a.onCommands(a.source.Name, a.session.commands)
 	}
 	a.source.Zoned = a.zone != nil
-	a.gaps.writeTo(&a.source)
+	a.times.writeTo(&a.source)
 	first, last := a.source.First.Time, a.source.Last.Time
 	ambiguous := cmp.Or(a.classifier.ambiguousDate, a.unwrapper.classifier.ambiguousDate)
 	if ambiguous != "" && a.undated {

@@ -119,6 +119,7 @@ func (c *classifier) parseStartingAtTime(p []byte) timestamp {
 	if n != length {
 		return timestamp{}
 	}
+	at.clock = event.ClockZoned // ziti_log_init in the SDK's utils.c prints it in UTC
 	return at
 }
 

@@ -11,8 +11,11 @@ type streamClock struct {
 	last   timestamp // time of the last record that had one
 	dated  timestamp // time of the last record that had a date
 	wall   timestamp // the last wall-clock time that a line printed alongside its relative seconds
+	zoned  timestamp // last, converted from the zone that the user gave
 	pfxlog relativeClock
 	cSDK   relativeClock // for the C SDK, whose lines may be interleaved with pfxlog's
+	pid    int           // the process whose start cSDK was last anchored at
+	inRun  bool          // that process wrote the last record
 
 	own, wrap timestamp // the last record's own time and its wrapper's, both without a zone; see inRecordZone
 }

@@ -122,6 +122,6 @@ func (a *recordAssembler) learnYearFromSystemctl(p []byte) {
 		return
 	}
 	if at, n, _, _ := a.classifier.parseTimestamp(since[4:]); n > 0 {
-		a.root.clock.wall = at
+		a.root.clock.wall, a.statedDate = at, at
 	}
 }

@@ -92,13 +92,22 @@ func (c *classifier) parseLocalizedDate(p string) timestamp {
 	return fromTime(t)
 }
 
-// applyZone interprets a time without a zone in the configured zone, if there is one.
-func (a *recordAssembler) applyZone(s timestamp) timestamp {
+// applyZone interprets a time without a zone in the configured zone, if there is one. A time that occurs twice, when
+// daylight saving time ends, is the first unless that would precede the stream's previous record.
+func (a *recordAssembler) applyZone(st *stream, s timestamp) timestamp {
 	if a.zone == nil || s.clock != event.ClockLocal {
 		return s
 	}
-	t := s.time()
-	s.sec = time.Date(t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), 0, a.zone).Unix()
+	offsetAt := func(sec int64) int64 {
+		_, east := time.Unix(sec, 0).In(a.zone).Zone()
+		return int64(east)
+	}
+	const day = 86400
 	s.clock = event.ClockZoned
-	return s
+	first, second := s.addSeconds(-offsetAt(s.sec-day)), s.addSeconds(-offsetAt(s.sec+day))
+	fits := func(t timestamp) bool { return t.sec+offsetAt(t.sec) == s.sec }
+	if first == second || !fits(second) || fits(first) && st.clock.zoned.since(first) < minStepBack {
+		return first
+	}
+	return second
 }

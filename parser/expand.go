@@ -41,6 +41,7 @@ func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 			x.errs = append(x.errs, err)
 		}
 	}
+	lim.Calendar.addSources(x.sources)
 	return x.sources, x.errs
 }
 

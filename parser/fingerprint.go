@@ -11,6 +11,8 @@ import (
 // the same samples, however they were wrapped or compressed. Redacted copies still have the same times.
 type fingerprinter struct {
 	samples      []diagnosis.FingerprintSample
+	head         []diagnosis.FingerprintSample
+	end          diagnosis.FingerprintSample
 	last         int64 // the last second seen
 	stride       int64 // only seconds that are a multiple of stride are kept
 	wholeSeconds int   // number of samples without a fractional second
@@ -19,9 +21,22 @@ type fingerprinter struct {
 // maxFingerprintSamples bounds the samples per source. When it is reached, every other second is dropped.
 const maxFingerprintSamples = 4 << 10
 
-// add samples the time and first line of a record if it is the first record in its second. Once the samples have been
-// thinned to stay within maxFingerprintSamples, only some seconds are sampled.
+// maxHeadSamples is the number of records that are sampled at the start of a stream.
+const maxHeadSamples = 200
+
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
+// add samples the time and first line of a record if it is at either end of the log, or the first in its second. Once
+// the samples have been thinned to stay within maxFingerprintSamples, only some seconds are sampled.
 func (f *fingerprinter) add(at timestamp, text []byte) {
+	if i := bytes.IndexByte(text, '\n'); i >= 0 {
+		text = text[:i]
+	}
+	f.end.Time = at.sec*1000 + int64(at.nsec/1e6)
+	f.end.Checksum = crc32.Checksum(trimTrailingSpace(text), castagnoli)
+	if len(f.head) < maxHeadSamples {
+		f.head = append(f.head, f.end)
+	}
 	if at.sec == f.last && len(f.samples) > 0 {
 		return
 	}
@@ -35,11 +50,7 @@ func (f *fingerprinter) add(at timestamp, text []byte) {
 	if at.nsec == 0 {
 		f.wholeSeconds++
 	}
-	if i := bytes.IndexByte(text, '\n'); i >= 0 {
-		text = text[:i]
-	}
-	hash := crc32.ChecksumIEEE(bytes.TrimRight(text, " \t\r"))
-	f.samples = append(f.samples, diagnosis.FingerprintSample{Time: at.sec*1000 + int64(at.nsec/1e6), Checksum: hash})
+	f.samples = append(f.samples, f.end)
 	if len(f.samples) < maxFingerprintSamples {
 		return
 	}
@@ -51,4 +62,10 @@ func (f *fingerprinter) add(at timestamp, text []byte) {
 		}
 	}
 	f.samples = kept
+}
+
+func (f *fingerprinter) summary() diagnosis.Fingerprint {
+	return diagnosis.Fingerprint{
+		Samples: f.samples, Head: f.head, End: f.end, Stride: f.stride, Coarse: 2*f.wholeSeconds > len(f.samples),
+	}
 }

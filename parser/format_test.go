@@ -100,7 +100,7 @@ var formatCases = []struct {
 		name:   "the C SDK, since the program's start, with the wall clock at its end",
 		text:   "(7181)[        1.500]    INFO ziti-sdk:utils.c:169 log_init() starting at (2026-11-22T19:32:11.000)",
 		format: format.Client.Name, level: event.LevelInfo, msg: "starting at (2026-11-22T19:32:11.000)", fn: "log_init", file: "utils.c:169",
-		time: "2026-11-22T19:32:11Z", clock: event.ClockLocal, fields: map[string]string{"@module": "ziti-sdk"},
+		time: "2026-11-22T19:32:11Z", clock: event.ClockZoned, fields: map[string]string{"@module": "ziti-sdk"},
 	},
 	{
 		name:   "the C SDK with a build path, without a process id",
@@ -415,8 +415,8 @@ func TestSilence_BypassesFilterAndIsNoGap(t *testing.T) {
 	if len(events) != 1 || events[0].Silence != 12*time.Minute+4*time.Second || events[0].Line != 51 {
 		t.Errorf("events %+v", events)
 	}
-	if len(summary.Gaps) != 1 || summary.Gaps[0].Reason != "clock goes back by 1h59m59s" {
-		t.Errorf("gaps %+v", summary.Gaps)
+	if len(summary.Gaps) != 0 || len(summary.Streams) != 2 {
+		t.Errorf("gaps %+v in %d streams", summary.Gaps, len(summary.Streams))
 	}
 }
 

@@ -24,7 +24,7 @@ const maxPartialLines = 4
 func (a *recordAssembler) isFragment(w *unwrappedLine) bool {
 	st := a.lastStream
 	if st == nil || st.name != string(w.stream) {
-		st = a.streams[string(w.stream)]
+		st = a.streams[pieceKey{file: a.pieces.file, host: string(w.stream)}]
 	}
 	return w.partial || st != nil && slices.ContainsFunc(st.partials, func(p partialLine) bool {
 		return bytes.Equal(p.ident, w.ident) && !p.inner

@@ -17,7 +17,7 @@ func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
 	a.source.Events++
 	a.countJSON(formatPfxlogJSON, p)
 	at, silence := a.resolveTime(st, at, timestamp{})
-	a.fingerprint.add(at, p)
+	st.fingerprint.add(at, p)
 	if m.wanted || silence > 0 {
 		a.fillJSONEvent(st, p, at, silence, m, false)
 		a.setProgram(&a.ev, st, false)
@@ -27,13 +27,13 @@ func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
 
 // skipRecords counts n unwanted logrus JSON records without looking at them, and reports whether it could. That
 // requires them to follow the previous record without a silence. first and at are the times of the first and last
-// record, and text starts with the first. Most lines of most logs take this path.
+// record, and text holds all of them. Most lines of most logs take this path.
 func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) bool {
 	last := &a.root.clock.last
 	if a.zone != nil || !first.isSameOrNextSecondAfter(*last) || last.clock != event.ClockLocal ||
-		a.gaps.last.clock != last.clock || a.minSilence < maxFollowGap ||
+		a.root.times.last.clock != last.clock || a.minSilence < maxFollowGap ||
 		a.root.held || a.needsNormalizing || a.export.active || a.expectsShipperEnvelopes() || !a.jsonFormatKnown() ||
-		a.source.Lines < a.inspectUntil ||
+		a.source.Lines < a.inspectUntil || len(a.root.fingerprint.head) < maxHeadSamples ||
 		a.source.Lines/inspectInterval != (a.source.Lines+n)/inspectInterval {
 		return false
 	}
@@ -42,8 +42,14 @@ func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) b
 	a.countMajorityJSON(n)
 	a.root.clock.pfxlog.anchored = false
 	*last, a.root.clock.dated = at, at
-	a.gaps.extend(at)
-	a.fingerprint.add(first, text)
+	a.times.extend(at)
+	a.root.times.extend(at)
+	a.root.records += n
+	a.statedDate = at
+	a.root.fingerprint.add(first, text)
+	if n > 1 {
+		a.root.fingerprint.add(at, text[bytes.LastIndexByte(text, '\n')+1:])
+	}
 	return true
 }
 
@@ -61,7 +67,7 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrapperTime
 	a.source.Events++
 	a.countJSON(s.format, p)
 	at, silence := a.resolveTime(st, s.at, wrapperTime)
-	a.fingerprint.add(at, p)
+	st.fingerprint.add(at, p)
 	emit, learn := m.wanted || silence > 0 || torn, a.shouldSampleForProgram(st, m.line)
 	if !emit && !learn {
 		return
@@ -83,8 +89,8 @@ func (a *recordAssembler) fillJSONEvent(
 	if ev.Source != a.source.Name {
 		ev.Source = a.source.Name
 	}
-	if ev.Stream != st.name {
-		ev.Stream = st.name
+	if ev.Stream != st.id {
+		ev.Stream = st.id
 	}
 	ev.Line, ev.Lines, ev.Cut, ev.Torn, ev.Silence = m.line, m.lines, m.cutBytes, torn, silence
 	ev.Time, ev.Clock, ev.Text = at.time(), at.clock, a.eventText(trimNewline(p))
@@ -152,28 +158,33 @@ func isFragmentWithoutMessage(p []byte, torn bool, m *lineInfo) bool {
 }
 
 // resolveTime returns a record's time and the length of the silence before it, or 0 if that is below Options.Silence.
+// It adds the record to the stream's piece, or to a new one if time steps back.
 func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (timestamp, time.Duration) {
 	own, wrapperTime = own.ifPlausible(), wrapperTime.ifPlausible()
-	a.inferYear(st, wrapperTime)
-	before := st.clock.silenceStart(own, wrapperTime)
+	a.inferYear(st, own, wrapperTime)
+	before, dated := st.clock.silenceStart(own, wrapperTime), st.clock.dated
+	inRun := own.clock == event.ClockStart && st.clock.inRun
+	if inRun {
+		dated = st.clock.last
+	}
 	at := st.clock.resolve(own, wrapperTime)
-	before, at = a.applyZone(before), a.applyZone(at)
-	a.undated = a.undated || own.clock < event.ClockLocal && wrapperTime.clock == event.ClockNone
+	if a.zone != nil {
+		before, dated, at = a.applyZone(st, before), a.applyZone(st, dated), a.applyZone(st, at)
+		st.clock.zoned = at
+	}
+	a.undated = a.undated || !own.hasDate() && wrapperTime.clock == event.ClockNone
 	if own.clock == event.ClockNone && wrapperTime.clock == event.ClockNone {
+		st.count(timestamp{}, a.wrapper)
 		return at, 0
 	}
-	a.gaps.record(at, before)
+	if dated.since(at) >= minStepBack && at.hasDate() && (inRun || hasAbsoluteTime(own, wrapperTime)) {
+		a.pieces.cutBefore(st, dated.time(), at.time())
+		a.inspectUntil = max(a.inspectUntil, a.source.Lines+inspectFirstLines)
+	}
+	st.count(at, a.wrapper)
+	a.times.add(at)
 	if d := at.since(before); before.clock == at.clock && d >= a.minSilence {
 		return at, d
 	}
 	return at, 0
-}
-
-// inferYear uses Options.Near to supply the year for a stream whose wrapper omits it.
-func (a *recordAssembler) inferYear(st *stream, wrapperTime timestamp) {
-	if wrapperTime.clock == event.ClockDay && st.clock.wall.clock == event.ClockNone && a.near != nil {
-		if near := a.near(a.source.Name); !near.IsZero() {
-			st.clock.wall = timestamp{sec: near.Unix(), clock: event.ClockLocal}
-		}
-	}
 }

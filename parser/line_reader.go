@@ -314,7 +314,7 @@ func (l *lineReader) deliverBlock(b *block) {
 func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]event.Mark, int) {
 	for i := range b.lines {
 		x := &b.lines[i]
-		if x.skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:]) {
+		if x.skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:x.end]) {
 			pos = x.next
 			continue
 		}
@@ -322,10 +322,10 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 			end := pos + bytes.IndexByte(b.text[pos:], '\n')
 			one := lineSpan{end: end, next: end + 1, logrusJSON: true}
 			one.at, _ = l.consumerClassifier.logrusJSONTime(b.text[pos:end])
-			if l.assembler.skipRecords(one.at, x.at, x.extraLines+1, b.text[pos:]) {
+			if l.assembler.skipRecords(one.at, x.at, x.extraLines+1, b.text[pos:x.end]) {
 				break
 			}
-			if !l.assembler.skipRecords(one.at, one.at, 1, b.text[pos:]) {
+			if !l.assembler.skipRecords(one.at, one.at, 1, b.text[pos:end]) {
 				marks = l.deliverLine(b, &one, pos, marks)
 			}
 			pos = one.next

@@ -59,7 +59,7 @@ func TestSkipRecords_SameResult(t *testing.T) {
 		text := irregularLog(seed, 4000)
 		base := Options{Filter: weak, IncludeWarnings: true, FilterMarksWarnings: true, Limits: Limits{Line: 1000}}
 		events, summary := readAll(t, iotest.OneByteReader(strings.NewReader(text)), base)
-		if len(events) < 500 || len(events) > 3900 || summary[0].Unparsed+summary[0].Blank == 0 || len(summary[0].Gaps) == 0 {
+		if len(events) < 500 || len(events) > 3900 || summary[0].Unparsed+summary[0].Blank == 0 || len(summary[0].Streams) < 2 {
 			t.Fatalf("%d events: %+v", len(events), summary[0])
 		}
 		for _, mode := range []struct{ lend, ahead bool }{{}, {lend: true}, {ahead: true}, {lend: true, ahead: true}} {

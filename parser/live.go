@@ -3,7 +3,6 @@ package parser
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -55,12 +54,14 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	default:
 		l.assembler.formatCounts[src.Format] = src.Events
 	}
-	if k := slices.IndexFunc(wrappers[:], func(w wrapperSpec) bool { return w.name == src.Wrapper }); k > 0 {
+	l.assembler.pieces.restore(src.Streams)
+	l.assembler.switchFile(l.assembler.pieces.file)
+	if k := wrapperNamed(src.Wrapper); k != wrapNone {
 		l.assembler.wrapperCounts[k] = src.Events
 	}
 	if !src.Last.IsZero() {
 		first, last := fromTime(src.First.Time), fromTime(src.Last.Time)
-		l.assembler.gaps.first, l.assembler.gaps.last, l.assembler.gaps.started = first, last, true
+		l.assembler.times = timeRange{first, last}
 		if l.assembler.zone == nil {
 			l.assembler.root.clock.last = last
 		}
@@ -174,15 +175,14 @@ func (l *LiveReader) Summary() diagnosis.Source {
 	src := l.assembler.source
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
-	src.Kinds = maps.Clone(l.assembler.programKindsByStream())
+	src.Streams = l.assembler.pieces.summarize()
 	src.Host = l.assembler.onlyStreamName()
-	src.Versions = maps.Clone(l.assembler.versions)
-	l.assembler.gaps.writeTo(&src)
+	l.assembler.times.writeTo(&src)
 	return src
 }
 
 // LastTime returns the time of the latest record, or the zero time if no record had one.
-func (l *LiveReader) LastTime() time.Time { return l.assembler.gaps.last.time() }
+func (l *LiveReader) LastTime() time.Time { return l.assembler.times.last.time() }
 
 // PendingBytes returns the length of the unterminated last line.
 func (l *LiveReader) PendingBytes() int64 { return int64(len(l.partial) + l.overflow + l.droppedNULs) }

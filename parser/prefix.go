@@ -25,6 +25,7 @@ type prefixLearner struct {
 	names      [][]byte
 	last       []byte // the previous prefix, whose time and names are in lastParsed
 	lastParsed unwrappedLine
+	serial     bool        // the names in the prefixes are not those of hosts; see hasSerialPrefixes
 	endsInKey  bool        // the previous prefix ends in a key, such as MESSAGE=
 	reportAs   wrapperKind // the wrapper that the previous prefix is reported as
 }
@@ -131,7 +132,7 @@ func trimAfterObject(p []byte) []byte {
 	return p
 }
 
-// trimClosingSuffix removes the end of a payload that closes what its prefix opened: markup, a table row or braces.
+// trimClosingSuffix removes the end of a payload that closes what its prefix opened: markup, a table row or brackets.
 func trimClosingSuffix(prefix, payload []byte) []byte {
 	prefix = bytes.TrimSpace(prefix)
 	switch {
@@ -140,6 +141,8 @@ func trimClosingSuffix(prefix, payload []byte) []byte {
 		if i := bytes.Index(payload, []byte("</")); i >= 0 {
 			return []byte(html.UnescapeString(string(payload[:i])))
 		}
+	case prefix[len(prefix)-1] == '(':
+		return bytes.TrimSuffix(trimTrailingSpace(payload), []byte(")"))
 	case prefix[0] == '|' && prefix[len(prefix)-1] == '|':
 		return bytes.TrimSuffix(trimTrailingSpace(payload), []byte(" |"))
 	case bytes.Count(prefix, []byte("{")) > bytes.Count(prefix, []byte("}")):
@@ -302,16 +305,17 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 			prefix = value[end:]
 		case isTimeOfDay(word):
 			l.names = l.names[:max(0, len(l.names)-1)] // the previous word was a month
+		case string(prefix) == "(": // a type around the record, as in the OpenTelemetry Collector's "Body: Str(…)"
 		case mayBeHostOrProcessName(word):
 			l.names = append(l.names, word)
 		}
 	}
-	if len(l.names) > maxPrefixNames {
+	if len(l.names) > maxPrefixNames || l.serial {
 		l.names = l.names[:0]
 	}
 	l.reportAs, w.ident = wrapPrefix, anonymousIdent
 	end := bytes.TrimRight(line, " ")
-	l.endsInKey = bytes.IndexAny(end, ":=") == len(end)-1
+	l.endsInKey = bytes.IndexAny(end, ":=") == len(end)-1 || bytes.HasSuffix(end, []byte("("))
 	if len(l.names) > 0 && bytes.HasPrefix(line, l.names[0]) {
 		switch rest := line[len(l.names[0]):]; {
 		case bytes.HasPrefix(rest, []byte(":")):

@@ -17,10 +17,11 @@ var programsYAML []byte
 
 // program is an entry of programs.yaml.
 type program struct {
-	Name   string
-	Kind   diagnosis.Kind
-	Places []string
-	Names  []string
+	Name    string
+	Kind    diagnosis.Kind
+	Process string
+	Places  []string
+	Names   []string
 
 	Version string // regular expression that captures the version from a message
 	version *regexp.Regexp
@@ -81,7 +82,10 @@ func (a *recordAssembler) shouldSampleForProgram(st *stream, line int) bool {
 func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
 	list, _ := loadPrograms()
 	n := a.programNumber(ev)
-	if learn && n > 0 && (st.program.number == 0 || n < st.program.number) {
+	if n > 0 && (learn || ev.Silence > 0) { // these records are parsed whatever the filter wants
+		a.noteProcess(ev, st, list[n-1].Process)
+	}
+	if (learn || ev.Silence > 0 && st.program.number == 0) && n > 0 && (st.program.number == 0 || n < st.program.number) {
 		st.program.number = n
 	}
 	if n == 0 {
@@ -141,22 +145,4 @@ func programNumberOf(place string) int {
 		}
 	}
 	return 0
-}
-
-// programKindsByStream returns the kind of program that wrote each stream of the source.
-func (a *recordAssembler) programKindsByStream() map[string]diagnosis.Kind {
-	for _, st := range a.streams {
-		a.saveProgram(st)
-	}
-	return a.kinds
-}
-
-// saveProgram records a stream's program kind and version for the source's summary.
-func (a *recordAssembler) saveProgram(st *stream) {
-	if list, _ := loadPrograms(); st.program.number > 0 {
-		a.kinds[st.name] = list[st.program.number-1].Kind
-	}
-	if st.program.version != "" {
-		a.versions[st.name] = st.program.version
-	}
 }

@@ -33,8 +33,8 @@ func TestProgram_IdentifiedFromSourceLocation(t *testing.T) {
 			for _, e := range events {
 				programs = append(programs, e.Program)
 			}
-			if got := strings.Join(programs, " "); got != c.programs || src.Kinds[""] != c.kind {
-				t.Errorf("lines of %q in a log of %q, want %q and %q", got, src.Kinds[""], c.programs, c.kind)
+			if got := strings.Join(programs, " "); got != c.programs || src.Streams[0].Kind != c.kind {
+				t.Errorf("lines of %q in a log of %q, want %q and %q", got, src.Streams[0].Kind, c.programs, c.kind)
 			}
 		})
 	}
@@ -47,8 +47,8 @@ func TestProgram_IdentifiedDespiteFilter(t *testing.T) {
 		fmt.Fprintf(&b, "Nov 22 19:22:42 host%d ziti[7]: [   0.402]    INFO ziti/router.run: m\n", i)
 	}
 	events, src := readText(t, b.String(), Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }})
-	if len(events) > 0 || len(src.Kinds) != 2*maxStreams || src.Kinds["host0"] != diagnosis.Router {
-		t.Errorf("%d events, and %d hosts have a program, the first %q", len(events), len(src.Kinds), src.Kinds["host0"])
+	if len(events) > 0 || len(src.Streams) != 2*maxStreams || src.Streams[0].Kind != diagnosis.Router {
+		t.Errorf("%d events, and %d hosts have a program, the first %q", len(events), len(src.Streams), src.Streams[0].Kind)
 	}
 }
 
@@ -57,9 +57,9 @@ func TestProgram_VersionFromLastStartup(t *testing.T) {
 	client := func(version string) string {
 		return "(7)[        0.000]    INFO ziti-sdk:u.c:1 f() starting at (2026-11-22T19:32:09.476)\n(7)[        0.001]    INFO tunnel-sdk:t.c:1 f() Ziti Tunneler SDK (" + version + ")\n"
 	}
-	text := client("v1.18.5") + strings.Repeat("(7)[        9.001]    INFO tunnel-sdk:t.c:1 f() m\n", 2000) + client("v1.18.7")
+	text := client("v1.18.5") + strings.Repeat("(7)[        1.001]    INFO tunnel-sdk:t.c:1 f() m\n", 2000) + client("v1.18.7")
 	_, src := readText(t, text, Options{Filter: func(string, []byte, []event.Mark) []event.Mark { return nil }})
-	if got := src.Versions[""]; got != "1.18.7" {
+	if got := src.Streams[0].Version; got != "1.18.7" {
 		t.Errorf("version %q", got)
 	}
 }

@@ -6,14 +6,15 @@
 #
 #   name     identifies the program in rules
 #   kind     what reports call it
+#   process  its executable, by the name of its systemd unit; lines of different ones come from different nodes
 #   places   path elements that identify its source code
 #   version  captures its version from a message; Go programs log theirs in a field instead
 #   names    words by which systemd, the kernel or Docker refer to it
-- {name: controller,  kind: controller, places: [controller, raft]}
-- {name: router,      kind: router,     places: [router]}
-- {name: tunnel,      kind: tunneler,   places: [tunnel]}
-- {name: edge-tunnel, kind: tunneler,   places: [ziti-edge-tunnel, tunnel-sdk, tunnel-cbs, ziti_tunnel_cbs, ZitiUpdateService, ZitiDesktopEdge], version: 'Ziti Tunneler SDK \(v?([\w.-]+)'}
+- {name: controller,  kind: controller, process: ziti-controller, places: [controller, raft, run_controller]}
+- {name: router,      kind: router,     process: ziti-router, places: [router, run_router]}
+- {name: tunnel,      kind: tunneler,   process: ziti-router, places: [tunnel]} # a router embeds it
+- {name: edge-tunnel, kind: tunneler,   process: ziti-edge-tunnel, places: [ziti-edge-tunnel, tunnel-sdk, tunnel-cbs, ziti_tunnel_cbs, ZitiUpdateService, ZitiDesktopEdge], version: 'Ziti Tunneler SDK \(v?([\w.-]+)'}
 - {name: zrok,        kind: client,     places: [zrok, zrok2]}
 - {name: sdk,         kind: client,     places: [sdk-golang]}
-- {name: sdk-c,       kind: client,     places: [ziti-sdk, ziti-sdk-c, ziti-sdk-c-src, ziti_ctrl, tlsuv, uv-mbed-src], version: 'Ziti C SDK version v?([1-9][\w.-]+) @'} # 1.0 and later; also used as a tunneler's version
+- {name: sdk-c,       kind: client,     process: ziti-edge-tunnel, places: [ziti-sdk, ziti-sdk-c, ziti-sdk-c-src, ziti_ctrl, tlsuv, uv-mbed-src], version: 'Ziti C SDK version v?([1-9][\w.-]+) @'} # 1.0 and later; also used as a tunneler's version
 - {name: cli,         kind: unknown,    places: [cmd], names: [ziti, zrok]}

@@ -6,8 +6,8 @@ import (
 	"zlog/internal/event"
 )
 
-// propertyBlock tracks the "key: value" lines that precede a record in the output of journalctl -o verbose and of
-// Windows tools. They count as part of the record.
+// propertyBlock tracks the "key: value" lines that precede a record in the output of journalctl -o verbose, of
+// Windows tools and of the OpenTelemetry Collector. They count as part of the record.
 //
 //	_HOSTNAME=ctrl1                 Computer     : ctrl1
 //	MESSAGE={"file":…}              Message      : [71611.203] WARNING …
@@ -20,12 +20,15 @@ type propertyBlock struct {
 // add extends the block with a line that is not a record, or resets the block if the line is not a property.
 func (b *propertyBlock) add(p []byte) {
 	i := bytes.IndexAny(p[:min(len(p), 64)], ":=")
-	key := bytes.TrimSpace(p[:max(0, i)])
+	key := bytes.TrimLeft(bytes.TrimSpace(p[:max(0, i)]), "-> ")
 	if len(key) == 0 || bytes.Count(key, []byte(" ")) > 2 {
 		b.lines, b.awaitsValue = 0, false
 		return
 	}
 	value := bytes.TrimSpace(p[i+1:])
+	if text, typed := bytes.CutPrefix(value, []byte("Str(")); typed {
+		value = bytes.TrimSuffix(text, []byte(")"))
+	}
 	b.lines++
 	b.awaitsValue = len(value) == 0
 	name := string(key)

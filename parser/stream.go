@@ -21,10 +21,10 @@ const (
 
 // stream is the parsing state for one host, container or pod within a source.
 type stream struct {
-	name     string
-	lastUsed int // number of the stream's most recent line
-	clock    streamClock
-	program  programInfo
+	*piece                            // the one that is being read
+	name      string                  // the host, container or pod
+	lastUsed  int                     // number of the stream's most recent line
+	processes map[string]*hostProcess // by name and process ID
 
 	held          bool // a record is waiting for continuation lines
 	emitted       bool // the held record was already emitted; further lines are only counted
@@ -145,7 +145,7 @@ func (st *stream) bufferedBytes() int {
 // fillEvent parses the held record into ev. If reuseBuffers is set, ev's strings point into the stream's buffer.
 func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	*ev = event.Event{
-		Source: source, Line: st.line, Lines: st.lines, Stream: st.name, Time: st.at.time(), Clock: st.at.clock,
+		Source: source, Line: st.line, Lines: st.lines, Stream: st.id, Time: st.at.time(), Clock: st.at.clock,
 		Fields: ev.Fields[:0], Cut: st.cutBytes, Silence: st.silence, Marks: st.marks, Marked: st.marksComplete,
 		Untimed: st.untimed,
 	}

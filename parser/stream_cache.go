@@ -3,27 +3,35 @@ package parser
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
-// streamFor returns the stream with the given name, creating it if necessary.
+// streamFor returns the stream of a host, container or pod, creating it if necessary.
 func (a *recordAssembler) streamFor(name []byte) *stream {
-	if r := a.lastStream; r != nil && r.name == string(name) {
-		r.lastUsed = a.source.Lines
-		return r
+	if r := a.lastStream; r == nil || r.name != string(name) {
+		a.lastStream = a.openStream(unsafeString(name), "")
 	}
-	st := a.streams[string(name)]
+	a.lastStream.lastUsed = a.source.Lines
+	return a.lastStream
+}
+
+// openStream returns the stream of a writer in the current file, creating it if necessary.
+func (a *recordAssembler) openStream(host, process string) *stream {
+	key := pieceKey{a.pieces.file, host, process}
+	st := a.streams[key]
 	if st == nil {
 		if len(a.streams) >= maxStreams {
 			a.evictOldest(nil)
 		}
-		st = &stream{name: string(name)}
-		if a.root != nil {
-			st.clock.wall = a.root.clock.wall
+		key.host = strings.Clone(host)
+		st = &stream{name: key.host, piece: a.pieces.current[key]}
+		if st.piece == nil {
+			st.piece = a.pieces.start(key)
+			st.process = process
 		}
-		a.streams[st.name] = st
+		a.streams[key] = st
 	}
 	st.lastUsed = a.source.Lines
-	a.lastStream = st
 	return st
 }
 
@@ -51,7 +59,7 @@ func (a *recordAssembler) evictOldest(keep *stream) *stream {
 	var old *stream
 	for _, s := range a.streams {
 		if s != a.root && s != keep &&
-			(old == nil || s.lastUsed < old.lastUsed || s.lastUsed == old.lastUsed && s.name < old.name) {
+			(old == nil || s.lastUsed < old.lastUsed || s.lastUsed == old.lastUsed && s.id < old.id) {
 			old = s
 		}
 	}
@@ -60,8 +68,7 @@ func (a *recordAssembler) evictOldest(keep *stream) *stream {
 	}
 	a.completeAllPartials(old)
 	a.flush(old)
-	a.saveProgram(old)
-	delete(a.streams, old.name)
+	delete(a.streams, old.key)
 	if a.lastStream == old {
 		a.lastStream = nil
 	}
@@ -84,7 +91,7 @@ func (a *recordAssembler) sortedStreams() []*stream {
 		all = append(all, st)
 	}
 	slices.SortFunc(all, func(x, y *stream) int {
-		return cmp.Or(cmp.Compare(x.line, y.line), cmp.Compare(x.name, y.name))
+		return cmp.Or(cmp.Compare(x.line, y.line), cmp.Compare(x.id, y.id))
 	})
 	return all
 }

@@ -25,6 +25,8 @@ func fromTime(t time.Time) timestamp {
 	return timestamp{sec: t.Unix(), nsec: int32(t.Nanosecond()), clock: event.ClockLocal}
 }
 
+func (t timestamp) hasDate() bool { return t.clock >= event.ClockLocal }
+
 // ifPlausible returns t, or no time if no clock shows such a date, as with Go's zero time in the year 1. Any two
 // plausible times differ by less than the largest time.Duration.
 func (t timestamp) ifPlausible() timestamp {

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"strconv"
 	"time"
@@ -14,11 +15,15 @@ import (
 // are emitted only if they mention an OpenZiti program.
 const maxUnstructuredLines = 10_000
 
+// maxGaps limits the notices of lost lines that are kept per source.
+const maxGaps = 100
+
 // addUnstructured counts a line that is not a record, and emits it if it may concern an OpenZiti program. Such lines
 // come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
 // filter.
 func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, m *lineInfo) {
 	a.learnYearFromSystemctl(p)
+	st.wrapper = cmp.Or(st.wrapper, a.wrapper)
 	relevant := a.mentionsKnownProgram(p)
 	program := ""
 	if m.clusterEvent {
@@ -52,20 +57,21 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if n > 0 && n < len(p) && p[n] == ' ' && wrapperTime.clock == event.ClockNone { // docker logs -t
 		wrapperTime, p = own, bytes.TrimLeft(p[n:], " ")
 	}
-	a.inferYear(st, wrapperTime)
+	a.inferYear(st, timestamp{}, wrapperTime)
 	at := st.clock.inRecordZone(wrapperTime)
 	if at.clock == event.ClockNone {
 		at = st.clock.last
 	}
-	if at = a.applyZone(at); relevant && a.gaps.started {
-		a.gaps.extend(at) // the log goes on after the process has exited
+	if at = a.applyZone(st, at); relevant {
+		st.times.extend(at)
+		a.times.extend(at) // the log goes on after the process has exited
 	}
 	text := a.eventText(p)
 	a.ev = event.Event{
 		Source: a.source.Name,
 		Line:   m.line,
 		Lines:  m.lines,
-		Stream: st.name,
+		Stream: st.id,
 		Time:   at.time(),
 		Clock:  at.clock,
 		Msg:    text,
@@ -106,8 +112,8 @@ func (a *recordAssembler) mentionsKnownProgram(p []byte) bool {
 	if mentionsZiti(p) {
 		return true
 	}
-	for name, st := range a.streams {
-		if len(name) > 3 && st.program.records > 0 && bytes.Contains(p, []byte(name)) {
+	for _, st := range a.streams {
+		if name := st.name; len(name) > 3 && st.program.records > 0 && bytes.Contains(p, []byte(name)) {
 			return true
 		}
 	}
@@ -125,7 +131,7 @@ func (a *recordAssembler) recordJournaldSuppression(st *stream, p []byte, wrappe
 	if !ok || !found || err != nil || len(a.source.Gaps) >= maxGaps {
 		return
 	}
-	from, to := a.applyZone(st.clock.last), a.applyZone(st.clock.inRecordZone(wrapperTime))
+	from, to := a.applyZone(st, st.clock.last), a.applyZone(st, st.clock.inRecordZone(wrapperTime))
 	a.recordLoss(from.time(), to.time(), fmt.Sprintf(
 		"journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, unit))
 }

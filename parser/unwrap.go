@@ -24,6 +24,8 @@ const (
 	wrapTimestamp
 	wrapDockerEvent // see container_events.go
 	wrapKubernetesEvent
+	wrapTAI64N // see shipper_output.go
+	wrapFluentBit
 	wrapPrefix // any other prefix; see prefix.go
 	wrapQuoted // see envelope.go
 	wrapStern  // wrapStern and wrapNamed are names for particular forms of wrapPrefix
@@ -61,6 +63,8 @@ func init() {
 		wrapTimestamp:       {"kubectl", (*unwrapper).unwrapTimestamp},
 		wrapDockerEvent:     {"docker-events", (*unwrapper).unwrapDockerEvent},
 		wrapKubernetesEvent: {WrapperKubernetesEvents, (*unwrapper).unwrapKubernetesEvent},
+		wrapTAI64N:          {"tai64n", (*unwrapper).unwrapTAI64N},
+		wrapFluentBit:       {"fluent-bit", (*unwrapper).unwrapFluentBit},
 		wrapPrefix:          {"prefix", (*unwrapper).unwrapPrefix},
 		wrapQuoted:          {"quoted", (*unwrapper).unwrapQuoted},
 		wrapStern:           {name: "stern"},

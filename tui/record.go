@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
 
@@ -99,8 +100,8 @@ func (m *Model) recordDetailLines(e *event.Event, w int) []string {
 	if e.Lines > 1 {
 		where += fmt.Sprintf(" (%d lines)", e.Lines)
 	}
-	if e.Stream != "" {
-		where += ", stream " + sanitize(e.Stream)
+	if host := diagnosis.StreamHost(e.Stream); host != "" {
+		where += ", stream " + sanitize(host)
 	}
 	s.addParagraph("Line", where, m.styles.dim.Render)
 	if e.Cut > 0 {

@@ -7,13 +7,16 @@
 package analysis
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
 	"zlog/internal/evidence"
+	"zlog/internal/fileio"
 	"zlog/internal/panics"
 	"zlog/parser"
 	"zlog/rules"
@@ -35,13 +38,11 @@ type Analyzer struct {
 	Accepted     *diagnosis.Accepted // findings accepted by .zlogignore and --baseline; may be nil
 	NoIgnore     bool                // show the findings that files in the working directory hide
 	Service      string              // the service that the user asks about, if any
-	ClipDials    bool                // count only the dials after Since, if that is an absolute time
+	ClipDials    bool                // count only the dials after Since
 
 	Progress func(name string, bytes int64) // may be called concurrently
 	IsCopy   func(name string) bool         // reports whether zlog wrote the file; may be nil
 	Store    *StoreHooks                    // set if the sources come from a log store
-
-	overlaps *overlappingSources // sources that share lines; set during the second pass
 }
 
 // StoreHooks let a log store add what it knows about the sources that it supplied.
@@ -65,9 +66,8 @@ type Outcome struct {
 	commands map[string][]parser.Command // by source
 }
 
-// Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened. If some
-// sources turn out to share lines, all are read a second time so that those lines count only once. A panic is
-// returned as an error.
+// Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened.
+// A panic is returned as an error.
 func (a *Analyzer) Analyze(
 	ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source,
 ) (out *Outcome, err error) {
@@ -81,21 +81,27 @@ func (a *Analyzer) Analyze(
 func (a *Analyzer) analyze(
 	ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source,
 ) (*Outcome, error) {
-	r := a.NewSession()
-	r.Options.Near = yearReference(ctx, sources, a.Limits)
-	var rec smallInputRecorder
-	all := slices.Concat(unusable, r.readAll(ctx, sources, &rec))
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-	if a.overlaps == nil && a.Store == nil {
-		if a.overlaps = a.findOverlaps(all); a.overlaps != nil {
-			defer func() { a.overlaps = nil }()
-			if len(a.overlaps.bySource) > 0 && rewindAll(sources) {
-				return a.analyze(ctx, sources, unusable)
-			}
+	for _, s := range sources {
+		if s.IsPipe() {
+			recording := &fileio.Recording{}
+			defer recording.Discard()
+			s.RecordTo(recording)
 		}
 	}
-	r.ApplyTimeWindow()
-	return r.retryAsPastedText(&rec, all, r.Diagnose(slices.Clone(all), false)), nil
+	p, err := a.read(ctx, sources)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Concat(unusable, p.sources)
+	return p.retryAsPastedText(&p.recorder, all, p.Diagnose(slices.Clone(all), false)), nil
+}
+
+// LatestStart returns the latest time at which logs that show no year can have begun: now, unless the time range has
+// an earlier year.
+func (a *Analyzer) LatestStart(now time.Time) time.Time {
+	r := a.absoluteRange()
+	if asked := cmp.Or(r.to, r.from); !asked.IsZero() && asked.AddDate(0, 6, 0).Before(now) {
+		return asked.AddDate(0, 6, 0)
+	}
+	return now
 }

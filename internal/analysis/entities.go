@@ -9,30 +9,18 @@ import (
 	"zlog/rules"
 )
 
-var entityKinds = map[diagnosis.Kind]inventory.Kind{
-	diagnosis.Controller: inventory.Controller, diagnosis.Router: inventory.Router,
-	diagnosis.Tunneler: inventory.Tunneler, diagnosis.Client: inventory.Tunneler,
-}
-
 // Entities returns the nodes and services that the analysis came across, with those that are involved in a problem
 // first.
 func (o *Outcome) Entities() []diagnosis.Entity {
-	inv := inventory.New()
-	for _, n := range o.Result.Nodes {
-		inv.AddNode(entityKinds[n.Kind], n.Name, n.ID)
-	}
-	logged := inv.Nodes().Names()
-	var known, cited []rules.Reference
-	if o.Network != nil {
-		o.Network.FillInventory(inv, func(node string) bool { return slices.Contains(logged, node) })
-		known = o.Network.References()
-	}
+	inv := o.History.Inventory
+	known := inv.Pairs()
+	var cited []rules.Reference
 	var involved []*inventory.Entity
 	for i := range o.Result.Diagnoses {
 		if d := &o.Result.Diagnoses[i]; d.Alarming() {
 			cited = append(cited, o.referencesOf(d)...)
 			for _, name := range d.Nodes {
-				if slices.Contains(logged, name) {
+				if inv.NodeName(name) == name {
 					involved = append(involved, inv.Node(name))
 				}
 			}

@@ -9,18 +9,19 @@ import (
 
 	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
 	"zlog/rules"
 )
 
 // A filter removes from a result what the user did not ask about or has accepted.
 type filter struct {
 	*Analyzer
-	aliases      map[string]string // maps alternative node names to the names used in the result
+	inventory    *inventory.Inventory
 	since, until time.Time
 }
 
-func (a *Analyzer) newFilter(aliases map[string]string, since, until time.Time) *filter {
-	return &filter{a, aliases, since, until}
+func (a *Analyzer) newFilter(inv *inventory.Inventory, since, until time.Time) *filter {
+	return &filter{a, inv, since, until}
 }
 
 // selects reports whether a finding passes --only, --skip and --node.
@@ -28,7 +29,7 @@ func (f *filter) selects(d *diagnosis.Diagnosis) bool {
 	wanted := slices.ContainsFunc(d.IDLists(f.Rules.AllIDs), func(ids []string) bool {
 		return (len(f.Only) == 0 || matchesAny(f.Only, ids)) && !matchesAny(f.Skip, ids)
 	})
-	return wanted && (f.Node == "" || concerns(d, cmp.Or(f.aliases[f.Node], f.Node)))
+	return wanted && (f.Node == "" || concerns(d, cmp.Or(f.inventory.NodeName(f.Node), f.Node)))
 }
 
 // concerns reports whether a node logged d, is at fault in its incident or is affected by it.
@@ -70,7 +71,7 @@ func (f *filter) apply(r *diagnosis.Result) {
 	q.LeftOut, r.Diagnoses = len(r.Diagnoses)-len(kept), kept
 	r.Hidden.Files = []string{}
 	if f.Accepted != nil {
-		if f.Accepted.WithAliases(f.aliases).Hide(r); r.Hidden.Diagnoses > 0 {
+		if f.Accepted.WithAliases(f.inventory.NodeName).Hide(r); r.Hidden.Diagnoses > 0 {
 			rank.Findings(r.Diagnoses)
 		}
 	}

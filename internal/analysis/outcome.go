@@ -14,6 +14,7 @@ import (
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
 func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := sess.analyzer, sess.buildHistory()
+	history.Plan.Annotate(all)
 	noteApproximateSources(all, sess.History.ApproximateSources())
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
@@ -32,7 +33,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	views.Go(func() {
 		res.Wanted, missingLogs = history.WantedInputs(), history.MissingLogLimitations()
 	})
-	filter := a.newFilter(history.Aliases(), sess.from, sess.to)
+	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
@@ -91,7 +92,8 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 		stored = a.Store.Limits(res.Sources)
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
-		sess.collectionFailures(), stored, a.overlaps.possibleOverlapCaveats(), droppedLineCaveats(res.Sources),
+		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.InputCaveats(),
+		droppedLineCaveats(res.Sources),
 		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
 	sess.reportSkipped(out)
 }

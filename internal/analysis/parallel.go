@@ -10,6 +10,7 @@ import (
 	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/internal/panics"
+	"zlog/internal/streams"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -33,6 +34,7 @@ type readJob struct {
 	stats    []diagnosis.Source
 	evidence []parser.EvidenceFile
 	commands map[string][]parser.Command
+	edges    streams.Edges
 	recorder smallInputRecorder
 }
 
@@ -101,10 +103,6 @@ func (sess *Session) readAll(
 
 // read parses and matches the source of j.
 func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
-	if known, ok := r.analyzer.overlaps.duplicateStats(j.source.Name); ok {
-		j.stats = []diagnosis.Source{known}
-		return
-	}
 	for parent := r; parent != nil; parent = parent.trusted {
 		j.forks = append(j.forks, w.fork(parent, j))
 	}
@@ -118,6 +116,7 @@ func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
 	}
 	j.stats = j.source.Read(ctx, options, func(e *event.Event) {
 		j.recorder.add(e)
+		j.edges.Add(e)
 		for _, f := range j.forks {
 			f.AddEvent(e)
 		}
@@ -130,7 +129,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 		w.matchers[set] = set.Matcher()
 	}
 	f := &sessionFork{parent: parent, Session: Session{
-		analyzer: parent.analyzer, from: parent.from, to: parent.to, network: dial.New(),
+		analyzer: parent.analyzer, settled: parent.settled, network: dial.New(),
 		History: parent.History.Fork(j.matchCount, j.share, &w.keeper),
 		unknown: rules.NewUnknowns(), warnings: map[string]int{},
 	}}
@@ -140,9 +139,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 
 // merge adds the results of a finished job to sess.
 func (sess *Session) merge(j *readJob) {
-	if j.forks == nil { // a copy of another source, which was not read again
-		return
-	}
+	sess.edges.Merge(&j.edges)
 	for _, f := range j.forks {
 		f.parent.network.Merge(f.network)
 		f.parent.History.Merge(f.History)
@@ -161,9 +158,9 @@ func (sess *Session) merge(j *readJob) {
 		if sess.analyzer.Store != nil {
 			sess.analyzer.Store.AnnotateSource(stats)
 		}
-		sess.analyzer.overlaps.annotate(stats)
-		if !sess.analyzer.overlaps.isDuplicate(stats.Name) {
-			sess.History.AddSource(*stats)
+		if isCopy := sess.analyzer.IsCopy; isCopy != nil {
+			stats.Copy = stats.Copy || isCopy(stats.Name)
 		}
+		sess.History.AddSource(*stats)
 	}
 }

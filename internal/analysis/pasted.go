@@ -67,7 +67,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 	if loose == 0 || found && records > 0 && len(joined) == 0 {
 		return strict
 	}
-	again, matcher := sess.analyzer.NewSession(), sess.analyzer.Rules.Matcher()
+	again, matcher := sess.analyzer.newSession(sess.settled), sess.analyzer.Rules.Matcher()
 	pasted := map[event.Position]bool{}
 	for to := again; to != nil; to = to.trusted {
 		to.evidence, to.evidenceSources, to.pasted = sess.evidence, sess.evidenceSources, pasted
@@ -101,7 +101,6 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 			again.History.AddSource(*s)
 		}
 	}
-	again.ApplyTimeWindow()
 	if lenient := again.Diagnose(sources, false); !found || lenient.Result.Verdict == diagnosis.Problem {
 		return lenient
 	}

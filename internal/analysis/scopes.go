@@ -58,9 +58,9 @@ func (sess *Session) newScope(
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
-			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.ResolveName,
+			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.Inventory.ControllerName,
 		}),
-		History: h, Sources: sources, Dials: sess.network, Since: sess.from,
+		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
 		Excerpt: sess.detectExcerpt(sources), WarningsOnly: sess.hasOnlyWarnings(sources), Pasted: sess.pasted,
 		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
 	}

@@ -3,7 +3,6 @@ package analysis
 import (
 	"runtime"
 	"slices"
-	"time"
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
@@ -11,6 +10,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
 	"zlog/internal/evidence"
+	"zlog/internal/streams"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -27,7 +27,8 @@ type Session struct {
 	AddEvent func(*event.Event) // matches an event against the rules and records the matches
 
 	analyzer *Analyzer
-	from, to time.Time // Since and Until, once resolved; zero means unbounded
+	settled
+	edges    streams.Edges
 	unknown  *rules.Unknowns
 	network  *dial.Network
 	warnings map[string]int // number of warning, error and crash records, by source
@@ -43,14 +44,16 @@ type Session struct {
 }
 
 // NewSession starts an analysis that the caller feeds with events.
-func (a *Analyzer) NewSession() *Session {
-	r := a.newSingleSession()
+func (a *Analyzer) NewSession() *Session { return a.newSession(a.absoluteRange()) }
+
+func (a *Analyzer) newSession(s settled) *Session {
+	r := a.newSingleSession(s)
 	if a.TrustedRules == nil {
 		return r
 	}
 	other := *a
 	other.Rules, other.TrustedRules = a.TrustedRules, nil
-	r.trusted = other.newSingleSession()
+	r.trusted = other.newSingleSession(s)
 	r.trusted.commands = r.commands
 	// prefilter marks are valid for only one rule set
 	r.Options.Filter, r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = nil, false, false
@@ -66,7 +69,7 @@ func (a *Analyzer) NewSession() *Session {
 	return r
 }
 
-func (a *Analyzer) newSingleSession() *Session {
+func (a *Analyzer) newSingleSession(s settled) *Session {
 	r := &Session{
 		analyzer: a,
 		History:  cluster.NewBuilder(),
@@ -87,13 +90,7 @@ func (a *Analyzer) newSingleSession() *Session {
 		r.Options.Filter = a.Rules.Prefilter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
 		r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = true, true
 	}
-	if a.Since.IsAbsolute() {
-		r.from = a.Since.at
-	}
-	if a.Until.IsAbsolute() {
-		r.to = a.Until.at
-	}
-	r.History.SetTimeRange(r.from, r.to)
+	r.settle(s)
 	r.History.SetSignatureTraits(a.Rules)
 	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
 	return r
@@ -101,18 +98,18 @@ func (a *Analyzer) newSingleSession() *Session {
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
 func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) {
-	set, from, to, repeats := sess.analyzer.Rules, sess.from, sess.to, sess.analyzer.overlaps
+	set := sess.analyzer.Rules
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			sess.warnings[e.Source]++
 		}
-		if !to.IsZero() && e.Time.After(to) || repeats.isDuplicateEvent(e) || isProse(e) {
+		if !sess.to.IsZero() && sess.commonTime(e).After(sess.to) || sess.overlaps.IsRepeat(e) || isProse(e) {
 			return
 		}
 		explained := false
 		for _, m := range matcher.Match(e) {
 			if dial.IsDialMatch(m) {
-				if !sess.analyzer.ClipDials || e.Time.IsZero() || !e.Time.Before(from) {
+				if !sess.analyzer.ClipDials || e.Time.IsZero() || !sess.commonTime(e).Before(sess.from) {
 					sess.network.Add(m)
 				}
 				continue
@@ -126,17 +123,6 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			sess.unknown.Add(e)
 		}
 	}
-}
-
-// ApplyTimeWindow resolves Since and Until, which may be relative to the end of the logs, and drops the matches after
-// Until. Those before Since stay, because an incident that began earlier may still be ongoing.
-func (sess *Session) ApplyTimeWindow() {
-	if a := sess.analyzer; !a.Since.IsAbsolute() || !a.Until.IsAbsolute() {
-		begin, end := sess.History.Span()
-		sess.from, sess.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
-	}
-	sess.History.SetTimeRange(sess.from, sess.to)
-	sess.unknown.DropAfter(sess.to)
 }
 
 // In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches
@@ -164,7 +150,6 @@ func (sess *Session) Diagnose(all []diagnosis.Source, growing bool) *Outcome {
 		return o
 	}
 	sess.trusted.History.SetSources(all, growing)
-	sess.trusted.ApplyTimeWindow()
 	without := sess.trusted.buildOutcome(all)
 	before := len(o.Result.Hidden.Findings)
 	o.Result.RecordSuppressed(LocalRulesFile, without.Result)

@@ -23,6 +23,10 @@ func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
 		events = append(events, o.precedingChanges(d, events)...)
 		events = append(events, o.incidentEvents(d)...)
 	}
+	since, until := o.Result.Filters.Since, o.Result.Filters.Until
+	events = slices.DeleteFunc(events, func(m diagnosis.Moment) bool {
+		return !m.Time.IsZero() && m.Time.Before(since.Time) || !until.IsZero() && m.Time.After(until.Time)
+	})
 	if node != "" {
 		events = slices.DeleteFunc(events,
 			func(m diagnosis.Moment) bool { return !slices.Contains(strings.Split(m.Node, ", "), node) })
@@ -125,7 +129,7 @@ func (o *Outcome) hostsOf(services []string, entities []diagnosis.Entity) []stri
 		}
 	}
 	for _, n := range o.Result.Nodes {
-		if entityKinds[n.Kind] == inventory.Tunneler && slices.Contains(providers, n.Name) {
+		if inventory.KindOf(n.Kind) == inventory.Tunneler && slices.Contains(providers, n.Name) {
 			hosts = append(hosts, n.Name)
 		}
 	}

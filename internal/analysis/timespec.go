@@ -14,6 +14,7 @@ type TimeSpec struct {
 	at          time.Time     // an absolute time, or a time of day on the zero date
 	before      time.Duration // duration before the end of the logs
 	isTimeOfDay bool          // at is a time of day
+	isYearless  bool          // at is a date in the year 0
 	day         int           // 1 for "today", 2 for "yesterday", 0 otherwise
 }
 
@@ -24,14 +25,27 @@ var namedTimes = map[string]TimeSpec{"now": {before: time.Nanosecond}, "today": 
 var timeLayouts = []string{
 	time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00",
 	"2006-01-02 15:04:05 MST", "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02",
+	"2006-01-02T15:04:05Z0700", "2 Jan 2006 15:04:05", "2 Jan 2006 15:04", "2 Jan 2006",
 }
+
+// yearlessLayouts are the dates in zlog's answers and in journalctl's output.
+var yearlessLayouts = []string{"2 Jan 15:04:05", "2 Jan 15:04", "2 Jan", "Jan _2 15:04:05", "Jan _2 15:04"}
 
 // ParseTimeSpec parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
 // a duration before the end of the logs. It also accepts journalctl's forms: "yesterday", "2 hours ago", "-2h" and
-// "@1763840000".
+// "@1763840000", and every time that zlog prints, such as "13 Jun 13:45", "≥09:12:40" and the uptime "+2m5s".
 func ParseTimeSpec(s string) (TimeSpec, error) {
 	if s == "" {
 		return TimeSpec{}, nil
+	}
+	s = strings.TrimSuffix(strings.TrimPrefix(s, "≥"), " UTC")
+	if uptime, err := time.ParseDuration(s); err == nil && s[0] == '+' {
+		return At(time.Unix(0, 0).UTC().Add(uptime)), nil
+	}
+	for _, layout := range yearlessLayouts {
+		if t, err := time.Parse(layout, s); err == nil {
+			return TimeSpec{at: t, isYearless: true}, nil
+		}
 	}
 	if w, ok := namedTimes[s]; ok {
 		return w, nil
@@ -108,7 +122,9 @@ func ParseTime(s string) (time.Time, error) {
 }
 
 // IsAbsolute reports whether the time can be resolved without reading the logs.
-func (s TimeSpec) IsAbsolute() bool { return s.before == 0 && !s.isTimeOfDay && s.day == 0 }
+func (s TimeSpec) IsAbsolute() bool {
+	return s.before == 0 && !s.isTimeOfDay && !s.isYearless && s.day == 0
+}
 
 // Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
 // within the logs or, if there is none, to the day on which they end.
@@ -119,6 +135,12 @@ func (s TimeSpec) Resolve(begin, end time.Time) time.Time {
 	case s.day > 0:
 		y, m, d := end.UTC().Date()
 		return time.Date(y, m, d-s.day+1, 0, 0, 0, 0, time.UTC)
+	case s.isYearless: // within the logs, or else as close to their end as possible
+		at := s.at.AddDate(end.Year()+1, 0, 0)
+		for at.After(end.AddDate(0, 6, 0)) || at.After(end) && !at.AddDate(-1, 0, 0).Before(begin) {
+			at = s.at.AddDate(at.Year()-1, 0, 0)
+		}
+		return at
 	case !s.isTimeOfDay:
 		return s.at
 	}

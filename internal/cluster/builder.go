@@ -19,6 +19,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/streams"
 )
 
 // Builder collects the matches of one analysis. The zero value is not usable; see NewBuilder.
@@ -39,6 +40,7 @@ type Builder struct {
 	seq          int
 
 	from, to time.Time // set by SetTimeRange
+	offsets  map[streams.Key]time.Duration
 }
 
 // appliedCounts holds the number of applied Raft entries kept for each source.
@@ -67,8 +69,7 @@ func (b *Builder) addAppliedCount(source string, n int) {
 // stream holds the matches that one process wrote to one source, in log order.
 type stream struct {
 	key          streamKey
-	cachedSource string // the source name for which cachedStem was computed
-	cachedStem   string
+	pieces       []*streams.Piece // its own and those that resume it; set by Build
 	matches      []*event.Match
 	applied      []appliedEntry
 	failed       map[uint64]bool       // Raft indexes that failed to apply
@@ -326,86 +327,19 @@ func parseUint(s string) uint64 {
 	return n
 }
 
-// Span returns the times of the earliest and latest lines among the matches and sources added so far.
-func (b *Builder) Span() (begin, end time.Time) {
-	widen := func(first, last time.Time) {
-		if begin.IsZero() || !first.IsZero() && first.Before(begin) {
-			begin = first
-		}
-		end = event.Later(end, last)
-	}
-	for _, s := range b.order {
-		widen(s.first, s.last)
-	}
-	for _, s := range b.sources {
-		widen(s.First.Time, s.Last.Time)
-	}
-	return begin, end
+// SetTimeRange makes the timeline start at from, and records that no matches after to are added. Earlier matches are,
+// because they determine the state at that time. A zero time means no bound. offsets holds the clock offsets by which
+// the caller has applied the range.
+func (b *Builder) SetTimeRange(from, to time.Time, offsets map[streams.Key]time.Duration) {
+	b.from, b.to, b.offsets = from, to, offsets
 }
 
-// addUnmatchedStreams adds an empty stream for each of several logs in which nothing matched, so that its writer still
-// counts as a node.
-func (b *Builder) addUnmatchedStreams() {
-	matched := map[string]bool{}
-	for _, s := range b.order {
-		matched[s.key.source] = true
+// endOf returns the end of the time range on the clock of a stream, or the zero time.
+func (b *Builder) endOf(key streamKey) time.Time {
+	if b.to.IsZero() {
+		return b.to
 	}
-	for _, src := range b.sources {
-		if matched[src.Name] || len(src.Kinds) != 1 || len(b.sources) < 2 {
-			continue
-		}
-		for name := range src.Kinds {
-			s := b.stream(src.Name, name)
-			s.first, s.last = src.First.Time, src.Last.Time
-			if b.isAfterRange(s.last) {
-				s.first, s.last = minTime(s.first, b.to), b.to
-			}
-		}
-	}
-}
-
-// extendStreamsToSources marks supervisor streams, and widens the time range of each stream that is alone in its source
-// to that of the source. A log usually extends beyond its first and last matches.
-func (b *Builder) extendStreamsToSources() {
-	supervisor := map[string]bool{}
-	for _, src := range b.sources {
-		supervisor[src.Name] = src.Events == 0
-	}
-	only := map[string]*stream{}
-	for _, s := range b.order {
-		s.supervisor = supervisor[s.key.source]
-		if _, more := only[s.key.source]; more {
-			only[s.key.source] = nil
-			continue
-		}
-		only[s.key.source] = s
-	}
-	for _, src := range b.sources {
-		s := only[src.Name]
-		if s == nil || s.first.IsZero() {
-			continue
-		}
-		if first := src.First.Time; !first.IsZero() && first.Before(s.first) {
-			s.first = first
-		}
-		if s.continues = b.isAfterRange(src.Last.Time); !s.continues {
-			s.last = event.Later(s.last, src.Last.Time)
-		}
-	}
-}
-
-func (b *Builder) isAfterRange(t time.Time) bool { return !b.to.IsZero() && t.After(b.to) }
-
-// SetTimeRange drops the matches after to, by each node's own clock, and makes the timeline start at from. Earlier
-// matches are kept, because they determine the state at that time. A zero time means no bound.
-func (b *Builder) SetTimeRange(from, to time.Time) {
-	if b.from, b.to = from, to; to.IsZero() {
-		return
-	}
-	for _, s := range b.order {
-		s.matches = slices.DeleteFunc(s.matches, func(m *event.Match) bool { return m.Time.After(to) })
-		s.applied = slices.DeleteFunc(s.applied, func(a appliedEntry) bool { return a.at().After(to) })
-	}
+	return b.to.Add(b.offsets[streams.Key{Source: key.source, Stream: key.name}])
 }
 
 // internCommand returns the ID of a Raft command type. Types that differ only in their packages share an ID.

@@ -10,9 +10,9 @@ import (
 )
 
 // alignClocks estimates each node's clock offset from events that two nodes logged at the same moment: both ends of a
-// mesh connection, a vote request and its rejection, and Raft entries applied at the same index. The common clock is
-// the one that most nodes agree on or, failing that, the clock of the node with the most paired events.
-func alignClocks(ns []*Node) {
+// mesh connection, a vote request and its rejection, Raft entries applied at the same index, and circuits and links
+// with the same ID. No other code shifts a log that has dates. network may be nil.
+func alignClocks(ns []*Node, network Network) {
 	if len(ns) < 2 {
 		return
 	}
@@ -40,6 +40,15 @@ func alignClocks(ns []*Node) {
 			}
 		}
 	}
+	for _, o := range offsetsFromDials(ns, network) {
+		if slices.ContainsFunc(links[o.a], func(l link) bool { return l.to == o.b }) {
+			continue
+		}
+		links[o.a] = append(links[o.a], link{o.b, o.ahead, 0}) // Raft events are more precise, and come first
+		links[o.b] = append(links[o.b], link{o.a, -o.ahead, 0})
+		ns[o.a].dialPairs += o.events
+		ns[o.b].dialPairs += o.events
+	}
 	roots := slices.Clone(ns)
 	slices.SortStableFunc(roots, func(a, b *Node) int { return cmp.Compare(b.Pairs, a.Pairs) })
 	done := make([]bool, len(ns))
@@ -65,13 +74,16 @@ func alignClocks(ns []*Node) {
 		for _, n := range component {
 			if n.Offset > -time.Second && n.Offset < time.Second {
 				n.Offset = 0
+			} else if isTimeZone(n.Offset) && distanceFromTimeZone(n.Offset) < time.Second {
+				n.Offset = n.Offset.Round(zoneStep)
 			}
 		}
 	}
 	inheritOffsetsByID(ns)
 }
 
-// rebaseOnMajorityClock shifts all offsets so that the clock shared by the most nodes has offset zero.
+// rebaseOnMajorityClock shifts all offsets so that the clock shared by the most nodes has offset zero. If
+// that clock differs by a time zone from one that is known to show UTC, the latter becomes the common clock.
 func rebaseOnMajorityClock(ns []*Node) {
 	all := make([]time.Duration, len(ns))
 	for i, n := range ns {
@@ -85,6 +97,13 @@ func rebaseOnMajorityClock(ns []*Node) {
 		if to-from > bestCount {
 			best, bestCount = n, to-from
 		}
+	}
+	confirmed := slices.ContainsFunc(ns, func(n *Node) bool {
+		return n.isZoned() && (n.Offset-best.Offset).Abs() <= time.Second
+	})
+	utc := slices.IndexFunc(ns, func(n *Node) bool { return n.isZoned() && isTimeZone(n.Offset-best.Offset) })
+	if !confirmed && utc >= 0 {
+		best = ns[utc]
 	}
 	for base, i := best.Offset, 0; i < len(ns); i++ {
 		ns[i].Offset -= base
@@ -101,7 +120,7 @@ func inheritOffsetsByID(ns []*Node) {
 		}
 	}
 	for _, n := range ns {
-		if o := by[n.ID]; n.Pairs == 0 && o != nil {
+		if o := by[n.ID]; n.Pairs+n.dialPairs == 0 && o != nil {
 			n.Offset = o.Offset
 		}
 	}

@@ -99,7 +99,7 @@ func (hist *History) indexMemberships() {
 		}
 		addTo(hist.node(m.node))
 		for _, sv := range m.servers {
-			for _, n := range hist.index.allByID[sv.id] {
+			for _, n := range hist.nodesWithID(sv.id) {
 				addTo(n)
 			}
 		}

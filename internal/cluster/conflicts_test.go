@@ -1,6 +1,10 @@
 package cluster
 
-import "testing"
+import (
+	"testing"
+
+	"zlog/internal/streams"
+)
 
 func TestHistoryConflict_RequiresInteraction(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 5 applied index=3 type=create", "ctrl2 0 started id=ctrl2", "ctrl2 5 applied index=3 type=update"}
@@ -42,18 +46,18 @@ func TestAssignNames_DisambiguatesByPath(t *testing.T) {
 		{"ctrl1", []string{"a.log", "b.log"}, nil, []string{"ctrl1 (a.log)", "ctrl1 (b.log)"}},
 		{"ctrl1", []string{"ziti.log", "/var/ziti.log"}, nil, []string{"ctrl1 (ziti.log)", "ctrl1 (var/ziti.log)"}},
 		{"ctrl1", []string{`C:\one\x\ziti.log`, `C:\two\x\ziti.log`}, nil, []string{"ctrl1 (one/x/ziti.log)", "ctrl1 (two/x/ziti.log)"}},
-		{"ctrl1", []string{"-", "-"}, nil, []string{"ctrl1 (-)", "ctrl1 (-)"}}, // indistinguishable
+		{"ctrl1", []string{"-", "-"}, nil, []string{"ctrl1 (-)", "ctrl1 (-) 2"}},
 		{"", []string{"/logs/host1/ziti.log.2.gz", "/logs/host2/ziti.log"}, nil, []string{"host1/ziti", "host2/ziti"}},
 		{"ctrl1", []string{"a.log", "a.log"}, []string{"ziti-1", "ziti-2"}, []string{"ctrl1 (ziti-1)", "ctrl1 (ziti-2)"}},
 		{"", []string{"/logs/host1/ziti.log", "/logs/host2/ctrl.log"}, nil, []string{"ziti", "ctrl"}},
 	} {
 		var ns []*Node
 		for i, source := range x.sources {
-			key := streamKey{source: source}
+			piece := new(streams.Plan).Piece(source, "")
 			if x.names != nil {
-				key.name = x.names[i]
+				piece.Log.Host = x.names[i]
 			}
-			ns = append(ns, &Node{ID: x.id, streams: []*stream{{key: key}}})
+			ns = append(ns, &Node{ID: x.id, streams: []*stream{{pieces: []*streams.Piece{piece}}}})
 		}
 		assignNames(ns)
 		for i, n := range ns {

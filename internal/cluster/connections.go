@@ -33,8 +33,8 @@ func (hist *History) AttachConnections(eventsOf func(source, stream string) []co
 	witnessed := map[connectionEnd][]connectionChange{}
 	for _, n := range hist.Nodes {
 		var events, reports []connection.Event
-		for _, st := range n.streams {
-			for _, e := range eventsOf(st.key.source, st.key.name) {
+		for _, p := range n.pieces() {
+			for _, e := range eventsOf(p.Source, p.ID) {
 				if e.Peer == "" && (e.State == connection.Failed || e.Channel != "") {
 					continue
 				}

@@ -110,7 +110,7 @@ func (hist *History) addClockSkewFacts() {
 			hist.addFact("clock-skew", n.Name, n.First, captures, n.beforeJump)
 			continue
 		}
-		if distanceFromTimeZone(n.Offset) > 2*time.Second {
+		if (n.Pairs > 0 || n.dialPairs == 0) && distanceFromTimeZone(n.Offset) > 2*time.Second {
 			captures := fields("offset", n.Offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
 			hist.addFact("clock-skew", n.Name, n.First, captures, firstStartup(n))
 		}

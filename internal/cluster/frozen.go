@@ -40,8 +40,7 @@ func (hist *History) addFrozenFacts(n *Node) {
 		if m.Effect == effect.ContactMissed && m.Capture("elapsed") != "" {
 			first = nil // it had contact a moment ago, so it was only idle
 		}
-		if first == nil || !resumeEffects[m.Effect] ||
-			m.Stream != first.Stream || m.Source != first.Source || m.At.Sub(first.At) > time.Second {
+		if first == nil || !resumeEffects[m.Effect] || m.At.Sub(first.At) > time.Second || !n.inOneLog(first, m) {
 			continue
 		}
 		silence, from := first.Silence, first.At.Add(-first.Silence)

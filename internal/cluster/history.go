@@ -9,6 +9,8 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/inventory"
+	"zlog/internal/streams"
 )
 
 // History is the reconstructed history of a cluster. It does not change after it is built.
@@ -17,6 +19,9 @@ type History struct {
 	Matches []*event.Match // from all nodes, sorted by At and then by arrival
 	Facts   []*event.Match // sorted by At
 	Sources []diagnosis.Source
+	Plan    *streams.Plan // nil in the history of one of several clusters
+	// Inventory has the identifiers of the nodes and members. The analysis adds the other entities before deciding.
+	Inventory *inventory.Inventory
 
 	index             *nodeIndex
 	growing           bool           // the logs are being followed
@@ -24,7 +29,6 @@ type History struct {
 	significant       []*event.Match // the Matches that affect the history; see filterSignificant
 	commandNames      []string       // command type names, indexed by appliedEntry.kind
 	memberships       []membership
-	memberIDs         map[string]string   // by the ID or address with which a membership first lists the server
 	interleaved       map[string][]string // IDs of the interleaved nodes, by source
 	usesMemberLists   bool                // memberships come from controllers' member lists, not from Raft
 	tenures           []*leaderTenure
@@ -47,10 +51,11 @@ type Node struct {
 	First     time.Time // time of its first line, on the common clock
 	Last      time.Time
 	Offset    time.Duration // its clock minus the common clock
-	Pairs     int           // number of paired events that support Offset
+	Pairs     int           // number of Raft events that support Offset
 	Lifetimes []*ProcessLifetime
 	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
 
+	dialPairs     int    // number of circuits and links that support Offset
 	hasController bool   // if set, router startups and shutdowns are those of an embedded router
 	baseName      string // Name without the suffix that distinguishes clusters
 	streams       []*stream
@@ -102,17 +107,29 @@ const (
 	ExitInGap    ExitKind = "unseen"
 )
 
-// Build returns the history of everything added so far.
-func (b *Builder) Build() *History { return b.BuildNamed(nil) }
+// A Network is what the lines about dials and connections add to a history.
+type Network interface {
+	// Join makes one log of the consecutive pieces that a process wrote.
+	Join(pieces []streams.Key)
+	// LogName returns the router or identity name of the process that wrote a stream, or "" if it is unknown.
+	LogName(source, stream string) string
+	// SharedEvents yields the events that two streams logged, with how far the time in b is ahead of that in a.
+	SharedEvents(yield func(a, b streams.Key, ahead time.Duration, exact bool))
+}
 
-// BuildNamed is like Build, but names routers and tunnelers as nameOf does. nameOf may be nil.
-func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
-	b.addUnmatchedStreams()
-	b.extendStreamsToSources()
-	stubs := b.streamsEndingAtStartup()
+// Build returns the history of everything added so far.
+func (b *Builder) Build() *History { return b.BuildWith(nil, streams.Overlaps{}) }
+
+// BuildWith is like Build, for sources whose overlapping lines were added only once. network may be nil.
+func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History {
+	plan := streams.Arrange(b.sources, overlaps)
+	placed := b.placeStreams(plan)
+	in := &buildInput{network: network, stubs: b.streamsEndingAtStartup(placed)}
+	in.sources = slices.DeleteFunc(slices.Clone(b.sources), func(s diagnosis.Source) bool { return plan.IsRepeat(s.Name) })
+	plan.Annotate(in.sources)
 	var parts []*stream
 	mixed := map[string][]string{}
-	for _, st := range b.order {
+	for _, st := range placed {
 		if ids := st.interleavedIDs(); ids != nil {
 			mixed[st.key.source] = ids
 			st = st.withoutEffects()
@@ -121,19 +138,38 @@ func (b *Builder) BuildNamed(nameOf StreamNamer) *History {
 	}
 	var s *History
 	if clusters, loose := partitionByCluster(parts); len(clusters) > 1 || len(loose) > 0 {
-		s = b.buildMultiCluster(clusters, loose, stubs, nameOf)
+		s = b.buildMultiCluster(clusters, loose, in)
 	} else {
-		s = b.buildCluster(nameOf.rename(groupIntoNodes(parts, stubs)), b.sources, stubs)
+		s = b.buildCluster(b.identifyNodes(parts, in), in.sources, in.stubs)
 	}
 	s.interleaved, s.since = mixed, b.from
+	s.Plan = plan
 	return s
+}
+
+// buildInput is what the histories of all clusters are built from, besides their streams.
+type buildInput struct {
+	network Network
+	sources []diagnosis.Source
+	stubs   map[*stream]bool // the streams that end at a startup line
+}
+
+// identifyNodes returns the nodes that wrote the streams of one cluster, with their names and clocks.
+func (b *Builder) identifyNodes(parts []*stream, in *buildInput) []*Node {
+	nodes := groupIntoNodes(parts, in.stubs, in.network)
+	alignClocks(nodes, in.network)
+	for _, n := range nodes {
+		if n.Pairs+n.dialPairs == 0 { // the evidence may lie after the time range
+			n.Offset = cmp.Or(n.Offset, b.offsets[n.streams[0].pieces[0].Key])
+		}
+	}
+	return rename(nodes, in.network)
 }
 
 // buildCluster builds the history of one cluster.
 func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *History {
-	s := &History{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing}
-	alignClocks(s.Nodes)
-	inferTimeZones(s.Nodes)
+	s := &History{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing,
+		Inventory: inventory.New()}
 	all := 0
 	for _, n := range s.Nodes {
 		n.stub = len(n.streams) == 1 && stubs[n.streams[0]]

@@ -8,36 +8,37 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/streams"
 )
 
 // groupIntoNodes groups streams into nodes. Streams belong to one node if their names differ only in a rotation suffix,
 // or if they have the same ID and do not overlap in time.
 //
 // stubs holds the streams that end at a startup line; see mergeNodesByID.
-func groupIntoNodes(parts []*stream, stubs map[*stream]bool) []*Node {
+func groupIntoNodes(parts []*stream, stubs map[*stream]bool, network Network) []*Node {
 	groups := map[string][]*stream{}
 	ids := writerIDs(parts)
 	named := map[string]string{} // group key of the log that states each ID
 	for _, st := range parts {
-		if id := ids[st]; id != "" && st.key.name == "" && named[id] == "" {
-			named[id] = "\x00" + st.stem() + "\x00" + id
+		if id := ids[st]; id != "" && st.log().Host == "" && named[id] == "" {
+			named[id] = st.fileKey() + id
 		}
 	}
 	var names []string
 	common := ambiguousStreamNames(parts, ids)
 	for _, st := range parts {
-		k := st.key.name
+		k := st.log().Host
 		if k != "" && ids[st] == "" && named[k] != "" { // an event stream, named after the controller that wrote it
 			ids[st], k = k, named[k]
 		}
 		if d := st.deployment(); d != "" {
 			k = groupKeyFor(groups, "pods\x00"+d, st, ids)
 		} else if k == "" {
-			k = "\x00" + st.stem() + "\x00" + ids[st]
+			k = st.fileKey() + ids[st]
 		} else if common[k] {
-			k = groupKeyFor(groups, k+"\x00"+st.stem(), st, ids)
-		} else if k == st.key.name {
-			k = groupKeyFor(groups, k, st, ids)
+			k = groupKeyFor(groups, k+st.fileKey()+st.log().Process, st, ids)
+		} else if k == st.log().Host {
+			k = groupKeyFor(groups, k+"\x00"+st.log().Process, st, ids)
 		}
 		if groups[k] == nil {
 			names = append(names, k)
@@ -53,14 +54,22 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool) []*Node {
 			if id := ids[st]; id != "" && n.ID == "" {
 				n.ID = id
 			}
-			n.Sources = append(n.Sources, st.key.source)
+			appendUnique(&n.Sources, st.key.source)
 		}
 		out = append(out, n)
 	}
 	out = attachSupervisorLogs(mergeNodesByID(out, stubs))
 	inferIDs(out)
 	assignNames(out)
+	for _, n := range out {
+		n.joinPieces(network)
+	}
 	return out
+}
+
+// fileKey identifies the log of a stream that names no host.
+func (s *stream) fileKey() string {
+	return "\x00" + s.log().File + "\x00" + strconv.Itoa(s.log().Part) + "\x00"
 }
 
 // ambiguousStreamNames returns the stream names that different nodes use in different logs. Such a name does not
@@ -68,13 +77,13 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool) []*Node {
 func ambiguousStreamNames(parts []*stream, ids map[*stream]string) map[string]bool {
 	first, out := map[string]*stream{}, map[string]bool{}
 	for _, st := range parts {
-		name := st.key.name
+		name := st.log().Host
 		if name == "" || ids[st] == "" {
 			continue
 		}
 		if o := first[name]; o == nil {
 			first[name] = st
-		} else if ids[o] != ids[st] && o.stem() != st.stem() {
+		} else if ids[o] != ids[st] && o.log().File != st.log().File {
 			out[name] = true
 		}
 	}
@@ -85,11 +94,12 @@ func ambiguousStreamNames(parts []*stream, ids map[*stream]string) map[string]bo
 // such as "localhost", so two streams go into different groups if their IDs differ or they overlap in time.
 func groupKeyFor(groups map[string][]*stream, name string, st *stream, ids map[*stream]string) string {
 	fits := func(o *stream) bool {
-		if o.key.source == st.key.source && o.key.name == st.key.name {
+		if o.key == st.key {
 			return true
 		}
 		return (ids[o] == ids[st] || ids[o] == "" || ids[st] == "") &&
-			(!o.last.After(st.first) || !st.last.After(o.first) || st.deployment() != "" && st.isPodReplacement(o))
+			(o.log() == st.log() || !o.last.After(st.first) || !st.last.After(o.first) ||
+				st.deployment() != "" && st.isPodReplacement(o))
 	}
 	for n, k := 0, name; ; k = name + "\x00" + strconv.Itoa(n) {
 		n++
@@ -104,7 +114,7 @@ func groupKeyFor(groups map[string][]*stream, name string, st *stream, ids map[*
 // member at Raft's local address.
 func writerIDs(parts []*stream) map[*stream]string {
 	ids, named := map[*stream]string{}, map[string]bool{}
-	stems, members := map[string][]*stream{}, map[string]string{}
+	logs, members := map[streams.Log][]*stream{}, map[string]string{}
 	for _, st := range parts {
 		ids[st] = statedID(st)
 		named[ids[st]] = true
@@ -113,12 +123,9 @@ func writerIDs(parts []*stream) map[*stream]string {
 				members[sv.address] = sv.id
 			}
 		}
-		if st.key.name == "" {
-			stem := st.stem()
-			stems[stem] = append(stems[stem], st)
-		}
+		logs[st.log()] = append(logs[st.log()], st)
 	}
-	for _, sts := range stems {
+	for _, sts := range logs {
 		sortStreams(sts)
 		id := ""
 		for i := len(sts) - 1; i >= 0; i-- {
@@ -178,7 +185,7 @@ func splitByID(st *stream) []*stream {
 				part := *st
 				last, out[0] = &part, &part
 			}
-			next := &stream{key: st.key, failed: st.failed, continues: st.continues}
+			next := &stream{key: st.key, pieces: st.pieces, failed: st.failed, continues: st.continues}
 			next.matches = all[cut:]
 			last.matches = all[from:cut]
 			line := next.matches[0].Line
@@ -235,7 +242,7 @@ func mergeNodesByID(in []*Node, stubs map[*stream]bool) []*Node {
 next:
 	for _, n := range in {
 		for _, o := range by[n.ID] {
-			if n.streams[0].key.name != o.streams[0].key.name || haveDifferentAddresses(n, o) {
+			if n.streams[0].log().Host != o.streams[0].log().Host || haveDifferentAddresses(n, o) {
 				continue
 			}
 			consecutive := disjointInTime(n, o) && !mayAwaitDBLockHeldBy(n, o, stubs) &&

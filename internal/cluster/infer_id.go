@@ -61,7 +61,7 @@ func inferIDs(ns []*Node) {
 	inferred, claims := make([]string, len(ns)), map[string]int{}
 	for i, n := range ns {
 		// named after its file or container; see adoptNamesAsIDs
-		if n.ID != "" || all[fileName(n)] || all[n.streams[0].key.name] {
+		if n.ID != "" || all[fileName(n)] || all[n.streams[0].log().Host] {
 			continue
 		}
 		var free []string

@@ -50,7 +50,8 @@ func (s *stream) interleavedIDs() []string {
 // withoutEffects returns a copy of the stream whose matches have no effects, for lines that cannot be attributed to a
 // node.
 func (s *stream) withoutEffects() *stream {
-	out := &stream{key: s.key, first: s.first, last: s.last, continues: s.continues, failed: map[uint64]bool{}}
+	out := &stream{key: s.key, pieces: s.pieces,
+		first: s.first, last: s.last, continues: s.continues, failed: map[uint64]bool{}}
 	for _, m := range s.matches {
 		plain := *m
 		plain.Effect = ""

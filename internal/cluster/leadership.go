@@ -37,17 +37,10 @@ func (hist *History) collectMemberships() {
 
 // addMemberships appends memberships, and indexes their servers.
 func (hist *History) addMemberships(all ...membership) {
-	if hist.memberIDs == nil {
-		hist.memberIDs = map[string]string{}
-	}
 	hist.memberships = append(hist.memberships, all...)
 	for _, m := range all {
 		for _, sv := range m.servers {
-			for _, word := range []string{sv.id, sv.address} {
-				if _, known := hist.memberIDs[word]; !known && word != "" {
-					hist.memberIDs[word] = sv.id
-				}
-			}
+			hist.Inventory.AddMember(sv.id, sv.address)
 		}
 	}
 }

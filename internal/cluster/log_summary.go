@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/streams"
 )
 
 // logSummary summarizes one writer's log, including its rotated files, for grouping logs by cluster.
@@ -35,12 +36,15 @@ type logSummary struct {
 
 // summarizeLogs groups streams by writer and location, and summarizes each group.
 func summarizeLogs(parts []*stream) []*logSummary {
-	type place struct{ stem, name, id string }
+	type place struct {
+		log streams.Log
+		id  string
+	}
 	by, known, ids := map[place]*logSummary{}, map[string][]server{}, writerIDs(parts)
 	var out []*logSummary
 	for _, st := range parts {
-		stem := st.stem()
-		p := place{stem, st.key.name, ids[st]}
+		stem := st.log().File
+		p := place{st.log(), ids[st]}
 		l := by[p]
 		if l == nil {
 			l = &logSummary{dir: path.Dir(strings.ReplaceAll(stem, `\`, "/")), keySet: map[string]bool{}}

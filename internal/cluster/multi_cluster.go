@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/inventory"
 )
 
 // Part is the history of one of several clusters, built as if only its logs had been provided. Logs that belong to no
@@ -29,9 +30,7 @@ func (hist *History) Parts() []Part {
 }
 
 // buildMultiCluster builds a history for each cluster and returns a combined history that contains them as parts.
-func (b *Builder) buildMultiCluster(
-	clusters [][]*stream, unassigned []*stream, stubs map[*stream]bool, nameOf StreamNamer,
-) *History {
+func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, in *buildInput) *History {
 	names := []string{""} // a single cluster needs no name
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)
@@ -39,16 +38,17 @@ func (b *Builder) buildMultiCluster(
 	if len(unassigned) > 0 {
 		clusters, names = append(clusters, unassigned), append(names, "")
 	}
-	all := &History{Sources: b.sources, commandNames: b.commandNames, growing: b.growing}
+	all := &History{Sources: in.sources, commandNames: b.commandNames, growing: b.growing,
+		Inventory: inventory.New()}
 	ns := make([][]*Node, len(clusters))
 	byName := map[string][]*Node{}
 	for i, streams := range clusters {
-		ns[i] = nameOf.rename(groupIntoNodes(streams, stubs))
+		ns[i] = b.identifyNodes(streams, in)
 		for _, n := range ns[i] {
 			byName[n.Name] = append(byName[n.Name], n)
 		}
 	}
-	sources, mentions, mentioners := b.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	sources, mentions, mentioners := in.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
 	for i, name := range names {
 		for _, n := range ns[i] {
 			n.baseName = n.Name
@@ -60,7 +60,7 @@ func (b *Builder) buildMultiCluster(
 				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
 			}
 		}
-		p := Part{Name: name, History: b.buildCluster(ns[i], sources[i], stubs)}
+		p := Part{Name: name, History: b.buildCluster(ns[i], sources[i], in.stubs)}
 		for _, n := range p.Nodes {
 			if p.ID == "" {
 				p.ID = n.ClusterID
@@ -92,7 +92,7 @@ func (hist *History) CrossClusterFacts() []*event.Match { return hist.crossClust
 
 // sourcesOf returns, for each group of streams in parts, the summaries of the sources that those streams were read
 // from.
-func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
+func (in *buildInput) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
 	partsBySource, counts := map[string][]int{}, make([]int, len(parts))
 	for i, streams := range parts {
 		for _, st := range streams {
@@ -106,7 +106,7 @@ func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
 	for i, n := range counts {
 		out[i] = make([]diagnosis.Source, 0, n)
 	}
-	for _, src := range b.sources {
+	for _, src := range in.sources {
 		for _, i := range partsBySource[src.Name] {
 			out[i] = append(out[i], src)
 		}
@@ -194,7 +194,7 @@ func commonPrefixLen(a, b []string) int {
 func commonDir(streams []*stream) []string {
 	var all []string
 	for i, st := range streams {
-		dir := strings.Split(path.Dir(strings.ReplaceAll(st.key.source, `\`, "/")), "/")
+		dir := strings.Split(path.Dir(strings.ReplaceAll(st.log().File, `\`, "/")), "/")
 		if i == 0 {
 			all = dir
 		}
@@ -209,7 +209,7 @@ func nameByControllers(streams []*stream) string {
 	for _, st := range streams {
 		id := statedID(st)
 		if id == "" {
-			id = trimFileSuffixes(path.Base(strings.ReplaceAll(st.key.source, `\`, "/")))
+			id = trimFileSuffixes(path.Base(strings.ReplaceAll(st.log().File, `\`, "/")))
 		}
 		appendUnique(&ids, id)
 	}

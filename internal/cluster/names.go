@@ -3,11 +3,12 @@ package cluster
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/streams"
 )
 
 // genericFileNames are too generic to serve as node names.
@@ -20,14 +21,14 @@ func assignNames(ns []*Node) {
 		switch {
 		case n.ID != "":
 			return n.ID
-		case n.streams[len(n.streams)-1].key != st.key && st.deployment() != "":
+		case st.deployment() != "" && n.streams[len(n.streams)-1].log() != st.log():
 			return st.deployment()
-		case st.key.name != "":
-			return st.key.name
-		case st.key.source == "-" && len(ns) == 1:
+		case st.log().Host != "":
+			return st.log().Host
+		case st.log().Part > 0:
+			return fileName(n) + "-part" + strconv.Itoa(st.log().Part)
+		case st.log().File == "-" && len(ns) == 1:
 			return diagnosis.ThisNode
-		case st.key.source == "-":
-			return "stdin"
 		case len(ns) == 1 && slices.Contains(genericFileNames, strings.ToLower(fileName(n))):
 			return diagnosis.ThisNode
 		}
@@ -43,31 +44,42 @@ func assignNames(ns []*Node) {
 			continue
 		}
 		for _, n := range namesakes {
-			switch key := n.streams[0].key; {
-			case key.name != "" && key.name != n.Name:
-				n.Name += " (" + key.name + ")" // the container or host name
-			case n.ID == "" && key.name == "" && key.source != "-":
+			switch log := n.streams[0].log(); {
+			case log.Host != "" && log.Host != n.Name:
+				n.Name += " (" + log.Host + ")"
+			case log.Process != "" && !slices.ContainsFunc(namesakes, func(o *Node) bool {
+				return o != n && o.streams[0].log().Process == log.Process
+			}):
+				if n.ID == "" {
+					n.Name += " (" + log.Process + ")"
+				}
+			case log.Part > 0 && n.ID != "":
+				n.Name += " (part " + strconv.Itoa(log.Part) + ")"
+			case n.ID == "" && log == streams.Log{File: log.File} && log.File != "-":
 				n.Name = trimFileSuffixes(uniquePathSuffix(n, namesakes))
 			default:
 				n.Name += " (" + uniquePathSuffix(n, namesakes) + ")"
 			}
 		}
 	}
+	uses := map[string]int{}
+	for _, n := range ns {
+		if uses[n.Name]++; uses[n.Name] > 1 { // they share even their file
+			n.Name += " " + strconv.Itoa(uses[n.Name])
+		}
+	}
 }
-
-// A StreamNamer returns the router or identity name of the process that wrote a stream, or "" if it is unknown.
-type StreamNamer func(source, stream string) string
 
 // rename gives nodes their router or identity names, which are the names that OpenZiti's messages and commands use.
 // A controller keeps its ID, and a name that would not be unique is not used.
-func (s StreamNamer) rename(ns []*Node) []*Node {
-	if s == nil {
+func rename(ns []*Node, network Network) []*Node {
+	if network == nil || len(ns) < 2 { // no other log refers to a single node
 		return ns
 	}
 	names, uses := map[*Node]string{}, map[string]int{}
 	for _, n := range ns {
-		for _, st := range n.streams {
-			names[n] = cmp.Or(names[n], s(st.key.source, st.key.name))
+		for _, p := range n.pieces() {
+			names[n] = cmp.Or(names[n], network.LogName(p.Source, p.ID))
 		}
 		if uses[n.Name]++; names[n] != n.Name {
 			uses[names[n]]++
@@ -83,13 +95,16 @@ func (s StreamNamer) rename(ns []*Node) []*Node {
 
 // fileName returns the base name of a node's first source, without its rotation suffix and extension.
 func fileName(n *Node) string {
-	file := path.Base(strings.ReplaceAll(n.streams[0].stem(), `\`, "/"))
+	if n.streams[0].log().File == "-" {
+		return "stdin"
+	}
+	file := path.Base(strings.ReplaceAll(n.streams[0].log().File, `\`, "/"))
 	return strings.TrimSuffix(file, path.Ext(file))
 }
 
 // trimFileSuffixes removes the rotation suffix and the extension from a file name.
 func trimFileSuffixes(file string) string {
-	file = rotationStem(file)
+	file = streams.RotationStem(file)
 	return strings.TrimSuffix(file, path.Ext(file))
 }
 
@@ -97,7 +112,7 @@ func trimFileSuffixes(file string) string {
 // "host2/ziti.log".
 func uniquePathSuffix(n *Node, others []*Node) string {
 	parts := func(o *Node) []string {
-		return strings.Split(strings.ReplaceAll(o.streams[0].stem(), `\`, "/"), "/")
+		return strings.Split(strings.ReplaceAll(o.streams[0].log().File, `\`, "/"), "/")
 	}
 	own, need := parts(n), 1
 	for _, o := range others {
@@ -137,66 +152,7 @@ func (hist *History) adoptNamesAsIDs() {
 		}
 		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && hist.findNode(n.baseName, "") == nil {
 			n.ID = n.baseName
-			hist.index.addID(n)
+			hist.Inventory.AddRaftID(n.Name, n.ID)
 		}
 	}
-}
-
-// rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
-// ctrl.log-20261122.zst, ctrl-2026-11-22.log.
-var rotationSuffix = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|` +
-	`[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
-
-// dateOnlyName matches the name of a daily log in a per-node directory, as in ctrl/2026-11-22.log.
-var dateOnlyName = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
-
-// rotationStem returns a source name without its rotation suffixes.
-func rotationStem(source string) string {
-	at := strings.LastIndexAny(source, `/\`) + 1
-	dir, file := source[:at], source[at:]
-	// named after its directory
-	if ext := path.Ext(file); len(dir) > 1 && dateOnlyName.MatchString(strings.TrimSuffix(file, ext)) {
-		return dir[:len(dir)-1] + ext
-	}
-	// split(1) writes ctrl.log.aa, ctrl.log.ab, …
-	if whole, part, ok := strings.Cut(file, ".log."); ok && len(part) == 2 {
-		file = whole + ".log"
-	}
-	for {
-		if !strings.ContainsAny(file, "0123456789") &&
-			!slices.Contains([]string{".gz", ".zst", ".xz", ".bz2", ".old", ".bak"}, path.Ext(file)) {
-			return dir + file // fast path
-		}
-		cut := rotationSuffix.ReplaceAllString(file, "")
-		ext := path.Ext(cut)
-		if s := rotationSuffix.ReplaceAllString(strings.TrimSuffix(cut, ext), ""); ext == ".log" && s != "" {
-			cut = strings.TrimSuffix(s, ext) + ext
-		}
-		if cut == file || cut == "" {
-			return dir + file
-		}
-		file = cut
-	}
-}
-
-// stem returns the cached rotationStem of the stream's source.
-func (s *stream) stem() string {
-	if s.cachedSource != s.key.source {
-		s.cachedSource, s.cachedStem = s.key.source, rotationStem(s.key.source)
-	}
-	return s.cachedStem
-}
-
-// Aliases maps the file or host name of each node that was renamed to its router or identity name.
-func (hist *History) Aliases() map[string]string {
-	aliases := map[string]string{}
-	for _, n := range hist.Nodes {
-		if n.Alias != "" {
-			aliases[n.Alias] = n.Name
-		}
-	}
-	for _, n := range hist.Nodes {
-		delete(aliases, n.Name)
-	}
-	return aliases
 }

@@ -12,9 +12,8 @@ import (
 // nodeIndex provides constant-time lookups of nodes and sources. The analysis makes many passes, and there may be
 // thousands of nodes.
 type nodeIndex struct {
-	names, ids, addresses map[string]*Node   // the first node with each name, ID or address
-	allByID               map[string][]*Node // every node with each ID
-	rank                  map[*Node]int
+	names map[string]*Node
+	rank  map[*Node]int
 	// the writer of each stream; with an empty stream name, the source's first writer
 	writers    map[streamKey]*Node
 	sources    map[string]*diagnosis.Source
@@ -26,13 +25,10 @@ type nodeIndex struct {
 // indexNodes builds the node index. Names, IDs and times must already be set.
 func (hist *History) indexNodes() {
 	d := &nodeIndex{
-		names:     map[string]*Node{},
-		ids:       map[string]*Node{},
-		addresses: map[string]*Node{},
-		rank:      map[*Node]int{},
-		allByID:   map[string][]*Node{},
-		writers:   map[streamKey]*Node{},
-		sources:   make(map[string]*diagnosis.Source, len(hist.Sources)),
+		names:   map[string]*Node{},
+		rank:    map[*Node]int{},
+		writers: map[streamKey]*Node{},
+		sources: make(map[string]*diagnosis.Source, len(hist.Sources)),
 	}
 	hist.index = d
 	for i := range hist.Sources {
@@ -40,21 +36,21 @@ func (hist *History) indexNodes() {
 			d.sources[src.Name] = src
 		}
 	}
+	firstWriters := map[streamKey]*Node{}
 	for i, n := range hist.Nodes {
 		d.rank[n] = i
 		if d.names[n.Name] == nil {
 			d.names[n.Name] = n
 		}
-		d.addID(n)
-		for _, st := range n.streams {
-			for _, k := range []streamKey{st.key, {source: st.key.source}} {
-				if d.writers[k] == nil {
-					d.writers[k] = n
-				}
-			}
+		hist.Inventory.AddLog(n.Name, n.Alias)
+		hist.Inventory.AddRaftID(n.Name, n.ID)
+		for _, p := range n.pieces() {
+			own, first := streamKey{p.Source, p.ID}, streamKey{source: p.Source}
+			d.writers[own] = cmp.Or(d.writers[own], n)
+			firstWriters[first] = cmp.Or(firstWriters[first], n)
 		}
 		for _, a := range n.Addresses {
-			d.addAddress(n, a)
+			hist.Inventory.AddRaftAddress(n.Name, a)
 		}
 		d.end = event.Later(d.end, n.Last)
 		t := n.First
@@ -63,21 +59,13 @@ func (hist *History) indexNodes() {
 			d.begin = n.First
 		}
 	}
+	for source, n := range firstWriters {
+		d.writers[source] = cmp.Or(d.writers[source], n)
+	}
 }
 
 // hasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.
 func hasDate(t time.Time) bool { return t.Year() > 1970 }
-
-// addID indexes n by its ID, if it has one.
-func (i *nodeIndex) addID(n *Node) {
-	if n.ID == "" {
-		return
-	}
-	if i.ids[n.ID] == nil {
-		i.ids[n.ID] = n
-	}
-	i.allByID[n.ID] = append(i.allByID[n.ID], n)
-}
 
 // source returns the summary of a stream's source, or nil.
 func (hist *History) source(st *stream) *diagnosis.Source { return hist.index.sources[st.key.source] }
@@ -90,18 +78,11 @@ func (hist *History) NodeOf(source, name string) string {
 	return ""
 }
 
-// addAddress indexes n by address. If several nodes share the address, the first in History.Nodes wins.
-func (i *nodeIndex) addAddress(n *Node, address string) {
-	if o := i.addresses[address]; o == nil || i.rank[n] < i.rank[o] {
-		i.addresses[address] = n
-	}
-}
-
 // addNodeAddress records an address at which n was seen.
 func (hist *History) addNodeAddress(n *Node, address string) {
 	if address != "" && !slices.Contains(n.Addresses, address) {
 		n.Addresses = append(n.Addresses, address)
-		hist.index.addAddress(n, address)
+		hist.Inventory.AddRaftAddress(n.Name, address)
 	}
 }
 
@@ -124,19 +105,16 @@ func (hist *History) node(name string) *Node { return hist.index.names[name] }
 // findNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
 // provided.
 func (hist *History) findNode(id, address string) *Node {
-	if n := hist.index.ids[id]; n != nil {
-		return n
-	}
-	return hist.index.addresses[address]
+	return hist.node(hist.Inventory.LoggedController(id, address))
 }
 
-// ResolveName returns the name of the node with the given ID or address. For a member whose log was not provided it
-// returns the member's ID, and for an unknown node "".
-func (hist *History) ResolveName(idOrAddress string) string {
-	if n := hist.findNode(idOrAddress, idOrAddress); n != nil {
-		return n.Name
+// nodesWithID returns every node that has an ID.
+func (hist *History) nodesWithID(id string) []*Node {
+	var nodes []*Node
+	for _, name := range hist.Inventory.WithID(id) {
+		nodes = append(nodes, hist.node(name))
 	}
-	return hist.memberIDs[idOrAddress]
+	return nodes
 }
 
 // mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
@@ -187,4 +165,22 @@ func (hist *History) NextStart(node string, after time.Time) time.Time {
 		}
 	}
 	return time.Time{}
+}
+
+// LoggedSpan returns the times of a node's first and last lines, on its own clock.
+func (hist *History) LoggedSpan(node string) (first, last time.Time) {
+	if n := hist.node(node); n != nil && !n.First.IsZero() {
+		return n.First.Add(n.Offset), n.Last.Add(n.Offset)
+	}
+	return first, last
+}
+
+// Observed reports whether a node's log shows what it did up to a time: the log begins earlier, or with its startup.
+func (hist *History) Observed(node string, at time.Time) bool {
+	n := hist.node(node)
+	if n == nil || n.First.Before(at) {
+		return true
+	}
+	start := hist.NextStart(node, time.Time{})
+	return !start.IsZero() && start.Sub(n.First) <= event.Nearby
 }

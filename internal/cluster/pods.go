@@ -15,9 +15,9 @@ var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np
 
 // deployment returns the deployment of the pod that the stream or its file is named after, or "".
 func (s *stream) deployment() string {
-	name := s.key.name
+	name := s.log().Host
 	if name == "" {
-		name = path.Base(strings.ReplaceAll(s.stem(), `\`, "/"))
+		name = path.Base(strings.ReplaceAll(s.log().File, `\`, "/"))
 		name = strings.TrimSuffix(name, path.Ext(name))
 	}
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path

@@ -203,7 +203,7 @@ func (hist *History) peerBack(l *loss) time.Time {
 	}
 	for _, m := range hist.significantMatchesBetween(l.lastFailure, hist.End()) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.Node != l.node.Name &&
-			hist.ResolveName(m.Capture("peer")) == l.peer {
+			hist.Inventory.ControllerName(m.Capture("peer")) == l.peer {
 			return m.At
 		}
 	}

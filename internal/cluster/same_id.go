@@ -14,7 +14,7 @@ func (hist *History) hasConcurrentDuplicate(n *Node) bool {
 	if n.ID == "" {
 		return false
 	}
-	for _, o := range hist.index.allByID[n.ID] {
+	for _, o := range hist.nodesWithID(n.ID) {
 		if o != n && o.First.Before(n.Last) && n.First.Before(o.Last) {
 			return true
 		}
@@ -25,7 +25,7 @@ func (hist *History) hasConcurrentDuplicate(n *Node) bool {
 // addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
 func (hist *History) addSameIDFacts() {
 	for _, a := range hist.Nodes {
-		for _, b := range hist.index.allByID[a.ID] {
+		for _, b := range hist.nodesWithID(a.ID) {
 			if a.ID == "" || hist.index.rank[b] <= hist.index.rank[a] || !a.First.Before(b.Last) ||
 				!b.First.Before(a.Last) {
 				continue

@@ -22,7 +22,7 @@ func (hist *History) addStuckStartFacts(n *Node) {
 			continue
 		}
 		other := n.logContinuesWithoutExit(i) || i == len(n.matches)-1 && hist.previousProcessSurvived(n, m)
-		for _, o := range hist.index.allByID[n.ID] {
+		for _, o := range hist.nodesWithID(n.ID) {
 			twin := o != n && n.ID != ""
 			other = other || twin && (o.ranThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub &&
 				o.everOpenedStorage())
@@ -91,18 +91,14 @@ func (n *Node) everOpenedStorage() bool {
 }
 
 // streamsEndingAtStartup returns the streams whose source ends exactly at the startup line with the process's ID.
-func (b *Builder) streamsEndingAtStartup() map[*stream]bool {
+func (b *Builder) streamsEndingAtStartup(all []*stream) map[*stream]bool {
 	out := map[*stream]bool{}
 	if b.growing {
 		return out // more lines may follow
 	}
-	last := map[string]time.Time{}
-	for _, src := range b.sources {
-		last[src.Name] = src.Last.Time
-	}
-	for _, st := range b.order {
+	for _, st := range all {
 		if n := len(st.matches); n > 0 && st.matches[n-1].Effect == effect.Started &&
-			st.matches[n-1].Last.Equal(last[st.key.source]) {
+			st.matches[n-1].Last.Equal(st.pieces[len(st.pieces)-1].Last) {
 			out[st] = len(st.applied) == 0
 		}
 	}

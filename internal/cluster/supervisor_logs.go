@@ -30,7 +30,7 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 			if n.streams[0].first.Year() == 1970 && p.streams[0].first.Year() > 1970 {
 				continue // the supervisor's timestamps have no year
 			}
-			if alone || hasWord(n.streams[0].key.name, p.ID) || hasWord(n.streams[0].key.name, fileName(p)) {
+			if alone || hasWord(n.streams[0].log().Host, p.ID) || hasWord(n.streams[0].log().Host, fileName(p)) {
 				owners = append(owners, p)
 			}
 		}

@@ -1,20 +1,22 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/streams"
+	"zlog/internal/textutil"
 )
 
 // Many logs are in local time without saying so: syslog has no zone, and Go's JSON formatter appends Z to local time.
-// Routers and tunnelers share no Raft events with other nodes, so their zone is inferred from two things: the logs of
-// one incident cover about the same period, and nodes notice the same failures at the same moments.
 const (
-	minZonedSpan = 6 * time.Hour // a shorter log fits the period in too many ways
-	zoneStep     = 30 * time.Minute
-	// minSharedOnsets is how many failures must line up before a log that fits the period as it is gets shifted.
-	minSharedOnsets = 4
+	zoneStep = 15 * time.Minute
+	maxZone  = 26 * time.Hour // between UTC-12 and UTC+14
+	// maxDialTime is how long after one node another may log the same circuit, if either waited for a timeout.
+	maxDialTime = 2 * time.Minute
 )
 
 // Period returns the start and the end on which most of the logs agree. It returns zero times unless there are three
@@ -55,113 +57,109 @@ func commonPeriod(spans [][2]time.Time) (from, to time.Time) {
 	return period[0], period[1]
 }
 
-// inferTimeZones sets the offset of each long log that no paired events have aligned, if it is in another time zone.
-func inferTimeZones(ns []*Node) {
-	var spans [][2]time.Time
-	onsets, dated := map[*Node][]time.Time{}, []*Node(nil)
-	for _, n := range ns {
-		if first, last := n.ownSpan(); first.Year() > 1970 {
-			spans, dated = append(spans, [2]time.Time{first.Add(-n.Offset), last.Add(-n.Offset)}), append(dated, n)
+// isTimeZone reports whether two clocks that differ by offset may both be right.
+func isTimeZone(offset time.Duration) bool {
+	return offset.Abs() > zoneStep/2 && offset.Abs() <= maxZone && distanceFromTimeZone(offset) <= 2*time.Second
+}
+
+// isZoned reports whether the node's timestamps are known to be UTC.
+func (n *Node) isZoned() bool {
+	return !slices.ContainsFunc(n.pieces(), func(p *streams.Piece) bool { return p.Records > 0 && !p.Zoned })
+}
+
+// A measuredOffset is how far the clock of node b is ahead of that of node a. Both are indexes.
+type measuredOffset struct {
+	a, b   int
+	ahead  time.Duration
+	events int
+}
+
+// offsetsFromDials compares the clocks of the nodes that logged the same circuits or links.
+func offsetsFromDials(ns []*Node, network Network) []measuredOffset {
+	if network == nil {
+		return nil
+	}
+	writers := map[streams.Key]int{}
+	for i, n := range ns {
+		for _, p := range n.pieces() {
+			writers[p.Key] = i
 		}
 	}
-	from, to := commonPeriod(spans)
-	if to.Sub(from) < minZonedSpan {
-		return
+	var pairs [][2]int
+	all, exact := map[[2]int][]time.Duration{}, map[[2]int][]time.Duration{}
+	network.SharedEvents(func(first, second streams.Key, ahead time.Duration, isExact bool) {
+		a, hasA := writers[first]
+		b, hasB := writers[second]
+		if !hasA || !hasB || a == b {
+			return
+		}
+		pair := [2]int{a, b}
+		if all[pair] = append(all[pair], ahead); len(all[pair]) == 1 {
+			pairs = append(pairs, pair)
+		}
+		if isExact {
+			exact[pair] = append(exact[pair], ahead)
+		}
+	})
+	var out []measuredOffset
+	for _, pair := range pairs {
+		if ahead, ok := agreedOffset(all[pair], exact[pair]); ok &&
+			!(isTimeZone(ahead) && ns[pair[0]].isZoned() && ns[pair[1]].isZoned()) {
+			out = append(out, measuredOffset{pair[0], pair[1], ahead, len(all[pair])})
+		}
 	}
-	seconds := map[int64]int{} // how many nodes have an onset in each second
+	return out
+}
+
+// agreedOffset returns the offset that nearly all time differences show, if there is one. exact holds those of all that
+// include no timeout.
+func agreedOffset(all, exact []time.Duration) (time.Duration, bool) {
+	median := func(diffs []time.Duration, tolerance time.Duration) (time.Duration, bool) {
+		slices.Sort(diffs)
+		outliers := len(diffs) / 20
+		return diffs[len(diffs)/2], diffs[len(diffs)-1-outliers]-diffs[outliers] <= tolerance
+	}
+	if len(exact) >= minPairs {
+		if offset, agreed := median(exact, time.Second); agreed && distanceFromTimeZone(offset) > 2*time.Second {
+			return offset, true
+		}
+	}
+	offset, agreed := median(all, maxDialTime)
+	if distanceFromTimeZone(offset) <= maxDialTime && offset.Abs() <= maxZone {
+		// Lines that may be a timeout apart do not show that two clocks are in sync.
+		zone := offset.Round(zoneStep)
+		return zone, agreed && (zone != 0 || offset.Abs() <= time.Second)
+	}
+	return offset, agreed && len(all) >= minPairs
+}
+
+// timeZoneCaveats reports the logs that state no zone and share no event with another, if there is a sign of local
+// time: another log turned out to be in it, or both ends of a log lie the same hours away from those of the longest.
+func (hist *History) timeZoneCaveats() []diagnosis.Unassessed {
+	dated := slices.DeleteFunc(slices.Clone(hist.Nodes), func(n *Node) bool { return !hasDate(n.First) })
+	if len(dated) < 2 || len(hist.parts) > 0 {
+		return nil
+	}
+	longest := slices.MaxFunc(dated, func(a, b *Node) int { return cmp.Compare(a.Last.Sub(a.First), b.Last.Sub(b.First)) })
+	var unsettled []string
+	suspect := false
 	for _, n := range dated {
-		onsets[n] = n.onsets()
-		for _, t := range onsets[n] {
-			seconds[t.Add(-n.Offset).Unix()]++
+		start, end := n.First.Sub(longest.First), n.Last.Sub(longest.Last)
+		displaced := end.Abs() > 3*zoneStep && end.Abs() <= maxZone &&
+			(start-end).Abs() < min(zoneStep, n.Last.Sub(n.First)/4)
+		suspect = suspect || isTimeZone(n.Offset) || displaced && !(n.isZoned() && longest.isZoned())
+		if !n.isZoned() && n.Pairs+n.dialPairs == 0 {
+			unsettled = append(unsettled, n.Name)
 		}
 	}
-	for i, n := range dated {
-		if first, last := spans[i][0], spans[i][1]; n.Pairs == 0 && last.Sub(first) >= time.Hour {
-			for _, t := range onsets[n] {
-				seconds[t.Add(-n.Offset).Unix()]--
-			}
-			n.Offset += bestZone(first.Sub(from), last.Sub(to), last.Sub(first), func(shift time.Duration) int {
-				return countShared(onsets[n], n.Offset+shift, seconds)
-			})
-			for _, t := range onsets[n] {
-				seconds[t.Add(-n.Offset).Unix()]++
-			}
-		}
+	if !suspect || len(unsettled) == 0 {
+		return nil
 	}
-}
-
-// bestZone returns the offset of a log that starts and ends the given times after the common period, or 0. shared
-// counts the failures that line up with other logs at an offset.
-func bestZone(start, end, span time.Duration, shared func(time.Duration) int) time.Duration {
-	const slack = 2 * event.Related
-	fits := func(shift time.Duration) bool { return start-shift > -slack && end-shift < slack }
-	distance := func(shift time.Duration) time.Duration { return min((start - shift).Abs(), (end - shift).Abs()) }
-	var best time.Duration
-	most := -1
-	for shift := -12 * time.Hour; shift <= 14*time.Hour; shift += zoneStep {
-		if shift == 0 || !fits(shift) {
-			continue
-		}
-		if n := shared(shift); n > most || n == most && distance(shift) < distance(best) {
-			best, most = shift, n
-		}
-	}
-	asLogged := shared(0)
-	bothEnds := (start-best).Abs() < slack && (end-best).Abs() < slack
-	if most >= minSharedOnsets && most > 3*asLogged ||
-		!fits(0) && span >= minZonedSpan &&
-			(most > asLogged || most == asLogged && end > slack || bothEnds && asLogged < minSharedOnsets) {
-		return best
-	}
-	return 0
-}
-
-// countShared returns how many of the times, less an offset, are simultaneous with one of the counted seconds.
-func countShared(times []time.Time, offset time.Duration, seconds map[int64]int) int {
-	const tolerance = int64(event.Simultaneous / time.Second)
-	n := 0
-	for _, t := range times {
-		at := t.Add(-offset).Unix()
-		for s := at - tolerance; s <= at+tolerance; s++ {
-			if seconds[s] > 0 {
-				n++
-				break
-			}
-		}
-	}
-	return n
-}
-
-// ownSpan returns the times of the node's first and last lines, on its own clock.
-func (n *Node) ownSpan() (first, last time.Time) {
-	for _, st := range n.streams {
-		if first.IsZero() || !st.first.IsZero() && st.first.Before(first) {
-			first = st.first
-		}
-		last = event.Later(last, st.last)
-	}
-	return first, last
-}
-
-// maxOnsets limits the lines of one node that are compared with other logs.
-const maxOnsets = 500
-
-// onsets returns the times, on the node's own clock, of the matches that follow a pause. Retries do not count: two
-// nodes that back off to the same interval line up at every multiple of it.
-func (n *Node) onsets() []time.Time {
-	var times []time.Time
-	for _, st := range n.streams {
-		var last time.Time
-		previous := map[string]time.Time{} // by signature
-		for _, m := range st.matches {
-			retry := m.Time.Sub(previous[m.Signature]) <= 2*event.Related
-			if m.Time.Sub(last) > event.Nearby && !retry && len(times) < maxOnsets {
-				times = append(times, m.Time)
-			}
-			last, previous[m.Signature] = event.Later(last, m.Last), m.Last
-		}
-	}
-	return times
+	return []diagnosis.Unassessed{{
+		ID: diagnosis.ZoneUnknown, Need: "the time zone of the hosts, given with --zone",
+		Reason: "the logs seem to be in different time zones, so times may be wrong; use --zone to set the zone of " +
+			textutil.AndAtMost(unsettled, 2, "others"),
+	}}
 }
 
 // OffsetOf returns how far the clock of a source and stream is ahead of the common clock.

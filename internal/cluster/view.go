@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/streams"
 	"zlog/internal/textutil"
 )
 
@@ -59,9 +60,12 @@ func (hist *History) View() View {
 
 // kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
 func (hist *History) kind(n *Node) diagnosis.Kind {
-	for _, st := range n.streams {
-		if src := hist.source(st); src != nil && src.Kinds[st.key.name] != "" {
-			return src.Kinds[st.key.name]
+	// Each of these embeds the next, of which alone a short piece may have lines.
+	for _, kind := range []diagnosis.Kind{
+		diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler, diagnosis.Client, diagnosis.UnknownKind,
+	} {
+		if slices.ContainsFunc(n.pieces(), func(p *streams.Piece) bool { return p.Kind == kind }) {
+			return kind
 		}
 	}
 	if isController(n) || n.isActiveController() {
@@ -81,9 +85,9 @@ func (hist *History) nonStartupVersion(n *Node) string {
 			return v
 		}
 	}
-	for _, st := range slices.Backward(n.streams) {
-		if src := hist.source(st); src != nil && src.Versions[st.key.name] != "" {
-			return src.Versions[st.key.name]
+	for _, p := range slices.Backward(n.pieces()) {
+		if p.Version != "" {
+			return p.Version
 		}
 	}
 	return ""
@@ -91,16 +95,15 @@ func (hist *History) nonStartupVersion(n *Node) string {
 
 // clockNote describes how a node's clock compares with those of the other nodes.
 func (hist *History) clockNote(n *Node) string {
-	off := n.Offset.Abs()
-	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(n.Pairs, "shared event", "shared events")
+	off, pairs := n.Offset.Abs(), n.Pairs+n.dialPairs
+	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(pairs, "shared event", "shared events")
 	switch {
 	case len(hist.Nodes) < 2:
 		return "no other node to compare with"
-	case n.Pairs == 0 && off != 0 && off%zoneStep == 0:
-		return fmt.Sprintf("off by %s, probably a different time zone, judging by the other logs", offset)
-	case n.Pairs == 0 && off != 0:
-		return fmt.Sprintf("assumed to be off by %s, like the other process with the same ID", offset)
-	case n.Pairs == 0:
+	case pairs == 0 && off != 0:
+		return fmt.Sprintf("assumed to be off by %s, like another process with its ID or its lines after the time range",
+			offset)
+	case pairs == 0:
 		return "not compared: no events shared with another node, so timestamps are used as logged"
 	case off == 0:
 		return "in sync within 1s, based on " + shared

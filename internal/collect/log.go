@@ -77,8 +77,8 @@ func inspectLog(ctx context.Context, head []byte) logContent {
 	for _, source := range sources {
 		for _, stats := range source.Read(ctx, parser.Options{}, func(*event.Event) {}) {
 			content.records = content.records || stats.UsableEvents() > 0
-			for _, kind := range stats.Kinds {
-				programs[string(kind)] = true
+			for _, stream := range stats.Streams {
+				programs[string(stream.Kind)] = true
 			}
 		}
 	}

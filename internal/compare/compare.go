@@ -2,6 +2,7 @@
 package compare
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -63,21 +64,11 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 // currentName returns the name of an earlier node in the current logs, or "" if its log is missing. If both runs have
 // a single node and one of them has no ID, they are assumed to be the same.
 func (c *comparison) currentName(earlier *diagnosis.Node) string {
-	nodes := c.current.Result.Nodes
-	for _, matches := range []func(*diagnosis.Node) bool{
-		func(n *diagnosis.Node) bool { return n.Name == earlier.Name },
-		func(n *diagnosis.Node) bool { return n.ID != "" && n.ID == earlier.ID },
-		func(n *diagnosis.Node) bool {
-			return (n.ID == "" || earlier.ID == "") && len(nodes) == 1 && len(c.earlier.Nodes) == 1
-		},
-	} {
-		for i := range nodes {
-			if matches(&nodes[i]) && len(nodes[i].Sources) > 0 {
-				return nodes[i].Name
-			}
-		}
+	inv, nodes := c.current.History.Inventory, c.current.Result.Nodes
+	if len(nodes) == 1 && len(c.earlier.Nodes) == 1 && (nodes[0].ID == "" || earlier.ID == "") {
+		return nodes[0].Name
 	}
-	return ""
+	return cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, ""))
 }
 
 // outcome returns the status in the current logs of d, a finding from the earlier report.

@@ -27,7 +27,7 @@ func (c *comparison) findRecoveryLine(
 		var matches []*event.Match
 		matches, expected = solve.FindRecoveryEvidence(
 			c.rules,
-			&solve.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.ResolveName},
+			&solve.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.Inventory.ControllerName},
 			solve.PriorFinding{ID: d.ID, Nodes: nodes, Since: since, Mentions: c.mentionPredicate(d)},
 		)
 		successes = append(successes, matches...)

@@ -57,10 +57,11 @@ type Event struct {
 
 // A Log is the record of one process. The zero value is ready to use.
 type Log struct {
-	events   []Event
-	run      int               // the index of the first event since the process last started
-	channels map[string]string // the edge routers of the current run, by channel number; "" if unnamed
-	retried  map[Key]bool      // a failed attempt has been recorded since the connection was last up
+	events    []Event
+	run       int               // the index of the first event since the process last started
+	restarted bool              // the log shows that start
+	channels  map[string]string // the edge routers of the current run, by channel number; "" if unnamed
+	retried   map[Key]bool      // a failed attempt has been recorded since the connection was last up
 }
 
 // Add records m if it is about a connection, and copies what it keeps. Of the attempts that fail in a row, only the
@@ -68,9 +69,6 @@ type Log struct {
 func (l *Log) Add(m *event.Match) {
 	if m.Capture("connection-type") == "" {
 		return
-	}
-	if l.retried == nil {
-		l.channels, l.retried = map[string]string{}, map[Key]bool{}
 	}
 	get := func(name string) string { return strings.Clone(m.Capture(name)) }
 	e := Event{
@@ -81,6 +79,30 @@ func (l *Log) Add(m *event.Match) {
 	if e.State == Cut {
 		l.countDroppedCircuit(e.Instance)
 		return
+	}
+	l.add(e, m)
+}
+
+// Append adds the events of the next piece of the same log.
+func (l *Log) Append(next *Log) {
+	for i, e := range next.events {
+		if next.restarted && i == next.run {
+			l.Restart()
+		}
+		l.add(e, nil)
+	}
+	if next.restarted && next.run == len(next.events) {
+		l.Restart()
+	}
+	for channel, name := range next.channels {
+		l.add(Event{Channel: channel, Key: Key{Peer: name}}, nil)
+	}
+}
+
+// add records e. m is its line, or nil if e already has a copy.
+func (l *Log) add(e Event, m *event.Match) {
+	if l.retried == nil {
+		l.channels, l.retried = map[string]string{}, map[Key]bool{}
 	}
 	if e.Channel != "" && len(l.channels) < MaxEvents {
 		e.Peer = l.nameChannel(e.Channel, e.Peer)
@@ -93,7 +115,7 @@ func (l *Log) Add(m *event.Match) {
 	} else if e.State == Failed {
 		l.retried[e.Key] = true
 	}
-	if e.State == Down || e.State == Failed {
+	if m != nil && (e.State == Down || e.State == Failed) {
 		e.Match = m.Clone()
 	}
 	if l.events = append(l.events, e); len(l.events) > MaxEvents {
@@ -146,7 +168,7 @@ func (l *Log) compact() {
 
 // Restart records that the process started, which ends all its connections.
 func (l *Log) Restart() {
-	l.run = len(l.events)
+	l.run, l.restarted = len(l.events), true
 	clear(l.channels)
 	clear(l.retried)
 }

@@ -4,6 +4,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
+	"zlog/internal/inventory"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -13,6 +14,10 @@ func decideLogs(set *rules.Set, in solve.Input) *diagnosis.Result {
 }
 
 func decideScope(s *finding.Scope) *diagnosis.Result {
+	s.Inventory = inventory.New()
+	for _, n := range s.Nodes {
+		s.Inventory.AddNode(inventory.KindOf(n.Kind), n.Name, n.ID)
+	}
 	r := &diagnosis.Result{Nodes: s.Nodes}
 	Run(Input{
 		Clusters: []*finding.Scope{s}, Whole: s, Evidence: &evidence.Set{},

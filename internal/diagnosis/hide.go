@@ -157,9 +157,9 @@ func (a *Accepted) AddBaseline(file string, r *Result) {
 	a.lists = append(a.lists, l)
 }
 
-// WithAliases returns a copy of a whose baselines also apply to renamed nodes. aliases maps the name that a node may
+// WithAliases returns a copy of a whose baselines also apply to renamed nodes. nameOf maps the name that a node may
 // have in a baseline to its name now.
-func (a *Accepted) WithAliases(aliases map[string]string) *Accepted {
+func (a *Accepted) WithAliases(nameOf func(string) string) *Accepted {
 	c := *a
 	c.lists = slices.Clone(a.lists)
 	for i, l := range a.lists {
@@ -167,7 +167,7 @@ func (a *Accepted) WithAliases(aliases map[string]string) *Accepted {
 		for id, nodes := range l.nodes {
 			renamed := maps.Clone(nodes)
 			for node := range nodes {
-				if name := aliases[node]; name != "" {
+				if name := nameOf(node); name != "" {
 					renamed[name] = true
 				}
 			}

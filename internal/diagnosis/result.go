@@ -118,8 +118,9 @@ type Source struct {
 	First        Time   `json:"first"`
 	Last         Time   `json:"last"`
 	Gaps         []Gap  `json:"gaps"`
-	Error        string `json:"error,omitempty"`   // why the source could not be read completely
-	Repeats      string `json:"repeats,omitempty"` // another source with the same lines, which count once
+	Error        string `json:"error,omitempty"`        // why the source could not be read completely
+	Repeats      string `json:"repeats,omitempty"`      // another source with the same lines, which count once
+	YearAssumed  bool   `json:"year_assumed,omitempty"` // no log shows the year of its times
 
 	Evidence bool   `json:"evidence,omitempty"` // not a log, but a configuration, certificate or list; see Format
 	Notice   string `json:"notice,omitempty"`   // what was left unread or unchecked, and what to do about it
@@ -127,15 +128,15 @@ type Source struct {
 	// Notice has their text.
 	Skipped []SkipReason `json:"skipped,omitempty"`
 
-	Kinds         map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
-	Host          string            `json:"-"` // the host, container or pod, if the lines name exactly one
-	ReversedLines int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
-	Fingerprint   Fingerprint       `json:"-"`
-	Zoned         bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave
-	Uptime        bool              `json:"-"` // its timestamps count from the start of the process
-	Copy          bool              `json:"-"` // written by zlog, as a redacted copy or as part of a bundle
-	Lost          []string          `json:"-"` // the log collector's notices about dropped lines
-	Versions      map[string]string `json:"-"` // by stream, the version of the process that wrote it
+	Streams []Stream `json:"-"`
+	// Dated is a time from a line that shows its year, or zero.
+	Dated         time.Time `json:"-"`
+	Host          string    `json:"-"` // the host, container or pod, if the lines name exactly one
+	ReversedLines int       `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
+	Zoned         bool      `json:"-"` // timestamps without a zone were read in a zone that the user gave
+	Uptime        bool      `json:"-"` // its timestamps count from the start of the process
+	Copy          bool      `json:"-"` // written by zlog, as a redacted copy or as part of a bundle
+	Lost          []string  `json:"-"` // the log collector's notices about dropped lines
 }
 
 // SkipReason is the ID of a recipe, such as skipped-list-incomplete.
@@ -143,20 +144,6 @@ type SkipReason string
 
 // FormatPlainText is the format of a source that has recognized messages but no log records.
 const FormatPlainText = "plain-text"
-
-// Fingerprint samples the first record of each second in a source. It is used to detect copies of the same log.
-type Fingerprint struct {
-	Samples []FingerprintSample
-	Stride  int64 // only seconds divisible by Stride are sampled
-	Coarse  bool  // the log's timestamps have whole-second precision
-}
-
-// FingerprintSample identifies the first record of a second by its time in Unix milliseconds and a checksum of its
-// text.
-type FingerprintSample struct {
-	Time     int64
-	Checksum uint32
-}
 
 // UsableEvents returns the number of events, or 0 if none had a known format or a timestamp, as happens with a JSON
 // object that is truncated before those fields.
@@ -293,6 +280,8 @@ type Diagnosis struct {
 	SharedTitle string `json:"-"`
 	// PlacesDiffer is set if Headline names a fault or a place that is not that of every occurrence.
 	PlacesDiffer bool `json:"-"`
+	// FromAtLeast is set if it was already under way when the logs begin, so that it may have started before From.
+	FromAtLeast bool `json:"from_at_least,omitempty"`
 	// LineIDs is set if earlier versions reported some of its lines under other IDs; see IDLists.
 	LineIDs [][]string `json:"-"`
 	// AfterRecovery is set if Remediation investigates a resolved incident instead of fixing a current one.
@@ -427,6 +416,8 @@ const (
 	MemberUnreachable = "member-unreachable" // a member stays unreachable, and its log does not show why
 	LinesLost         = "lines-lost"         // a log collector reports that it dropped lines
 	LinesMixed        = "lines-mixed"        // a log mixes lines from several nodes without labels
+	LinesUnattributed = "lines-unattributed" // some logs in a concatenation do not say who wrote them
+	ZoneUnknown       = "zone-unknown"       // a log without a zone seems to be in another one than the rest
 	LinesRejected     = "lines-refused"      // a log store rejected lines because a field changed type
 	LinesDuplicated   = "lines-twice"        // lines are duplicated in a log store or across files
 	EventsOnly        = "events-alone"       // the input has the controller's events, but not its log

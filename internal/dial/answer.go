@@ -20,7 +20,7 @@ func (n *Network) ServiceReport(service string) *diagnosis.Dial {
 	d := n.AnalyzeService(service)
 	suggestion, known := n.suggestOrResetIfUnknown(d)
 	out := &diagnosis.Dial{
-		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.services.idOf[d.Service],
+		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.Services.IDOf[d.Service],
 		Unknown: !known, Suggestion: suggestion,
 		Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), IncidentDials: d.incidentDials,
 		Step: d.Step, Why: d.Why, Affected: d.scope, Path: n.path(d),
@@ -95,8 +95,7 @@ func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	l := n.logOf(m)
 	return diagnosis.Evidence{
 		Source: m.Source, Line: m.Line, Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: n.withInferredYear(l, m.Time)}, Last: diagnosis.Time{Time: n.withInferredYear(l,
-			m.Last)},
+		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
 	}
 }
 
@@ -157,7 +156,7 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	if d.client != nil {
 		set("intercept", n.nameOf(d.client))
 		observations = slices.DeleteFunc(slices.Clone(observations), func(k *observation) bool {
-			return k.clientKey != n.names.clients.find(d.client.clientKey())
+			return k.clientKey != n.names.Clients.Find(d.client.clientKey())
 		})
 	}
 	c := n.captures(d)

@@ -67,7 +67,7 @@ func (c *change) when(n *Network) time.Time { return n.commonTime(c.log, c.match
 func (c *change) canCause(n *Network, d *Dial) bool {
 	about := strings.Fields(c.affects)
 	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) &&
-		(c.service == "" || n.names.services.name(c.service) == d.Service)
+		(c.service == "" || n.names.Services.Name(c.service) == d.Service)
 }
 
 // findChanges records in d the changes between the last success and the first failure that can affect the failing step.
@@ -98,7 +98,7 @@ func (n *Network) findChanges(d *Dial) {
 	if d.Step == "egress-router" && d.Why != "misconfigured" { // the failures name only the initiating router
 		clear(routers)
 		if egress := d.captures["egress"]; egress != "" {
-			routers[cmp.Or(n.names.routers.idOf[egress], egress)] = true
+			routers[cmp.Or(n.names.Routers.IDOf[egress], egress)] = true
 		}
 	}
 	for _, c := range n.changes {

@@ -6,264 +6,238 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/connection"
 	"zlog/internal/event"
+	"zlog/internal/streams"
+	"zlog/internal/textutil"
 )
-
-// Clocks differ between hosts, and some logs have no dates. Two logs write their lines about one dial at nearly the
-// same moment, so the most common time difference between such lines is the offset between the clocks.
 
 const (
-	maxLinesPerSubject = 40               // lines compared per log and subject
-	maxLogDelay        = 2 * time.Second  // between two processes' lines about one dial
-	routerWait         = 35 * time.Second // how long a router keeps waiting after its client timed out
+	maxLogDelay = 2 * time.Second  // between two processes' lines about one dial
+	routerWait  = 35 * time.Second // how long a router keeps waiting after its client timed out
 
-	maxReferenceLogs = 4         // logs per subject that are compared with all the others
-	maxComparedPairs = 5_000_000 // pairs of lines in total
+	maxLinesPerSubject = 40          // lines that are compared per log and subject
+	offsetBucket       = time.Second // many logs have only whole seconds
 )
 
-// alignmentSubject returns a key (a circuit, connection or service) for pairing o with lines in other logs to align
-// their clocks, and a weight that is higher for more reliable keys. It returns "", 0 if there is none.
-func (o *observation) alignmentSubject() (string, int) {
-	switch {
-	case o.circuit != "":
-		return "circuit " + o.circuit, 100
-	case o.service != "" && !o.ok && o.reason == "unanswered":
-		return "", 0
-	case o.capture("conn") != "":
-		return "connection " + o.capture("conn"), 3
-	case o.loggedBy == "host" && o.service != "":
-		return "service " + o.service, 1
-	}
-	return "", 0
-}
-
-// clockOffset is an estimate of the offset between the clocks of two logs.
-type clockOffset struct {
-	a, b   *processLog
-	ahead  time.Duration // b's clock minus a's
-	weight int
-}
-
-// fillYears fills in the year of timestamps that lack one, from the other logs. Only followed logs need this; the
-// parser does it for logs that are read to the end.
-func (n *Network) fillYears() {
-	for _, l := range n.orderedLogs {
-		if last := len(l.observations) - 1; l.dated && last >= 0 && l.observations[last].time.Year() > 1970 {
-			n.year = l.observations[last].time
-			break
-		}
-	}
-	for _, l := range n.orderedLogs {
-		for _, k := range l.observations {
-			k.time = n.withInferredYear(l, k.time)
-		}
-	}
-}
-
-func (n *Network) withInferredYear(l *processLog, t time.Time) time.Time {
-	if n.year.IsZero() || !l.dated || t.Year() != 1970 {
-		return t
-	}
-	return moveToNearestYear(t, n.year)
-}
-
-// moveToNearestYear moves t to the year in which it is closest to near.
-func moveToNearestYear(t, near time.Time) time.Time {
-	best := t
-	for year := near.Year() - 1; year <= near.Year()+1; year++ {
-		if at := t.AddDate(year-t.Year(), 0, 0); at.Sub(near).Abs() < best.Sub(near).Abs() {
-			best = at
-		}
-	}
-	return best
-}
-
-// alignClocks estimates the offsets between the logs' clocks.
-func (n *Network) alignClocks() {
-	n.fillYears()
+// SharedEvents calls yield for each circuit and link that two logs mention, with the time of its first line in each.
+// exact is false if either line may have been written after a timeout.
+func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
 	if len(n.orderedLogs) < 2 {
 		return
 	}
-	subjects := map[string]map[*processLog][]*observation{}
-	weights := map[string]int{}
-	var order []string
-	note := func(subject string, weight int, k *observation) {
-		if subjects[subject] == nil {
-			subjects[subject], weights[subject] = map[*processLog][]*observation{}, weight
-			order = append(order, subject)
-		}
-		if of := subjects[subject][k.log]; len(of) < maxLinesPerSubject {
-			subjects[subject][k.log] = append(of, k)
+	type sighting struct {
+		log, pairedWith *processLog
+		at              time.Time
+		exact           bool
+	}
+	first := map[string]*sighting{}
+	see := func(id string, s sighting) {
+		switch known := first[id]; {
+		case s.at.IsZero() || !s.log.dated:
+		case known == nil:
+			first[id] = &s
+		case known.log != s.log && known.pairedWith != s.log:
+			known.pairedWith = s.log
+			yield(known.log.key(), s.log.key(), s.at.Sub(known.at), known.exact && s.exact)
 		}
 	}
 	for _, l := range n.orderedLogs {
-		for i := len(l.observations) - 1; i >= 0; i-- { // prefer recent lines
-			k := l.observations[i]
-			if k.time.IsZero() {
-				continue
+		for _, o := range l.observations {
+			if o.circuit != "" && !o.folded {
+				see(o.circuit, sighting{log: l, at: o.time, exact: o.ok})
 			}
-			if subject, weight := k.alignmentSubject(); subject != "" {
-				note(subject, weight, k)
-			}
-			if k.loggedBy == "egress-router" && k.ok && k.service != "" { // a host logs no circuit IDs
-				note("service "+k.service, 1, k)
+		}
+		for _, e := range l.connections.Events() {
+			if e.State == connection.Up && e.Instance != "" && e.Iteration != "" {
+				see(e.Instance+" "+e.Iteration, sighting{log: l, at: e.Time, exact: true})
 			}
 		}
 	}
-	votes, left := map[[2]*processLog]map[int64]*offsetVote{}, maxComparedPairs
-	for _, subject := range order {
-		logs := slices.SortedFunc(maps.Keys(subjects[subject]), func(a, b *processLog) int {
-			return cmp.Compare(a.order, b.order)
-		})
-		for i, a := range logs[:min(len(logs), maxReferenceLogs)] {
-			for _, b := range logs[i+1:] {
-				as, bs := subjects[subject][a], subjects[subject][b]
-				if as[0].circuit == "" && as[0].loggedBy == bs[0].loggedBy { // two routers do not see the same dial
-					continue
-				}
-				if left -= len(as) * len(bs); left > 0 {
-					addOffsetVotes(votes, a, b, as, bs, weights[subject])
-				}
-			}
-		}
-	}
-	n.applyOffsets(bestOffsets(votes))
+	n.sharedSeries(yield)
 }
 
-// offsetVote counts the pairs of lines with about the same time difference.
-type offsetVote struct {
-	weight    int
-	first     time.Duration
-	deviation time.Duration // sum of the deviations from first
-	count     int
-}
-
-const offsetBucket = 500 * time.Millisecond
-
-func addOffsetVotes(
-	votes map[[2]*processLog]map[int64]*offsetVote,
-	a, b *processLog,
-	as, bs []*observation,
-	weight int,
-) {
-	of := votes[[2]*processLog{a, b}]
-	if of == nil {
-		of = map[int64]*offsetVote{}
-		votes[[2]*processLog{a, b}] = of
-	}
-	for _, x := range as {
-		for _, y := range bs {
-			d := y.time.Sub(x.time)
-			// Two staggered sets of buckets, so that a bucket boundary cannot split the vote.
-			aligned := int64(d.Round(offsetBucket) / offsetBucket)
-			staggered := int64((d+offsetBucket/2).Round(offsetBucket)/offsetBucket) + 1<<40
-			for _, at := range []int64{aligned, staggered} {
-				v := of[at]
-				if v == nil {
-					v = &offsetVote{first: d}
-					of[at] = v
-				}
-				v.weight += weight
-				v.deviation += d - v.first
-				v.count++
-			}
-		}
-	}
-}
-
-// bestOffsets returns the best estimate for each pair of logs, the most reliable first.
-func bestOffsets(votes map[[2]*processLog]map[int64]*offsetVote) []clockOffset {
-	var out []clockOffset
-	for pair, of := range votes {
-		var best clockOffset
-		for _, v := range of {
-			d := v.first + v.deviation/time.Duration(v.count)
-			smaller := cmp.Or(cmp.Compare(best.ahead.Abs(), d.Abs()), cmp.Compare(best.ahead, d))
-			if cmp.Or(cmp.Compare(v.weight, best.weight), smaller) > 0 {
-				best = clockOffset{pair[0], pair[1], d, v.weight}
-			}
-		}
-		if best.weight >= 3 || !pair[0].dated || !pair[1].dated {
-			out = append(out, best)
-		}
-	}
-	slices.SortFunc(out, func(a, b clockOffset) int {
-		return cmp.Or(cmp.Compare(b.weight, a.weight), a.a.order-b.a.order, a.b.order-b.b.order)
-	})
-	return out
-}
-
-// applyOffsets puts the logs on a common clock, adding each log by its most reliable difference.
-func (n *Network) applyOffsets(ds []clockOffset) {
+// sharedSeries yields the dials that a router and another node both logged without a circuit ID. Such a dial is
+// identified by its service, error or connection number and by its place in a series: the intervals between the dials
+// must be the same in both logs, and fit at only one offset.
+func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
+	n.nameServices()
+	n.useServiceNames()
+	routers := map[string][]*observation{}
 	for _, l := range n.orderedLogs {
-		l.clockOffset, l.aligned = l.nodeOffset, false
+		if l.dated && l.isRouter() {
+			l.addBySubject(routers)
+		}
 	}
-	for {
-		var root *processLog
-		for _, d := range ds { // start with a pair that is not aligned yet
-			if !d.a.aligned && !d.b.aligned {
-				if root = d.a; !root.dated {
-					root = d.b
+	for _, l := range n.orderedLogs {
+		if !l.dated || l.isRouter() || len(routers) == 0 {
+			continue
+		}
+		byRouter := map[*processLog][]pairing{}
+		for _, p := range l.pairWith(routers) {
+			if p.weight < byCircuit {
+				p.weight = 1
+				byRouter[p.other] = append(byRouter[p.other], p)
+			}
+		}
+		byOrder := func(a, b *processLog) int { return a.order - b.order }
+		for _, router := range slices.SortedFunc(maps.Keys(byRouter), byOrder) {
+			ahead, dials := bestOffset(byRouter[router])
+			_, rival := bestOffset(slices.DeleteFunc(byRouter[router], func(p pairing) bool {
+				return (p.ahead - ahead).Abs() <= maxLogDelay
+			}))
+			// Two dials suffice only for an offset as unlikely as a whole number of hours.
+			if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && (ahead-ahead.Round(time.Hour)).Abs() <= time.Second {
+				for range dials {
+					yield(router.key(), l.key(), ahead, true)
 				}
-				break
 			}
 		}
-		if root == nil {
-			return
-		}
-		group := []*processLog{root}
-		for root.aligned = true; ; {
-			i := slices.IndexFunc(ds, func(d clockOffset) bool { return d.a.aligned != d.b.aligned })
-			if i < 0 {
-				break
-			}
-			if d := ds[i]; d.a.aligned {
-				d.b.clockOffset, d.b.aligned = d.a.clockOffset+d.ahead, true
-				group = append(group, d.b)
-			} else {
-				d.a.clockOffset, d.a.aligned = d.b.clockOffset-d.ahead, true
-				group = append(group, d.a)
-			}
-		}
-		useMajorityClock(group)
 	}
 }
 
-// useMajorityClock makes the clock that most dated logs agree on the common one. Logs outside the group are not
-// corrected, so one wrong clock must not shift the whole group away from them. Nor are those that agree with it: so
-// small a difference may be the time that a dial takes.
-func useMajorityClock(group []*processLog) {
-	residual := func(l *processLog) time.Duration { return l.clockOffset - l.nodeOffset }
-	var offset time.Duration
-	most := 0
-	for _, l := range group {
-		agree := 0
-		for _, other := range group {
-			if l.dated && other.dated && (residual(l)-residual(other)).Abs() < offsetBucket {
-				agree++
+func (l *processLog) isRouter() bool { return l.steps["ingress-router"] || l.steps["egress-router"] }
+
+func (l *processLog) key() streams.Key { return streams.Key{Source: l.source, Stream: l.stream} }
+
+// The weights of the subjects by which lines are paired. A more reliable one is higher.
+const (
+	byCircuit    = 100
+	byConnection = 3
+	byService    = 1
+)
+
+// pairingSubjects returns the keys by which a line is paired with lines of other logs, with their weights.
+func (o *observation) pairingSubjects() map[string]int {
+	subjects := map[string]int{}
+	if conn := o.capture("conn"); o.circuit != "" {
+		subjects["circuit "+o.circuit] = byCircuit
+	} else if conn != "" && (o.reason != "unanswered" || o.service == "") {
+		subjects["connection "+conn] = byConnection
+	}
+	if o.service != "" && (o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok) { // a host logs no circuit
+		subjects["service "+o.service] = byService
+		subjects["hosted"] = byService // the router may know only the ID of the service, and the host only its name
+	}
+	if !o.ok && o.circuit == "" && o.reason != "" && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
+		subjects["failure "+o.reason+" "+o.service] = byService
+	}
+	return subjects
+}
+
+// placeUndatedLogs finds when the dials happened in the logs that only count seconds since startup, and so have no
+// clock. Two logs write their lines about one dial at nearly the same moment.
+func (n *Network) placeUndatedLogs() {
+	var undated []*processLog
+	for _, l := range n.orderedLogs {
+		if l.clockOffset, l.aligned = l.nodeOffset, l.dated; !l.dated && len(l.observations) > 0 {
+			undated = append(undated, l)
+		}
+	}
+	if len(undated) == 0 || len(n.orderedLogs) < 2 {
+		return
+	}
+	placed := map[string][]*observation{} // by subject
+	for _, l := range n.orderedLogs {
+		if l.dated {
+			l.addBySubject(placed)
+		}
+	}
+	if len(placed) == 0 { // the others are placed relative to the first
+		undated[0].addBySubject(placed)
+	}
+	for range 2 { // a log may share dials only with another undated one
+		for _, l := range undated {
+			if !l.aligned && l.placeAmong(placed) {
+				l.addBySubject(placed)
 			}
 		}
-		if agree > most {
-			offset, most = residual(l), agree
+	}
+}
+
+// addBySubject adds the latest dials of l to an index. Further attempts of a dial are left out.
+func (l *processLog) addBySubject(index map[string][]*observation) {
+	const maxLines, maxLogsPerSubject = 1000, 8
+	added := map[string]int{}
+	for _, o := range slices.Backward(l.observations[max(0, len(l.observations)-maxLines):]) {
+		if o.time.IsZero() || o.folded {
+			continue
+		}
+		for subject := range o.pairingSubjects() {
+			list := index[subject]
+			if added[subject] > 0 && list[len(list)-1].time.Sub(o.time).Abs() <= maxLogDelay {
+				list[len(list)-1] = o
+			} else if added[subject] < maxLinesPerSubject && len(list) < maxLogsPerSubject*maxLinesPerSubject {
+				added[subject]++
+				index[subject] = append(list, o)
+			}
 		}
 	}
-	for _, l := range group {
-		if l.clockOffset -= offset; l.dated && residual(l).Abs() < offsetBucket {
-			l.clockOffset = l.nodeOffset
+}
+
+// A pairing is a line of one log and a line of another that may be about the same dial.
+type pairing struct {
+	other  *processLog
+	ahead  time.Duration // of the line in other
+	weight int
+}
+
+func (l *processLog) pairWith(index map[string][]*observation) []pairing {
+	own := map[string][]*observation{}
+	l.addBySubject(own)
+	var pairs []pairing
+	paired := map[[2]*observation]bool{}
+	for _, subject := range textutil.SortedKeys(own) { // the most reliable first
+		lines := own[subject]
+		weight := lines[0].pairingSubjects()[subject]
+		for _, o := range lines {
+			for _, other := range index[subject] {
+				pair := [2]*observation{o, other}
+				if other.log != l && (weight == byCircuit || o.loggedBy != other.loggedBy) && !paired[pair] {
+					paired[pair] = true
+					pairs = append(pairs, pairing{other.log, o.time.Sub(other.time), weight})
+				}
+			}
 		}
 	}
+	return pairs
+}
+
+// bestOffset returns the time difference with the most weight, and that weight. It sorts pairs.
+func bestOffset(pairs []pairing) (best time.Duration, most int) {
+	slices.SortFunc(pairs, func(a, b pairing) int { return cmp.Compare(a.ahead, b.ahead) })
+	sum, end := 0, 0
+	for i, p := range pairs {
+		for ; end < len(pairs) && pairs[end].ahead-p.ahead <= offsetBucket; end++ {
+			sum += pairs[end].weight
+		}
+		if sum > most || sum == most && p.ahead.Abs() < best.Abs() {
+			best, most = pairs[(i+end)/2].ahead, sum
+		}
+		sum -= p.weight
+	}
+	return best, most
+}
+
+// placeAmong gives l the offset at which most of its lines coincide with placed ones, and reports whether it has any.
+func (l *processLog) placeAmong(placed map[string][]*observation) bool {
+	pairs := l.pairWith(placed)
+	for i := range pairs {
+		pairs[i].ahead += pairs[i].other.clockOffset
+	}
+	l.clockOffset, _ = bestOffset(pairs)
+	l.aligned = len(pairs) > 0
+	return l.aligned
 }
 
 // commonTime converts a time in l to the common clock.
-func (n *Network) commonTime(l *processLog, t time.Time) time.Time {
-	return n.withInferredYear(l, t).Add(-l.clockOffset)
-}
+func (n *Network) commonTime(l *processLog, t time.Time) time.Time { return t.Add(-l.clockOffset) }
 
 // timeOf returns the time of a line on the common clock.
 func (n *Network) timeOf(m *event.Match) time.Time { return n.commonTime(n.logOf(m), m.Time) }
 
 // firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
-// aligned.
+// placed.
 func (o *observation) firstTime() time.Time {
 	if o.time.IsZero() || !o.log.dated && !o.log.aligned {
 		return time.Time{}

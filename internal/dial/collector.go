@@ -9,13 +9,13 @@ package dial
 import (
 	"cmp"
 	"encoding/binary"
-	"maps"
 	"strings"
 	"time"
 
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/inventory"
 )
 
 // The effects of matches that are about dials.
@@ -35,7 +35,7 @@ type Network struct {
 	logs             map[logKey]*processLog
 	orderedLogs      []*processLog
 	last             *processLog // the log that received the previous match
-	names            *names
+	names            *inventory.Names
 	interned         map[string]string // see intern
 	kinds            map[string]*kind  // see kindOf
 	counted          map[sighting]bool // see dedupeBeforeFolding
@@ -47,8 +47,6 @@ type Network struct {
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
-	routerHosts map[string]string          // the advertised hostnames of edge routers, by name
-	year        time.Time                  // a time from a log whose timestamps include the year
 	byService   map[string][]*observation  // by service, in time order; set by correlate
 
 	nodeOf    func(source, stream string) string       // see SetNodeNameLookup
@@ -84,6 +82,9 @@ type processLog struct {
 
 	authFailure *event.Match // authentication failed and has not succeeded since
 	exit        *event.Match // the process exited and has not restarted
+	// These are set by the lines that clear authFailure and exit, which may be those of an earlier piece of the log.
+	authenticated, ran bool
+	continues          *processLog // see Join
 
 	connections   connection.Log
 	reportedLinks connection.Log // kept apart, so that a large mesh does not displace a controller's own connections
@@ -129,11 +130,10 @@ const maxInterned = 100_000
 func New() *Network {
 	return &Network{
 		logs:        map[logKey]*processLog{},
-		names:       &names{newNameTable(), newNameTable(), unionFind{}},
+		names:       inventory.NewNames(),
 		interned:    map[string]string{},
 		kinds:       map[string]*kind{},
 		counted:     map[sighting]bool{},
-		routerHosts: map[string]string{},
 		terminators: map[string]map[string]bool{},
 		incidents:   map[*event.Match]*diagnosis.DialIncident{},
 		compactAt:   maxObservations,
@@ -169,11 +169,7 @@ func (n *Network) Merge(later *Network) {
 		l.order = len(n.orderedLogs)
 		n.logs[logKey{l.source, l.stream}], n.orderedLogs = l, append(n.orderedLogs, l)
 	}
-	n.names.services.merge(later.names.services)
-	n.names.routers.merge(later.names.routers)
-	if len(n.routerHosts) < maxInterned {
-		maps.Copy(n.routerHosts, later.routerHosts)
-	}
+	n.names.Merge(later.names)
 	for service, routers := range later.terminators {
 		for router := range routers {
 			n.addTerminator(service, router)
@@ -190,8 +186,8 @@ func (n *Network) Merge(later *Network) {
 
 // AddTerminator records a row of a terminator list, which supplies the names that circuit events lack.
 func (n *Network) AddTerminator(serviceID, serviceName, routerID, routerName string) {
-	if n.names.services.name(serviceID) == serviceID && serviceName != serviceID {
-		n.names.services.add(serviceName, serviceID)
+	if n.names.Services.Name(serviceID) == serviceID && serviceName != serviceID {
+		n.names.Services.Add(serviceName, serviceID)
 		n.correlated = false
 	}
 	n.AddRouter(routerID, routerName)
@@ -201,7 +197,7 @@ func (n *Network) AddTerminator(serviceID, serviceName, routerID, routerName str
 // AddRouter records the name of a router.
 func (n *Network) AddRouter(id, name string) {
 	if name != id {
-		n.names.routers.add(name, id)
+		n.names.Routers.Add(name, id)
 	}
 }
 
@@ -220,7 +216,7 @@ var datelessTimeCutoff = time.Unix(0, 0).AddDate(0, 0, 2)
 func (n *Network) ensureLog(m *event.Match) *processLog {
 	l := n.last
 	if l == nil || l.source != m.Source || l.stream != m.Stream {
-		l = n.logs[logKey{m.Source, m.Stream}]
+		l = n.logOf(m)
 	}
 	if l == nil {
 		key := logKey{strings.Clone(m.Source), strings.Clone(m.Stream)}
@@ -251,7 +247,7 @@ func (n *Network) addObservation(l *processLog, m *event.Match) {
 		k.match, n.failed = m.Clone(), true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
-		l.exit = nil
+		l.exit, l.ran = nil, true
 	}
 	l.observations = append(l.observations, k)
 	if n.observationCount++; n.observationCount > n.compactAt {
@@ -312,16 +308,17 @@ func (n *Network) intern(s string) string {
 func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	get := func(name string) string { return n.intern(m.Capture(name)) }
 	service := get("service")
-	n.names.services.add(service, get("service-id"))
-	n.names.routers.add(get("router"), get("router-id"))
-	if host := get("router-host"); host != "" && len(n.routerHosts) < maxInterned {
-		n.routerHosts[get("router")] = host
+	n.names.Services.Add(service, get("service-id"))
+	n.names.Routers.Add(get("router"), get("router-id"))
+	if host := get("router-host"); host != "" && len(n.names.RouterHosts) < maxInterned {
+		n.names.RouterHosts[get("router")] = host
 	}
 	switch get("self") {
 	case "router":
-		l.router, l.exit = cmp.Or(get("router-id"), l.router), nil
+		l.router = cmp.Or(get("router-id"), l.router)
+		l.exit, l.ran = nil, true
 	case "client":
-		l.authFailure = nil
+		l.authFailure, l.authenticated = nil, true
 		l.client = cmp.Or(l.client, get("client"))
 		l.ingress = cmp.Or(get("ingress"), l.ingress)
 	}
@@ -330,10 +327,11 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		l.exit = m.Clone()
 		return
 	case get("starts") != "":
-		l.exit, l.started = nil, true
+		l.started = true
+		l.exit, l.ran = nil, true
 		l.connections.Restart()
 	case get("sees")+get("hosts") != "":
-		l.exit = nil
+		l.exit, l.ran = nil, true
 	}
 	switch {
 	case get("login") != "":

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// correlate determines the service and client of each observation, and the offsets between clocks.
+// correlate determines the service and client of each observation.
 func (n *Network) correlate() {
 	if n.correlated {
 		return
@@ -16,7 +16,7 @@ func (n *Network) correlate() {
 	n.nameServices()
 	n.useServiceNames()
 	fillServices(n.orderedLogs...)
-	n.alignClocks()
+	n.placeUndatedLogs()
 	n.nameServicesByTime()
 	n.useServiceNames()
 	for range 2 { // from the client to its router, and from there to the controller
@@ -97,7 +97,7 @@ func (n *Network) inferServicesByTime() {
 			if k.service = best.service; k.clientAlias() == "" {
 				k.clientKey = best.clientAlias()
 			} else {
-				n.names.clients.union(best.clientAlias(), k.clientAlias())
+				n.names.Clients.Union(best.clientAlias(), k.clientAlias())
 			}
 		}
 	}
@@ -143,16 +143,16 @@ func (n *Network) identifyClients() {
 	circuits := map[string]string{}
 	for _, l := range n.orderedLogs {
 		if l.client != "" {
-			n.names.clients.union(l.clientKey(), "name "+l.client)
-			n.names.clients.union(l.clientKey(), "machine "+strings.ToLower(l.client)) // often its hostname too
+			n.names.Clients.Union(l.clientKey(), "name "+l.client)
+			n.names.Clients.Union(l.clientKey(), "machine "+strings.ToLower(l.client)) // often its hostname too
 		}
 		for _, k := range l.observations {
 			if k.peer != "" && k.clientID != "" {
-				n.names.clients.union("machine "+strings.ToLower(k.peer), "id "+k.clientID)
+				n.names.Clients.Union("machine "+strings.ToLower(k.peer), "id "+k.clientID)
 			}
 			if who := k.clientAlias(); who != "" && k.circuit != "" {
 				if other := circuits[k.circuit]; other != "" {
-					n.names.clients.union(who, other)
+					n.names.Clients.Union(who, other)
 				}
 				circuits[k.circuit] = who
 			}
@@ -160,8 +160,8 @@ func (n *Network) identifyClients() {
 	}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			if k.clientKey = n.names.clients.find(k.clientAlias()); k.clientKey == "" && k.circuit != "" {
-				k.clientKey = n.names.clients.find(circuits[k.circuit])
+			if k.clientKey = n.names.Clients.Find(k.clientAlias()); k.clientKey == "" && k.circuit != "" {
+				k.clientKey = n.names.Clients.Find(circuits[k.circuit])
 			}
 		}
 	}

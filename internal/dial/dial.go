@@ -48,7 +48,7 @@ type Dial struct {
 // AnalyzeService analyzes the dials of a service, given by name or ID.
 func (n *Network) AnalyzeService(service string) *Dial {
 	n.correlate()
-	d := &Dial{Service: n.names.services.name(service), captures: map[string]string{}}
+	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
 	var failures []*observation
 	overruled := supersededObservations(d.all)
@@ -86,7 +86,7 @@ func (n *Network) AnalyzeAllServices() []*Dial {
 func (n *Network) knownServices() []string {
 	n.correlate()
 	all := slices.Collect(maps.Keys(n.byService))
-	all = slices.AppendSeq(all, maps.Keys(n.names.services.idOf))
+	all = slices.AppendSeq(all, maps.Keys(n.names.Services.IDOf))
 	for _, l := range n.orderedLogs {
 		all = slices.AppendSeq(all, maps.Keys(l.hasAccess))
 		all = slices.AppendSeq(all, maps.Keys(l.hosts))
@@ -302,7 +302,7 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	case d.Why == "route-error", d.Why == "route-timeout":
 		d.Missing = append(
 			d.Missing,
-			routerLogRequest(n.names.routers.name(last.capture("egress")), "the terminating router"),
+			routerLogRequest(n.names.Routers.Name(last.capture("egress")), "the terminating router"),
 		)
 	default:
 		router := routerLogRequest(last.log.ingress, "the client's edge router")
@@ -360,7 +360,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 		attributed = attributed || k.clientKey != ""
 	}
 	for _, l := range n.orderedLogs {
-		if (l.intercepts || l.steps["client"]) && (d.client == nil || !succeeded[n.names.clients.find(l.clientKey())]) {
+		if (l.intercepts || l.steps["client"]) && (d.client == nil || !succeeded[n.names.Clients.Find(l.clientKey())]) {
 			d.client = l
 		}
 	}
@@ -371,7 +371,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
 	case len(d.successes) == 0:
 		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
-	case succeeded[n.names.clients.find(d.client.clientKey())]:
+	case succeeded[n.names.Clients.Find(d.client.clientKey())]:
 		d.Step = stepNone
 	case attributed && d.client.intercepted[d.Service] != nil:
 		d.Step, d.Why, d.originLines = "intercept", "not-caught", append(d.originLines, d.client.intercepted[d.Service])

@@ -14,28 +14,28 @@ import (
 	"zlog/rules"
 )
 
-// FillInventory adds the names, IDs and dependencies that the logs of some nodes and the evidence files show. in
-// reports whether a node belongs to the inventory.
-func (n *Network) FillInventory(inv *inventory.Inventory, in func(node string) bool) {
+// FillInventory adds the names, IDs and dependencies that the logs of its nodes and the evidence files show.
+func (n *Network) FillInventory(inv *inventory.Inventory) {
 	n.correlate()
 	router := func(id string) *inventory.Entity {
-		return inv.Add(rules.Reference{Kind: string(inventory.Router), ID: id, Name: n.names.routers.nameOf[id]}, "")
+		return inv.Add(rules.Reference{Kind: string(inventory.Router), ID: id, Name: n.names.Routers.NameOf[id]}, "")
 	}
 	service := func(nameOrID string) *inventory.Entity {
-		name := n.names.services.name(nameOrID)
-		if id := n.names.services.idOf[name]; id != "" {
+		name := n.names.Services.Name(nameOrID)
+		if id := n.names.Services.IDOf[name]; id != "" {
 			return inv.Add(rules.Reference{Kind: string(inventory.Service), ID: id, Name: name}, "")
 		}
 		return inv.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, "")
 	}
 	for _, l := range n.orderedLogs {
 		name := n.nodeOf(l.source, l.stream)
-		if !in(name) {
+		if name == "" || inv.NodeName(name) != name {
 			continue
 		}
 		node := inv.Node(name)
 		if l.router != "" {
-			inv.AddNode(inventory.Router, name, l.router, n.names.routers.nameOf[l.router])
+			inv.AddNode(inventory.Router, name, l.router, n.names.Routers.NameOf[l.router])
+			inv.AddPair(inventory.Router, name, l.router)
 		}
 		for _, channel := range textutil.SortedKeys(l.connections.Channels()) {
 			if peer := l.connections.Channels()[channel]; peer != "" {
@@ -57,15 +57,8 @@ func (n *Network) FillInventory(inv *inventory.Inventory, in func(node string) b
 			}
 		}
 	}
-	for _, id := range textutil.SortedKeys(n.names.routers.nameOf) {
-		router(id)
-	}
-	for _, name := range textutil.SortedKeys(n.routerHosts) { // several routers may share a host, so it is no alias
-		inv.Add(rules.Reference{Kind: string(inventory.Router), Name: name}, "").Host = n.routerHosts[name]
-	}
-	for _, id := range textutil.SortedKeys(n.names.services.nameOf) {
-		service(id)
-	}
+	inv.AddNames(n.names)
+	n.addClientIDs(inv)
 	for _, s := range textutil.SortedKeys(n.terminators) {
 		for id := range n.terminators[s] {
 			service(s).Needs(router(id))
@@ -73,10 +66,32 @@ func (n *Network) FillInventory(inv *inventory.Inventory, in func(node string) b
 	}
 }
 
+// addClientIDs adds the identity IDs of the clients whose logs were provided.
+func (n *Network) addClientIDs(inv *inventory.Inventory) {
+	nodes := map[string]string{} // by canonical key
+	for _, l := range n.orderedLogs {
+		if l.router == "" && l.client != "" {
+			nodes[n.names.Clients.Find(l.clientKey())] = inv.NodeName(n.nodeOf(l.source, l.stream))
+		}
+	}
+	seen := map[string]bool{"": true}
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if seen[o.clientID] {
+				continue
+			}
+			seen[o.clientID] = true
+			if node := nodes[n.names.Clients.Find("id "+o.clientID)]; node != "" {
+				inv.AddPair(inventory.Tunneler, node, o.clientID)
+			}
+		}
+	}
+}
+
 // Successes returns the times, in order, at which dials of a service succeeded.
 func (n *Network) Successes(service string) []time.Time {
 	n.correlate()
-	all := n.byService[n.names.services.name(service)]
+	all := n.byService[n.names.Services.Name(service)]
 	superseded := supersededObservations(all)
 	var times []time.Time
 	for _, o := range all {
@@ -130,18 +145,18 @@ func (n *Network) EdgeRouters(node string, from, to time.Time) (always, ever []s
 // named after its node.
 func (n *Network) Connections(source, stream string) []connection.Event {
 	l := n.logs[logKey{source, stream}]
-	if l == nil {
+	if l == nil || l.continues != nil {
 		return nil
 	}
 	n.correlate()
 	nodes := map[string]string{}
 	for _, other := range n.orderedLogs {
 		if other.router != "" {
-			nodes[n.names.routers.name(other.router)] = n.nodeOf(other.source, other.stream)
+			nodes[n.names.Routers.Name(other.router)] = n.nodeOf(other.source, other.stream)
 		}
 	}
 	nodeOf := func(router string) string {
-		name := n.names.routers.name(router)
+		name := n.names.Routers.Name(router)
 		return cmp.Or(nodes[name], name)
 	}
 	events := slices.Concat(l.connections.Events(), l.reportedLinks.Events())
@@ -160,7 +175,7 @@ func (n *Network) FailingClients(services []string, from, to time.Time) map[stri
 	identities, nodes := map[string]string{}, map[string]string{}
 	for _, l := range n.orderedLogs {
 		if node := n.nodeOf(l.source, l.stream); l.client != "" && node != diagnosis.ThisNode {
-			nodes[n.names.clients.find(l.clientKey())] = node
+			nodes[n.names.Clients.Find(l.clientKey())] = node
 		}
 		for _, o := range l.observations {
 			if o.client != "" {
@@ -171,7 +186,7 @@ func (n *Network) FailingClients(services []string, from, to time.Time) map[stri
 	out := map[string][]string{}
 	for _, service := range services {
 		failing := map[string]bool{}
-		for _, o := range n.byService[n.names.services.name(service)] {
+		for _, o := range n.byService[n.names.Services.Name(service)] {
 			if !o.ok && o.loggedBy == "ingress-router" && !o.firstTime().After(to) && !o.lastTime().Before(from) {
 				failing[cmp.Or(nodes[o.clientKey], identities[strings.ToLower(o.peer)])] = true
 			}

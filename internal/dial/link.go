@@ -18,12 +18,13 @@ type link struct {
 	from, to string
 	known    int // how well the best line names the two routers
 	outages  []*linkOutage
-	ups      map[string][]time.Time // by source, when the link was established
+	ups      map[*processLog][]time.Time // by log, when the link was established
 }
 
 // linkOutage is an outage of a link, as one log reports it.
 type linkOutage struct {
 	at, until       time.Time // until is zero if the log shows no recovery
+	log             *processLog
 	match           *event.Match
 	droppedCircuits int
 }
@@ -49,9 +50,9 @@ func (n *Network) linkHistories() map[string]*link {
 	for _, l := range n.orderedLogs {
 		for _, e := range l.linkEvents() {
 			if links[e.Instance] == nil {
-				links[e.Instance] = &link{ups: map[string][]time.Time{}}
+				links[e.Instance] = &link{ups: map[*processLog][]time.Time{}}
 			}
-			links[e.Instance].add(e, l.router)
+			links[e.Instance].add(e, l)
 		}
 	}
 	byRouters := map[[2]string][]*link{}
@@ -64,17 +65,17 @@ func (n *Network) linkHistories() map[string]*link {
 	return links
 }
 
-// add records an event from the log of a controller, or of the router self if that is known.
-func (l *link) add(e connection.Event, self string) {
-	switch last := l.lastOutage(e.Source); {
+// add records an event from the log of a controller, or of a router.
+func (l *link) add(e connection.Event, by *processLog) {
+	switch last := l.lastOutage(by); {
 	case e.State == connection.Up:
-		l.nameEnds(e.Origin, e.Peer, self)
-		l.ups[e.Source] = append(l.ups[e.Source], e.Time)
+		l.nameEnds(e.Origin, e.Peer, by.router)
+		l.ups[by] = append(l.ups[by], e.Time)
 	case e.Match == nil:
 	case last != nil && e.Time.Sub(last.at) <= sameOutageWindow:
 		last.droppedCircuits += e.Circuits
 	default:
-		l.outages = append(l.outages, &linkOutage{at: e.Time, match: e.Match, droppedCircuits: e.Circuits})
+		l.outages = append(l.outages, &linkOutage{log: by, at: e.Time, match: e.Match, droppedCircuits: e.Circuits})
 	}
 }
 
@@ -96,7 +97,7 @@ func (l *link) nameEnds(from, to, self string) {
 func (l *link) findRecoveries(parallel []*link) {
 	for _, d := range l.outages {
 		for _, other := range parallel {
-			ups := other.ups[d.match.Source]
+			ups := other.ups[d.log]
 			i, _ := slices.BinarySearchFunc(ups, d.at, time.Time.Compare)
 			if i < len(ups) && (d.until.IsZero() || ups[i].Before(d.until)) {
 				d.until = ups[i]
@@ -105,10 +106,10 @@ func (l *link) findRecoveries(parallel []*link) {
 	}
 }
 
-// lastOutage returns the latest outage that a source reports, or nil.
-func (l *link) lastOutage(source string) *linkOutage {
+// lastOutage returns the latest outage that a log reports, or nil.
+func (l *link) lastOutage(by *processLog) *linkOutage {
 	for _, d := range slices.Backward(l.outages) {
-		if d.match.Source == source {
+		if d.log == by {
 			return d
 		}
 	}
@@ -118,15 +119,15 @@ func (l *link) lastOutage(source string) *linkOutage {
 // pair returns the routers of a link, regardless of which one dialed it.
 func (l *link) pair() [2]string { return [2]string{min(l.from, l.to), max(l.from, l.to)} }
 
-// distinctOutages returns each outage once, using the source that reports the most and, among those, the first to.
+// distinctOutages returns each outage once, using the log that reports the most and, among those, the first to.
 func (l *link) distinctOutages() []*linkOutage {
-	by := map[string][]*linkOutage{}
+	by := map[*processLog][]*linkOutage{}
 	for _, d := range l.outages {
-		by[d.match.Source] = append(by[d.match.Source], d)
+		by[d.log] = append(by[d.log], d)
 	}
 	var best []*linkOutage
-	for _, source := range slices.Sorted(maps.Keys(by)) {
-		if of := by[source]; len(of) > len(best) || len(of) == len(best) && of[0].at.Before(best[0].at) {
+	for _, d := range l.outages {
+		if of := by[d.log]; len(of) > len(best) || len(of) == len(best) && of[0].at.Before(best[0].at) {
 			best = of
 		}
 	}
@@ -204,15 +205,15 @@ func flappingStart(outages []*linkOutage) int {
 func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages []*linkOutage) *event.Match {
 	first, last := outages[0], outages[len(outages)-1]
 	from, to := n.commonTime(n.logOf(first.match), first.at), n.commonTime(n.logOf(last.match), last.at)
-	by, cut := map[string]int{}, 0
+	by, cut := map[*processLog]int{}, 0
 	f := n.newFact(name, logs, func(yield func(*event.Match)) {
 		yield(first.match)
 		for _, d := range k.outages {
 			t := n.commonTime(n.logOf(d.match), d.at)
 			if !t.Before(from.Add(-sameOutageWindow)) && !t.After(to.Add(sameOutageWindow)) {
 				yield(d.match)
-				by[d.match.Source] += d.droppedCircuits
-				cut = max(cut, by[d.match.Source])
+				by[d.log] += d.droppedCircuits
+				cut = max(cut, by[d.log])
 			}
 		}
 	})
@@ -235,4 +236,6 @@ func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages []*l
 	return f
 }
 
-func (n *Network) logOf(m *event.Match) *processLog { return n.logs[logKey{m.Source, m.Stream}] }
+func (n *Network) logOf(m *event.Match) *processLog {
+	return n.logs[logKey{m.Source, m.Stream}].joined()
+}

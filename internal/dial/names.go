@@ -9,52 +9,6 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// names resolves the different ways in which logs refer to services, routers and clients.
-type names struct {
-	services, routers nameTable
-	clients           unionFind // see observation.clientAlias
-}
-
-// nameTable maps between names and IDs.
-type nameTable struct{ nameOf, idOf map[string]string }
-
-func newNameTable() nameTable { return nameTable{map[string]string{}, map[string]string{}} }
-
-func (t nameTable) add(name, id string) {
-	if name != "" && id != "" {
-		t.nameOf[id], t.idOf[name] = name, id
-	}
-}
-
-func (t nameTable) merge(later nameTable) {
-	maps.Copy(t.nameOf, later.nameOf)
-	maps.Copy(t.idOf, later.idOf)
-}
-
-// name returns the name for an ID. Any other argument is returned unchanged.
-func (t nameTable) name(nameOrID string) string {
-	if name, known := t.nameOf[nameOrID]; known {
-		return name
-	}
-	return nameOrID
-}
-
-// unionFind is a union-find structure over names.
-type unionFind map[string]string
-
-func (f unionFind) find(x string) string {
-	for f[x] != "" && f[x] != x {
-		x = f[x]
-	}
-	return x
-}
-
-func (f unionFind) union(a, b string) {
-	if a, b = f.find(a), f.find(b); a != b {
-		f[max(a, b)] = min(a, b)
-	}
-}
-
 // nameOf returns the name of the process that wrote a log: its router or identity name, or else the name of its node.
 func (n *Network) nameOf(l *processLog) string {
 	if name := n.zitiName(l); name != "" || n.nodeOf == nil {
@@ -68,13 +22,13 @@ func (n *Network) nameOf(l *processLog) string {
 
 // zitiName returns the router or identity name of the process that wrote a log, or "" if it is unknown.
 func (n *Network) zitiName(l *processLog) string {
-	return cmp.Or(n.names.routers.nameOf[l.router], l.client)
+	return cmp.Or(n.names.Routers.NameOf[l.router], l.client)
 }
 
 // routerName returns the name of a router that is given by ID. If that is unknown, it falls back to the name of the
 // router's node, and then to the ID.
 func (n *Network) routerName(id string) string {
-	if name := n.names.routers.name(id); name != id || id == "" {
+	if name := n.names.Routers.Name(id); name != id || id == "" {
 		return name
 	}
 	for _, l := range n.orderedLogs {
@@ -85,11 +39,10 @@ func (n *Network) routerName(id string) string {
 	return id
 }
 
-// LogName returns the router or identity name of the process that wrote a log, or "" if it is unknown. A single log
-// gets no name, because no other log refers to it.
+// LogName returns the router or identity name of the process that wrote a log, or "" if it is unknown.
 func (n *Network) LogName(source, stream string) string {
-	l := n.logs[logKey{source, stream}]
-	if l == nil || len(n.orderedLogs) < 2 {
+	l := n.logs[logKey{source, stream}].joined()
+	if l == nil {
 		return ""
 	}
 	if n.failed {
@@ -115,8 +68,8 @@ func (n *Network) identifyRouters() {
 			}
 		}
 		if l.ingress != "" && l.connections.HasOneEdgeRouter() {
-			id := cmp.Or(n.names.routers.idOf[l.ingress], l.ingress)
-			routers[[2]string{"ingress-router", n.names.clients.find(l.clientKey())}] = id
+			id := cmp.Or(n.names.Routers.IDOf[l.ingress], l.ingress)
+			routers[[2]string{"ingress-router", n.names.Clients.Find(l.clientKey())}] = id
 		}
 	}
 	for _, l := range n.orderedLogs {
@@ -180,7 +133,7 @@ func (n *Network) identifyDisconnectedRouter() {
 		return
 	}
 	for id := range offline {
-		if len(n.logsOfRouter(n.names.routers.name(id))) == 0 {
+		if len(n.logsOfRouter(n.names.Routers.Name(id))) == 0 {
 			unanswered[0].router = id
 		}
 	}
@@ -193,12 +146,12 @@ func (o *observation) controllerUnreachable() bool {
 // nameRoutersByClients names the routers of which only the ID is known, using clients that have a single edge router.
 func (n *Network) nameRoutersByClients() {
 	for _, l := range n.orderedLogs {
-		if l.ingress == "" || n.names.routers.idOf[l.ingress] != "" || !l.connections.HasOneEdgeRouter() {
+		if l.ingress == "" || n.names.Routers.IDOf[l.ingress] != "" || !l.connections.HasOneEdgeRouter() {
 			continue
 		}
 		for _, router := range n.orderedLogs {
-			if n.names.routers.nameOf[router.router] == "" && n.servesClient(router, l) {
-				n.names.routers.add(l.ingress, router.router)
+			if n.names.Routers.NameOf[router.router] == "" && n.servesClient(router, l) {
+				n.names.Routers.Add(l.ingress, router.router)
 			}
 		}
 	}
@@ -206,7 +159,7 @@ func (n *Network) nameRoutersByClients() {
 
 // servesClient reports whether a router logged a dial by a client.
 func (n *Network) servesClient(router, client *processLog) bool {
-	id := n.names.clients.find(client.clientKey())
+	id := n.names.Clients.Find(client.clientKey())
 	return router.steps["ingress-router"] &&
 		slices.ContainsFunc(router.observations, func(k *observation) bool {
 			return k.loggedBy == "ingress-router" && k.clientKey == id

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/streams"
 )
 
 // at returns a time of day on the date that all test logs share.
@@ -111,6 +112,9 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 		n.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
 		n.Add(successfulDial("host", i, when.Add(2*time.Hour), "host", "service billing", "client anna"))
 	}
+	offsets := map[string]time.Duration{}
+	n.SharedEvents(func(_, b streams.Key, ahead time.Duration, _ bool) { offsets[b.Source] = ahead })
+	n.UseClocks(func(source, _ string) time.Duration { return offsets[source] })
 	n.correlate()
 	for _, l := range n.orderedLogs {
 		if got, want := l.observations[4].firstTime(), at("08:16:00"); got.Sub(want).Abs() > time.Second {

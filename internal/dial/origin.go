@@ -31,7 +31,7 @@ func (n *Network) traceRootCause(d *Dial) {
 		}
 	case "no-answer", "no-controller":
 		if k := d.decisive[0]; k.controllerUnreachable() && k.log.router != "" {
-			o := n.outageOf(d, n.names.routers.name(k.log.router), []*processLog{k.log})
+			o := n.outageOf(d, n.names.Routers.Name(k.log.router), []*processLog{k.log})
 			d.blame(d.Step, d.Why, o.disconnected, cmp.Or(o.retry, o.lost))
 		}
 	case "unanswered":
@@ -102,7 +102,7 @@ func (n *Network) connectionIfAllRoutersDown(d *Dial, l *processLog) *connection
 		if !n.downDuring(d, l, c) {
 			return nil
 		}
-		if last == nil || c.Lost.Line > last.Lost.Line {
+		if last == nil || cmp.Or(c.Lost.Time.Compare(last.Lost.Time), c.Lost.Line-last.Lost.Line) > 0 {
 			last = c
 		}
 	}
@@ -172,8 +172,8 @@ func (n *Network) mayHaveHostLog(d *Dial) bool {
 // terminatingRouters returns the names of the routers through which a service was hosted.
 func (n *Network) terminatingRouters(d *Dial) []string {
 	all := map[string]bool{}
-	add := func(router string) { all[n.names.routers.name(router)] = true }
-	for _, service := range []string{d.Service, n.names.services.idOf[d.Service]} {
+	add := func(router string) { all[n.names.Routers.Name(router)] = true }
+	for _, service := range []string{d.Service, n.names.Services.IDOf[d.Service]} {
 		for router := range n.terminators[service] {
 			add(router)
 		}
@@ -200,7 +200,7 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 // logsOfRouter returns the logs that a router wrote.
 func (n *Network) logsOfRouter(name string) []*processLog {
 	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
-		return l.router == "" || n.names.routers.name(l.router) != name
+		return l.router == "" || n.names.Routers.Name(l.router) != name
 	})
 }
 
@@ -220,7 +220,7 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
 	for _, l := range n.orderedLogs {
-		c := l.connections.Outages(connection.FromRouter)[cmp.Or(n.names.routers.idOf[name], name)]
+		c := l.connections.Outages(connection.FromRouter)[cmp.Or(n.names.Routers.IDOf[name], name)]
 		if !n.downDuring(d, l, c) {
 			connected = connected || c != nil
 		} else if o.disconnected == nil || n.timeOf(c.Lost).Before(n.timeOf(o.disconnected)) {

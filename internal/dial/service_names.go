@@ -22,8 +22,8 @@ func (n *Network) nameServices() {
 			if name == k.serviceID {
 				name = byCircuit[k.circuit]
 			}
-			if n.names.services.nameOf[k.serviceID] == "" && name != k.serviceID {
-				n.names.services.add(name, k.serviceID)
+			if n.names.Services.NameOf[k.serviceID] == "" && name != k.serviceID {
+				n.names.Services.Add(name, k.serviceID)
 			}
 		}
 	}
@@ -40,7 +40,7 @@ func (n *Network) nameServicesByTime() {
 		for _, k := range l.observations {
 			switch {
 			case k.folded || k.firstTime().IsZero():
-			case k.loggedBy == "host" && k.service != "" && n.names.services.idOf[k.service] == "":
+			case k.loggedBy == "host" && k.service != "" && n.names.Services.IDOf[k.service] == "":
 				hosted = append(hosted, k)
 			case k.loggedBy == "egress-router" && k.service != "" && k.service == k.serviceID:
 				unnamed[k.service] = append(unnamed[k.service], k)
@@ -63,8 +63,8 @@ func (n *Network) nameServicesByTime() {
 		}
 		maps.DeleteFunc(votes, func(_ string, v int) bool { return v < minDials || v < len(unnamed[id])*4/5 })
 		for name := range votes {
-			if len(votes) == 1 && n.names.services.idOf[name] == "" {
-				n.names.services.add(name, id)
+			if len(votes) == 1 && n.names.Services.IDOf[name] == "" {
+				n.names.Services.Add(name, id)
 			}
 		}
 	}
@@ -74,7 +74,7 @@ func (n *Network) nameServicesByTime() {
 func (n *Network) useServiceNames() {
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			k.service = n.names.services.name(k.service)
+			k.service = n.names.Services.Name(k.service)
 		}
 	}
 }

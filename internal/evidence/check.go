@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/inventory"
 )
 
 // Check names a check. It is also the name of the fact that a failure produces, and the ID of the diagnosis in the
@@ -46,8 +47,9 @@ var CheckNames = []string{
 
 // Logs is what the checks need to know about the logs of the same run. The zero value means that there are none.
 type Logs struct {
-	Nodes []diagnosis.Node
-	End   time.Time // the last timestamp that has a date
+	Inventory *inventory.Inventory // nil if there are no logs
+	Nodes     []diagnosis.Node
+	End       time.Time // the last timestamp that has a date
 
 	// Joining holds the names, IDs or addresses of controllers that had their own cluster when they were added.
 	Joining []string
@@ -156,12 +158,11 @@ func (r *Report) identifyNodes() {
 		uses[n.Name]++
 		r.Nodes = append(r.Nodes, n)
 	}
-	candidates := r.indexLoggedNodes()
 	for _, n := range r.Nodes {
 		if uses[n.Name] > 1 && n.Config.Node == "" {
 			n.Name = cmp.Or(n.object, n.Source)
 		}
-		if logged := r.findLoggedNode(n, candidates); logged != nil {
+		if logged := r.findLoggedNode(n); logged != nil {
 			n.Name, n.Version = logged.Name, cmp.Or(n.Version, logged.Version)
 		}
 		n.Version = cmp.Or(n.Version, r.membershipOf(n).version)
@@ -183,45 +184,25 @@ func defaultName(c *Config) string {
 	return cmp.Or(id, firstLabel(c.host()), name)
 }
 
-// loggedKey is a property by which a configuration is matched to a node in the logs. One field is set, or dir and stem.
-type loggedKey struct{ address, name, id, dir, stem string }
-
-func (r *Report) indexLoggedNodes() map[loggedKey][]*diagnosis.Node {
-	byKey := map[loggedKey][]*diagnosis.Node{}
-	for i := range r.logs.Nodes {
-		l := &r.logs.Nodes[i]
-		keys := []loggedKey{{address: l.Address}, {name: l.Name}, {id: l.ID}}
-		for _, s := range l.Sources {
-			keys = append(keys, loggedKey{dir: dirOf(s)}, loggedKey{dir: dirOf(s), stem: stem(s)})
-		}
-		for _, key := range keys {
-			if known := byKey[key]; key != (loggedKey{}) && (len(known) == 0 || known[len(known)-1] != l) {
-				byKey[key] = append(known, l)
-			}
-		}
-	}
-	return byKey
-}
-
 // findLoggedNode returns the node in the logs that a configuration belongs to, or nil.
-func (r *Report) findLoggedNode(n *Node, byKey map[loggedKey][]*diagnosis.Node) *diagnosis.Node {
-	find := func(key loggedKey, also func(*diagnosis.Node) bool) *diagnosis.Node {
-		return uniqueMatch(byKey[key], func(l *diagnosis.Node) bool {
+func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
+	find := func(names []string, also func(*diagnosis.Node) bool) *diagnosis.Node {
+		return uniqueMatch(r.loggedNodes(names), func(l *diagnosis.Node) bool {
 			return (l.Kind == n.Kind || l.Kind == diagnosis.UnknownKind) && (also == nil || also(l))
 		})
 	}
-	dir := dirOf(n.Source)
+	inv, dir := r.logs.Inventory, dirOf(n.Source)
 	logged := cmp.Or(
-		find(loggedKey{address: n.Advertise.Value}, nil),
-		find(loggedKey{name: n.Name}, nil),
-		find(loggedKey{dir: dir, stem: stem(n.Source)}, nil),
-		find(loggedKey{id: n.ID}, func(l *diagnosis.Node) bool { return l.Address == "" }))
+		find(inv.At(n.Advertise.Value), nil),
+		find([]string{inv.NodeName(n.Name)}, nil),
+		find(r.index.logsAt[logPlace{dir, stem(n.Source)}], nil),
+		find(inv.WithID(n.ID), func(l *diagnosis.Node) bool { return l.Address == "" }))
 	if logged != nil || r.set.configIn(dir) != n.Config {
 		return logged
 	}
 	// One configuration and one log in a directory belong together, unless they contradict each other.
 	unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
-	return find(loggedKey{dir: dir}, func(l *diagnosis.Node) bool {
+	return find(r.index.logsAt[logPlace{dir: dir}], func(l *diagnosis.Node) bool {
 		return (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.host() == "") &&
 			slices.ContainsFunc(l.Sources, func(s string) bool {
 				return dirOf(s) == dir && (unnamed || genericName().MatchString(stem(s)))

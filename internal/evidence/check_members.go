@@ -120,7 +120,7 @@ func (r *Report) checkVersions(list *MemberList) {
 		}
 		rows, described = append(rows, m), append(described, r.memberName(m)+" runs "+m.Version)
 		listed[m.Version] = true
-		for _, n := range r.index.loggedByID[m.ID] {
+		for _, n := range r.loggedNodes(r.logs.Inventory.WithID(m.ID)) {
 			m.Version = cmp.Or(n.Version, m.Version)
 		}
 		logged[m.Version] = true
@@ -181,7 +181,7 @@ func (r *Report) citeMember(list *MemberList, m Member) Citation {
 
 // memberName returns the name that the logs or the configurations have for a member, or else its ID.
 func (r *Report) memberName(m Member) string {
-	for _, n := range r.index.loggedByID[m.ID] {
+	for _, n := range r.loggedNodes(r.logs.Inventory.WithID(m.ID)) {
 		if n.Address == "" || n.Address == m.Address {
 			return n.Name
 		}

@@ -37,17 +37,18 @@ type membership struct {
 
 // index lets a check find the files and logs of one node without searching all of them.
 type index struct {
-	members    map[memberKey]membership
-	nodes      map[memberKey][]*Node
-	loggedByID map[string][]*diagnosis.Node
-	clustered  []*Node
-	unplaced   []*Node // clustered, but not established voters
+	members   map[memberKey]membership
+	nodes     map[memberKey][]*Node
+	logged    map[string]*diagnosis.Node // by name
+	logsAt    map[logPlace][]string      // node names
+	clustered []*Node
+	unplaced  []*Node // clustered, but not established voters
 }
 
 func (r *Report) indexMembersAndLogs() {
 	r.index = index{
 		members: map[memberKey]membership{}, nodes: map[memberKey][]*Node{},
-		loggedByID: map[string][]*diagnosis.Node{},
+		logged: map[string]*diagnosis.Node{}, logsAt: map[logPlace][]string{},
 	}
 	for _, list := range r.set.memberLists {
 		voters := len(list.voters())
@@ -62,8 +63,29 @@ func (r *Report) indexMembersAndLogs() {
 	}
 	for i := range r.logs.Nodes {
 		n := &r.logs.Nodes[i]
-		r.index.loggedByID[n.ID] = append(r.index.loggedByID[n.ID], n)
+		r.index.logged[n.Name] = n
+		for _, s := range n.Sources {
+			for _, place := range []logPlace{{dir: dirOf(s)}, {dirOf(s), stem(s)}} {
+				if known := r.index.logsAt[place]; len(known) == 0 || last(known) != n.Name {
+					r.index.logsAt[place] = append(known, n.Name)
+				}
+			}
+		}
 	}
+}
+
+// A logPlace is the directory of a log and, optionally, the stem of its file name.
+type logPlace struct{ dir, stem string }
+
+// loggedNodes returns the nodes in the logs that have the given names.
+func (r *Report) loggedNodes(names []string) []*diagnosis.Node {
+	var nodes []*diagnosis.Node
+	for _, name := range names {
+		if n := r.index.logged[name]; n != nil {
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
 }
 
 // indexNodes requires the nodes to have their final names and versions.

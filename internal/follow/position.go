@@ -15,15 +15,16 @@ import (
 // position records how far a source has been read. A file is identified by its inode and first bytes, so it is
 // recognized after a rename.
 type position struct {
-	Path    string           `json:"path"`
-	Device  uint64           `json:"device"`
-	Inode   uint64           `json:"inode"`
-	Head    string           `json:"head"` // SHA-256 of the first HeadLen bytes
-	HeadLen int              `json:"head_len"`
-	Offset  int64            `json:"at"` // the end of the last complete line
-	Pipe    bool             `json:"pipe"`
-	Done    bool             `json:"done"` // the source has ended
-	Summary diagnosis.Source `json:"account"`
+	Path    string             `json:"path"`
+	Device  uint64             `json:"device"`
+	Inode   uint64             `json:"inode"`
+	Head    string             `json:"head"` // SHA-256 of the first HeadLen bytes
+	HeadLen int                `json:"head_len"`
+	Offset  int64              `json:"at"` // the end of the last complete line
+	Pipe    bool               `json:"pipe"`
+	Done    bool               `json:"done"` // the source has ended
+	Summary diagnosis.Source   `json:"account"`
+	Streams []diagnosis.Stream `json:"streams,omitempty"` // those of Summary, which does not serialize them
 }
 
 // positions returns the current position of every source.
@@ -35,6 +36,9 @@ func (set *sourceSet) positions() []*position {
 	positions = append(positions, set.restored...)
 	for _, summary := range set.finished {
 		positions = append(positions, &position{Done: true, Summary: summary})
+	}
+	for _, p := range positions {
+		p.Streams = p.Summary.Streams
 	}
 	return positions
 }
@@ -58,6 +62,11 @@ func (s *source) position() *position {
 
 // restore loads the read positions that an earlier run saved, so that reading resumes where that run stopped.
 func (set *sourceSet) restore(positions []*position) {
+	for _, p := range positions {
+		if p != nil {
+			p.Summary.Streams = p.Streams
+		}
+	}
 	for _, p := range positions {
 		switch {
 		case p == nil:

@@ -198,7 +198,7 @@ func (s *Session) loop(ctx context.Context) {
 		if !s.caughtUp {
 			s.caughtUp = true
 			s.sources.drainUnfollowedFiles()
-			s.reading.ApplyTimeWindow() // a relative --since counts back from the end of the existing lines
+			s.reading.SettleTimeRange(s.sources.summaries())
 		}
 		if s.evaluationDue() {
 			if wait = time.Until(s.throttledUntil); wait > 0 {

@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/cluster"
 	"zlog/internal/fileio"
+	"zlog/parser"
 )
 
 const (
@@ -88,9 +89,35 @@ func (s *Session) restore() error {
 	if err := json.Unmarshal(st.History, &history); err != nil && st.History != nil {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
+	addYears(st.Sources, history.Streams, s.cfg.Analysis.Limits.Calendar)
 	s.reading.History.Restore(history)
 	s.sources.restore(st.Sources)
 	return nil
+}
+
+// addYears migrates the times of the journals that an earlier version saved as dates in 1970.
+func addYears(sources []*position, streams []cluster.SavedStream, calendar *parser.Calendar) {
+	for _, p := range sources {
+		if p == nil || p.Summary.Wrapper != "journald-short" && p.Summary.Wrapper != "syslog-3164" {
+			continue
+		}
+		times := []*time.Time{&p.Summary.First.Time, &p.Summary.Last.Time}
+		for i := range streams {
+			st := &streams[i]
+			if st.Source != p.Summary.Name {
+				continue
+			}
+			times = append(times, &st.First, &st.Last)
+			for _, m := range st.Matches {
+				if m != nil {
+					times = append(times, &m.Time, &m.Last)
+				}
+			}
+		}
+		for _, at := range times {
+			*at = calendar.AddYear(p.Summary.Name, *at)
+		}
+	}
 }
 
 // needsSave reports whether the state file is out of date.

@@ -62,10 +62,17 @@ type Inventory struct {
 	byKey    map[key]*Entity
 	nodes    map[string]*Entity
 	services []*Entity // some may have been merged
+	pairs    []rules.Reference
+	raft     raftIndex
 }
 
 // New returns an empty inventory.
-func New() *Inventory { return &Inventory{byKey: map[key]*Entity{}, nodes: map[string]*Entity{}} }
+func New() *Inventory {
+	return &Inventory{byKey: map[key]*Entity{}, nodes: map[string]*Entity{}, raft: raftIndex{
+		order: map[string]int{}, ids: map[string][]string{}, addresses: map[string][]string{},
+		members: map[string]string{}, formerNames: map[string]string{},
+	}}
+}
 
 // AddNode adds a node whose log was provided. aliases are its IDs and addresses.
 func (inv *Inventory) AddNode(kind Kind, name string, aliases ...string) *Entity {

@@ -75,11 +75,14 @@ func (s *snapshot) relative(name string) string {
 
 func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 	options := parser.Options{Limits: s.analyzer.Limits, IncludeUnstructured: true}
-	parse := func(ctx context.Context, r io.Reader, emit func(*event.Event)) {
+	parse := func(ctx context.Context, name string, r io.Reader, emit func(*event.Event)) {
 		sources, _ := parser.Expand([]string{"-"}, r, options.Limits)
+		sources[0].Name = name
 		sources[0].Read(ctx, options, emit)
 	}
-	s.index = index.New(func(chunk io.Reader, emit func(*event.Event)) { parse(context.Background(), chunk, emit) })
+	s.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
+		parse(context.Background(), "-", chunk, emit)
+	})
 	nodes := map[[2]string]string{} // by source and stream
 	for _, src := range s.sources {
 		name := s.relative(src.Name)
@@ -94,7 +97,7 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 			if err != nil {
 				return err
 			}
-			parse(ctx, f.Reader(src.Size()), func(e *event.Event) { noteNode(e); f.Add(e, 0) })
+			parse(ctx, src.Name, f.Reader(src.Size()), func(e *event.Event) { noteNode(e); f.Add(e, 0) })
 			continue
 		}
 		spool, err := s.temp.NewSpool() // the records are not lines of the file, so the index needs its own copy

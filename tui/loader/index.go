@@ -2,6 +2,7 @@ package loader
 
 import (
 	"context"
+	"io"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -15,6 +16,7 @@ import (
 // indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete
 // lines arrive.
 func (l *Loader) indexAll(ctx context.Context) error {
+	<-l.analyzed
 	o := &sortScheduler{l: l, nextSortAt: 256}
 	growing := l.following.Load()
 	for _, s := range l.allInputs() {
@@ -128,6 +130,8 @@ func (s *sortScheduler) publishProgress(ctx context.Context) {
 type growingSource struct {
 	input          *input
 	file           *index.File
+	parser         *parser.LiveReader // keeps streams and clocks from one batch to the next
+	emit           func(*event.Event) // for the current batch
 	lines          int
 	lastRecordOpen bool // the last record may continue in the next batch
 }
@@ -182,25 +186,31 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	}
 	if g.file == nil {
 		g.file = l.index.AddGrowing(g.input.src.Name, g.input.spooler.spool)
+		opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true}
+		g.parser = parser.NewLiveReader(g.input.src.Name, opt, func(e *event.Event) { g.emit(e) })
 	}
 	if to <= g.file.End() {
 		return nil
 	}
 	first, last := true, 0
 	base := g.lines
-	l.read(ctx, g.input.src.Name, g.file.Reader(to), parser.Options{}, func(e *event.Event) {
-		if first && g.lastRecordOpen && e.Line > 1 { // leading lines continue the previous record
-			g.file.ExtendLastRecord(e.Line - 1)
+	g.emit = func(e *event.Event) {
+		if first && g.lastRecordOpen && e.Line > base+1 { // leading lines continue the previous record
+			g.file.ExtendLastRecord(e.Line - base - 1)
 		}
 		first = false
 		last = e.Line + e.Lines - 1
-		g.file.Add(e, base)
-	})
+		g.file.Add(e, 0)
+	}
+	_, _ = io.Copy(g.parser, g.file.Reader(to)) // the analysis reports what cannot be read
+	if g.parser.Flush(true); ended {
+		g.parser.End()
+	}
 	g.lines = g.file.Lines()
 	if first && g.lastRecordOpen {
 		g.file.ExtendLastRecord(g.lines - base)
 		return nil
 	}
-	g.lastRecordOpen = base+last >= g.lines
+	g.lastRecordOpen = last >= g.lines
 	return nil
 }

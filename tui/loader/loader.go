@@ -57,6 +57,7 @@ type Loader struct {
 
 	mu           sync.Mutex // guards latest and indexedBytes
 	latest       tui.Update
+	analyzed     chan struct{}    // closed once indexing need not wait for the analysis
 	indexedBytes map[string]int64 // bytes indexed, by source; -1 when complete
 }
 
@@ -73,6 +74,7 @@ func Start(ctx context.Context, opt Options) *Loader {
 		opt:          opt,
 		updates:      make(chan tui.Update, 1),
 		ignored:      ignoreList{file: opt.IgnoreFile},
+		analyzed:     make(chan struct{}),
 		ready:        make(chan struct{}),
 		indexedBytes: map[string]int64{},
 	}
@@ -219,6 +221,12 @@ func (l *Loader) runAnalysisLoop(ctx context.Context, live bool) error {
 		total += s.src.Size()
 		part += min(s.src.Size(), previewBytes)
 	}
+	// The analysis may learn dates from one log that the index needs for another. A small input is worth that wait.
+	startIndexing := sync.OnceFunc(func() { close(l.analyzed) })
+	defer startIndexing()
+	if live || total > previewBytes {
+		startIndexing()
+	}
 	if !live && part < total/2 {
 		if err := l.analyze(ctx, previewBytes, float64(part)/float64(total)); err != nil {
 			return err
@@ -309,7 +317,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	}
 	st, result := o.History, l.ignored.apply(o.Result)
 	nodeOf, moments := cachedNodeNames(st), o.Timeline()
-	l.index.SetClock(clockOffsets(st))
+	l.index.SetClock(st.OffsetOf)
 	if limit == 0 {
 		l.index.Merge()
 	}

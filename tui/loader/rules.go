@@ -6,9 +6,9 @@ import (
 	"path"
 	"strings"
 	"sync"
-	"time"
 
 	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
@@ -89,8 +89,8 @@ func cachedNodeNames(st *cluster.History) func(source, stream string) string {
 		k := [2]string{source, stream}
 		name, ok := known[k]
 		if !ok {
-			if name = st.NodeOf(source, stream); name == "" && stream != "" {
-				name = stream
+			if name = st.NodeOf(source, stream); name == "" {
+				name = diagnosis.StreamHost(stream)
 			}
 			if name == "" && source != "-" {
 				base := path.Base(source)
@@ -99,17 +99,5 @@ func cachedNodeNames(st *cluster.History) func(source, stream string) string {
 			known[k] = name
 		}
 		return name
-	}
-}
-
-func clockOffsets(st *cluster.History) func(source, stream string) time.Duration {
-	return func(source, stream string) time.Duration {
-		name := st.NodeOf(source, stream)
-		for _, n := range st.Nodes {
-			if n.Name == name {
-				return n.Offset
-			}
-		}
-		return 0
 	}
 }

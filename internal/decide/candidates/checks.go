@@ -9,6 +9,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
 	"zlog/internal/evidence"
+	"zlog/internal/inventory"
 	"zlog/rules/solve"
 )
 
@@ -47,7 +48,7 @@ func fromOutcome(s *finding.Scope, o *evidence.Outcome) *finding.Candidate {
 	if rule == nil {
 		return nil
 	}
-	own := &finding.Scope{Logs: solve.NewLogs(s.Rules, solve.Input{
+	own := &finding.Scope{Inventory: inventory.New(), Logs: solve.NewLogs(s.Rules, solve.Input{
 		Facts: []*event.Match{o.Fact()}, Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
 	})}
 	e := own.EvaluateRule(rule)
@@ -74,7 +75,7 @@ func explainedLines(s *finding.Scope, c *finding.Candidate) []*event.Match {
 
 // LogsForChecks returns what the evidence checks need to know about the logs, given the candidates in them.
 func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
-	logs := evidence.Logs{Nodes: s.Nodes, Joining: joiningControllers(s, all)}
+	logs := evidence.Logs{Nodes: s.Nodes, Inventory: s.Inventory, Joining: joiningControllers(s, all)}
 	if end := (&diagnosis.Result{Sources: s.Sources}).End(); end.Year() > 1970 { // relative times count from the epoch
 		logs.End = end
 	}

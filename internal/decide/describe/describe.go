@@ -41,6 +41,7 @@ func Findings(
 			repaired[c] = dropCompletedSteps(d, h, repaired[c.Origin])
 			warnOfQuorumRisk(d, h)
 		}
+		d.FromAtLeast = predatesLogs(c)
 		d.RuledOut = ruledOut(c, checks)
 	}
 	for i, c := range found {

@@ -25,7 +25,7 @@ func detectInstallations(found []*finding.Candidate, r *diagnosis.Result, whole 
 	if whole.History == nil || len(found) == 0 {
 		return a
 	}
-	a.detectFromWrappers(r, whole.History)
+	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
 	a.markClustered(whole.Rules, whole.History)
 	for i := range r.Nodes {
@@ -106,14 +106,11 @@ func (a *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
 	}
 }
 
-func (a *stepAdapter) detectFromWrappers(r *diagnosis.Result, history *cluster.History) {
-	for i := range r.Sources {
-		s := &r.Sources[i]
-		if node := history.NodeOf(s.Name, ""); len(s.Kinds) == 0 && node != "" { // no line names its program
-			a.installations[node] = a.detector.ByWrapper(s.Wrapper, "")
-		}
-		for stream := range s.Kinds {
-			a.installations[history.NodeOf(s.Name, stream)] = a.detector.ByWrapper(s.Wrapper, stream)
+func (a *stepAdapter) detectFromWrappers(history *cluster.History) {
+	for _, p := range history.Plan.Pieces {
+		node := history.NodeOf(p.Source, p.ID)
+		if _, known := a.installations[node]; node != "" && (p.Kind != "" || !known) {
+			a.installations[node] = a.detector.ByWrapper(p.Wrapper, p.Host)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"time"
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
@@ -98,4 +99,15 @@ func commonErrors(c *finding.Candidate, lines []*event.Match) []string {
 	errors := slices.DeleteFunc(textutil.SortedKeys(counts), func(e string) bool { return counts[e]*10 < total })
 	slices.SortStableFunc(errors, func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
 	return errors
+}
+
+// predatesLogs reports whether a repeated failure starts with the logs of all its nodes, give or take two repeats.
+func predatesLogs(c *finding.Candidate) bool {
+	history := c.Scope.History
+	if history == nil || c.Count < 2 || !c.Last.After(c.From.Time) || c.From.IsZero() || len(c.Nodes) == 0 {
+		return false
+	}
+	interval := c.Last.Sub(c.From.Time) / time.Duration(c.Count-1)
+	before := c.From.Add(-min(2*interval, event.Related))
+	return !slices.ContainsFunc(c.Nodes, func(node string) bool { return history.Observed(node, before) })
 }

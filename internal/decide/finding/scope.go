@@ -10,6 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
 	"zlog/internal/event"
+	"zlog/internal/inventory"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -21,6 +22,7 @@ type Scope struct {
 	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
 	ClusterID string
 	History   *cluster.History
+	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
 	Dials     *dial.Network // of all clusters; may be nil

@@ -41,6 +41,9 @@ func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 // recursToEnd reports whether the error began well after the start of the log and was still recurring at its end.
 func (j *judge) recursToEnd(g *rules.UnknownGroup) bool {
 	begin, end := j.Source(g.Source).First, j.Source(g.End.Source).Last
+	if j.History != nil && g.Node != "" { // its log may be in several sources, or share one
+		begin.Time, end.Time = j.History.LoggedSpan(g.Node)
+	}
 	span := g.Last.Sub(g.First.Time)
 	if g.First.IsZero() || begin.IsZero() || g.Count < minRecurrences || span < defaultLimit {
 		return false

@@ -115,7 +115,7 @@ func (n *network) statedFault(g *group) *finding.Fault {
 		for _, m := range f.Lines {
 			if r := n.readings[m]; r != nil && r.reason == f.Reason &&
 				(r.layer != rules.DialLayer || f.Reason.Owner != "self") { // every hop passes on the error of a dial
-				fault.Place.Add(n.inventory.Node(m.Node))
+				fault.Place.Add(n.Inventory.Node(m.Node))
 			}
 		}
 		if f.Reason.Owner != "self" {
@@ -129,12 +129,12 @@ func (n *network) statedFault(g *group) *finding.Fault {
 }
 
 // clockFault blames the clock of a node whose timestamps are displaced, if it rejects something as expired or not yet
-// valid, or fails until its clock is corrected. It returns nil if there is no such node.
+// valid. It returns nil if there is no such node.
 func (n *network) clockFault(g *group) *finding.Fault {
 	text := n.Rules.FaultText(wrongClock)
 	fault := &finding.Fault{ID: wrongClock, Place: inventory.Set{}}
 	for _, f := range keep(g.Members, func(f *finding.Failure) bool { return f.Displaced && text != nil }) {
-		if n.clockCorrection(f) > 0 || slices.ContainsFunc(f.Lines, func(m *event.Match) bool {
+		if slices.ContainsFunc(f.Lines, func(m *event.Match) bool {
 			r := n.readings[m]
 			return r != nil && r.reason != nil && slices.Contains(text.Reasons, r.reason.ID)
 		}) {
@@ -186,7 +186,7 @@ func (n *network) inboundFault(g *group, fault *finding.Fault, class rules.Class
 		}
 		// A controller would have noticed if the node itself were gone.
 		watched := !layers[rules.RaftLayer] && !layers[rules.ControlLayer] &&
-			len(n.inventory.Nodes().OfKind(inventory.Controller)) > 0
+			len(n.Inventory.Nodes().OfKind(inventory.Controller)) > 0
 		running := watched || slices.ContainsFunc(edges, func(e finding.Edge) bool { return fault.Place[e.Observer] })
 		if len(layers) == 1 && running || n.keptRunning(fault.Place, g) {
 			return portBlocked

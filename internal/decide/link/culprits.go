@@ -71,7 +71,7 @@ func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
 		}
 	}
 	if e == nil && len(kinds) == len(peers) {
-		users := len(n.inventory.Nodes().OfKind(inventory.Router, inventory.Tunneler))
+		users := len(n.Inventory.Nodes().OfKind(inventory.Router, inventory.Tunneler))
 		score *= score / float64(max(len(peers), users, 1))
 	}
 	return score + 0.01*float64(btoi(targeted))

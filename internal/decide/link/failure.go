@@ -24,9 +24,8 @@ const (
 // A network is what is known about the entities and the period of one cluster's logs.
 type network struct {
 	*finding.Scope
-	inventory *inventory.Inventory
-	from, to  time.Time // the period that most logs cover; zero if there are too few
-	readings  map[*event.Match]*reading
+	from, to time.Time // the period that most logs cover; zero if there are too few
+	readings map[*event.Match]*reading
 }
 
 // A reading is what one line says about a failure.
@@ -38,25 +37,9 @@ type reading struct {
 	entities []*inventory.Entity // one for each of refs
 }
 
-// newNetwork builds the inventory from the nodes, the names that dials reveal, and the lines of the candidates.
+// newNetwork resolves the entities that the lines of the candidates mention.
 func newNetwork(s *finding.Scope, all []*finding.Candidate) *network {
-	n := &network{Scope: s, inventory: inventory.New(), readings: map[*event.Match]*reading{}}
-	kinds := map[diagnosis.Kind]inventory.Kind{
-		diagnosis.Controller: inventory.Controller, diagnosis.Router: inventory.Router,
-		diagnosis.Tunneler: inventory.Tunneler, diagnosis.Client: inventory.Tunneler,
-	}
-	for _, node := range s.Nodes {
-		n.inventory.AddNode(kinds[node.Kind], node.Name, node.ID)
-		address := rules.ValueFunc(func(name string) string { return map[string]string{"at": node.Address}[name] })
-		if host := address.First("at.host"); host != "" && node.ID != "" {
-			ref := rules.Reference{Kind: string(inventory.Controller), ID: node.ID, Host: host,
-				Port: address.First("at.port")}
-			n.inventory.Add(ref, "")
-		}
-	}
-	if s.Dials != nil {
-		s.Dials.FillInventory(n.inventory, func(node string) bool { return s.Node(node).Name != "" })
-	}
+	n := &network{Scope: s, readings: map[*event.Match]*reading{}}
 	if s.History != nil {
 		n.from, n.to = s.History.Period()
 	}
@@ -85,7 +68,7 @@ func (n *network) place(m *event.Match, text *rules.Reading) *reading {
 		r.layer, r.class = n.Rules.LayerOf(sig), cmp.Or(sig.Class, r.class)
 	}
 	for _, ref := range r.refs {
-		r.entities = append(r.entities, n.inventory.Add(ref, m.Node))
+		r.entities = append(r.entities, n.Inventory.Add(ref, m.Node))
 	}
 	return r
 }
@@ -158,13 +141,13 @@ func (n *network) characterize(f *finding.Failure) {
 	f.Observers, f.Targets, f.Edges = inventory.Set{}, inventory.Set{}, nil
 	for _, o := range f.Occurrences {
 		for _, name := range o.Nodes {
-			f.Observers.Add(n.inventory.Node(name))
+			f.Observers.Add(n.Inventory.Node(name))
 		}
 	}
 	blamed := len(f.Observers) > 0
 	votes := map[errorKind]int{}
 	for _, m := range f.Lines {
-		observer, r := n.inventory.Node(m.Node), n.readings[m]
+		observer, r := n.Inventory.Node(m.Node), n.readings[m]
 		if !blamed {
 			f.Observers.Add(observer)
 		}
@@ -294,15 +277,15 @@ func (n *network) dialOf(c *finding.Candidate) *diagnosis.DialIncident {
 func (n *network) failedHops(d *diagnosis.DialIncident) inventory.Set {
 	found := inventory.Set{}
 	for _, service := range d.Services {
-		found.Add(n.inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: service}, ""))
+		found.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: service}, ""))
 	}
 	for _, hop := range d.Path {
 		switch {
 		case hop.State != diagnosis.StepFailed || hop.Node == "" || hop.Role == "server":
 		case n.Node(hop.Node).Name != "":
-			found.Add(n.inventory.Node(hop.Node))
+			found.Add(n.Inventory.Node(hop.Node))
 		case hop.Role == "router":
-			found.Add(n.inventory.Add(rules.Reference{Kind: string(inventory.Router), ID: hop.Node}, ""))
+			found.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Router), ID: hop.Node}, ""))
 		}
 	}
 	return found

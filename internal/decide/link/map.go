@@ -18,7 +18,7 @@ const maxClientLinesRead = 200
 // mapOf places an incident in the network. It returns nil if the incident has only one element and there are no others.
 // It also returns the clients whose dials fail.
 func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
-	m := newMapBuilder(n.inventory, g.Lead().Class)
+	m := newMapBuilder(n.Inventory, g.Lead().Class)
 	if g.Fault != nil { // first, because they have the direction in which the connections are opened
 		if len(g.Fault.Edges) > 0 && m.class != rules.Trust {
 			m.class = cmp.Or(g.Fault.Edges[0].Class, m.class)
@@ -44,7 +44,7 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	}
 	for _, e := range g.Connected.Sorted() {
 		for _, name := range g.Routers {
-			m.connect(e, n.inventory.Find(inventory.Router, name), diagnosis.MapWorking)
+			m.connect(e, n.Inventory.Find(inventory.Router, name), diagnosis.MapWorking)
 		}
 	}
 	n.mapFault(m, g, dialed)
@@ -75,7 +75,7 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 		}
 	}
 	for _, line := range f.Lines {
-		r, observer := n.readings[line], n.inventory.Node(line.Node)
+		r, observer := n.readings[line], n.Inventory.Node(line.Node)
 		if r == nil || !n.isWarning(line.Signature) {
 			continue
 		}
@@ -103,7 +103,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 		failing := n.Dials.FailingClients(g.Services.Names(), g.start, g.End())
 		for _, service := range g.Services.Sorted() {
 			for _, name := range failing[service.Name] {
-				add(n.inventory.Add(rules.Reference{Kind: string(inventory.Tunneler), Name: name}, ""), service)
+				add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Tunneler), Name: name}, ""), service)
 			}
 		}
 	}
@@ -114,13 +114,13 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 			!n.isWarning(line.Signature) || n.Rules.LayerOf(n.Rules.Signature(line.Signature)) != rules.DialLayer {
 			continue
 		}
-		client := n.inventory.Find(inventory.Tunneler, line.Node)
+		client := n.Inventory.Find(inventory.Tunneler, line.Node)
 		if client == nil {
 			continue
 		}
 		read[line.Node]++
 		for _, ref := range n.Rules.References(line.Text) {
-			add(client, n.inventory.Find(inventory.Kind(ref.Kind), cmp.Or(ref.Name, ref.ID)))
+			add(client, n.Inventory.Find(inventory.Kind(ref.Kind), cmp.Or(ref.Name, ref.ID)))
 		}
 	}
 }
@@ -157,7 +157,7 @@ var hopKinds = map[string]inventory.Kind{
 
 // mapDial adds the path of some failing dials, and returns the entity at which they fail, if any.
 func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) (failed []*inventory.Entity) {
-	service := n.inventory.Find(inventory.Service, d.Service)
+	service := n.Inventory.Find(inventory.Service, d.Service)
 	var previous *inventory.Entity // the last hop that carries data
 	linkFails := false
 	for i, hop := range d.Path {
@@ -209,9 +209,9 @@ func (n *network) entityAt(hop diagnosis.Hop) *inventory.Entity {
 	case hop.Node == "":
 		return nil
 	case n.Node(hop.Node).Name != "":
-		return n.inventory.Node(hop.Node)
+		return n.Inventory.Node(hop.Node)
 	}
-	return n.inventory.Add(rules.Reference{Kind: string(kind), ID: hop.Node}, "")
+	return n.Inventory.Add(rules.Reference{Kind: string(kind), ID: hop.Node}, "")
 }
 
 // mapFault marks the elements at fault. It marks none if the fault is in a connection, or if its place is unknown.
@@ -256,7 +256,7 @@ func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 	if n.History == nil {
 		return nil
 	}
-	controller := func(name string) *inventory.Entity { return n.inventory.Find(inventory.Controller, name) }
+	controller := func(name string) *inventory.Entity { return n.Inventory.Find(inventory.Controller, name) }
 	stopped := inventory.Set{}
 	for _, s := range n.History.StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {
 		e := controller(s.Node)

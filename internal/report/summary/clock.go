@@ -223,6 +223,8 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
 	case d.Status == diagnosis.Resolved && startsUntimed(d) && until(d.Until) != from:
 		return "resolved · between " + strings.Replace(until(d.Until), " to ", " and ", 1)
+	case d.Status == diagnosis.Resolved && d.FromAtLeast:
+		return "resolved · since at least " + strings.Replace(until(d.Until), " to ", ", until ", 1)
 	case d.Status == diagnosis.Resolved:
 		return join(" · ", "resolved", until(d.Until))
 	case from == "+0s" && until(d.Last) == from && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
@@ -239,6 +241,8 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return "last seen " + c.dateTime(d.Last)
 	case d.Status == diagnosis.Ongoing && !HasDate(start) && start.Sub(time.Unix(0, 0)) < time.Minute:
 		return "ongoing since startup" // this clock counts from the start of the process
+	case d.Status == diagnosis.Ongoing && d.FromAtLeast:
+		return "ongoing since at least " + from
 	case d.Status == diagnosis.Ongoing:
 		return "ongoing since " + from
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
@@ -21,7 +22,7 @@ const fewLines = 20
 
 // listLimitations returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) listLimitations(r *diagnosis.Result) []string {
-	out := unreadableLogNotes(r, a.Finding != nil && !a.Finding.Unmatched)
+	out := append(unreadableLogNotes(r, a.Finding != nil && !a.Finding.Unmatched), arrivalNotes(r)...)
 	if d := a.Finding; d == nil || rules.Layer(d.Layer).Depth() <= rules.RaftLayer.Depth() {
 		out = append(out, missingLogNotes(r)...)
 	} else { // another controller's log would not change an answer that is not about the cluster
@@ -33,6 +34,9 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		}
 	}
 	out = append(out, sourceNotices(r)...)
+	if slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.YearAssumed }) {
+		a.Details = append(a.Details, "No log shows the year, so the most recent one that fits was assumed.")
+	}
 	if !r.CheckedAt.IsZero() {
 		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
 	}
@@ -43,7 +47,8 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	for _, u := range r.NotAssessable {
 		switch u.ID {
 		case diagnosis.LogMissing, diagnosis.MemberUnreachable, diagnosis.WarningsOnly, diagnosis.ShortExcerpt,
-			diagnosis.MostlyUnparsed, diagnosis.NotChecked: // reported in other words
+			diagnosis.MostlyUnparsed, diagnosis.NotChecked,
+			diagnosis.LinesUnattributed, diagnosis.ZoneUnknown: // reported elsewhere
 		default:
 			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
@@ -59,6 +64,29 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 			}
 		}
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
+	}
+	return out
+}
+
+// arrivalNotes says where the form of the input affects names and times, which any answer depends on.
+func arrivalNotes(r *diagnosis.Result) []string {
+	var out, shifted []string
+	for _, u := range r.NotAssessable {
+		if u.ID == diagnosis.LinesUnattributed || u.ID == diagnosis.ZoneUnknown {
+			out = append(out, capitalizeUnlessName(r, EnsurePeriod(u.Reason)))
+		}
+	}
+	for _, n := range r.Nodes {
+		if shift := (-time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(time.Second); shift != 0 {
+			sign := "+"
+			if shift < 0 {
+				sign = "-"
+			}
+			shifted = append(shifted, n.Name+" ("+sign+textutil.Duration(shift.Abs())+")")
+		}
+	}
+	if len(shifted) > 0 {
+		out = append(out, "Times were shifted to match shared events: "+textutil.AndAtMost(shifted, 2, "others")+".")
 	}
 	return out
 }

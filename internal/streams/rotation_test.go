@@ -1,4 +1,4 @@
-package cluster
+package streams
 
 import "testing"
 
@@ -8,7 +8,7 @@ func TestRotationStem(t *testing.T) {
 		"ctrl1-2026-11-22.log": "ctrl1.log", "ctrl1.log.2026-11-22": "ctrl1.log", "ctrl1/2026-11-22.log": "ctrl1.log", "tunneler.log.202608310000.log": "tunneler.log",
 		"ctrl1-2026-11-22T19-22-42.391.log": "ctrl1.log", "node-7.log": "node-7.log", "2026-11-22.log": "2026-11-22.log", "host1/ziti.log": "host1/ziti.log",
 	} {
-		if got := rotationStem(source); got != want {
+		if got := RotationStem(source); got != want {
 			t.Errorf("%s: %s, want %s", source, got, want)
 		}
 	}

@@ -1,0 +1,75 @@
+package diagnosis
+
+import (
+	"strings"
+	"time"
+)
+
+// A Stream is a run of the lines in a source that one program wrote on one host, in order of time. A source is only a
+// container: it may hold many streams, and the log of a node may consist of streams in many sources. Streams are not
+// part of a report, but follow mode saves them.
+type Stream struct {
+	ID      string `json:"id"`                // unique in its source; see StreamHost
+	Host    string `json:"host,omitempty"`    // the host, container or pod that its lines name
+	File    string `json:"file,omitempty"`    // the name in the "==> FILE <==" header above it
+	Process string `json:"process,omitempty"` // the executable that wrote it; see parser/programs.yaml
+	Kind    Kind   `json:"kind,omitempty"`
+	Version string `json:"version,omitempty"`
+	Wrapper string `json:"wrapper,omitempty"`
+	Records int    `json:"records"`
+
+	First       time.Time `json:"first"`
+	Last        time.Time `json:"last"`
+	Zoned       bool      `json:"zoned,omitempty"`        // its times are known to be UTC
+	YearAssumed bool      `json:"year_assumed,omitempty"` // no log shows its year
+
+	Cut         *Cut        `json:"cut,omitempty"`   // set if it was split from the lines before it
+	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
+	Fingerprint Fingerprint `json:"-"`
+
+	// These are set if its timestamps count from the start of a process.
+	UndatedRun *Run `json:"-"`                 // at its first line
+	LastRun    Run  `json:"last_run,omitzero"` // at its last line, if the start is known
+}
+
+// A Run is the state of a process at one line.
+type Run struct {
+	PID    int           `json:"pid"`
+	Uptime time.Duration `json:"uptime_ns"`
+	Start  time.Time     `json:"start"`
+}
+
+// MinDistinctPID is the lowest process ID that identifies one run. In a container, every run has the same low ID.
+const MinDistinctPID = 100
+
+// A Cut is a point in a source at which time steps back or the program changes.
+type Cut struct {
+	After string    `json:"after"` // the ID of the stream that ends there
+	From  time.Time `json:"from"`  // the times of the lines on either side
+	To    time.Time `json:"to"`
+}
+
+// StreamSeparator follows the host in the ID of any stream but the first of that host.
+const StreamSeparator = "\x1f"
+
+// StreamHost returns the host, container or pod in the ID of a stream, or "".
+func StreamHost(id string) string {
+	host, _, _ := strings.Cut(id, StreamSeparator)
+	return host
+}
+
+// Fingerprint samples the first record of each second in a source. It is used to detect copies of the same log.
+type Fingerprint struct {
+	Samples []FingerprintSample
+	Head    []FingerprintSample // the first records
+	End     FingerprintSample   // the last record
+	Stride  int64               // only seconds divisible by Stride are sampled
+	Coarse  bool                // the log's timestamps have whole-second precision
+}
+
+// FingerprintSample identifies a record by its time in Unix milliseconds and a checksum of its
+// text.
+type FingerprintSample struct {
+	Time     int64
+	Checksum uint32
+}

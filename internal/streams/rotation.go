@@ -1,0 +1,45 @@
+package streams
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
+// ctrl.log-20261122.zst, ctrl-2026-11-22.log.
+var rotationSuffix = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4}|` +
+	`[-._]\d{4}-?\d{2}-?\d{2}(?:[-_T]?\d{2}[\d.:-]*)?)$`)
+
+// dateOnlyName matches the name of a daily log in a per-node directory, as in ctrl/2026-11-22.log.
+var dateOnlyName = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
+
+// RotationStem returns a source name without its rotation suffixes.
+func RotationStem(source string) string {
+	at := strings.LastIndexAny(source, `/\`) + 1
+	dir, file := source[:at], source[at:]
+	// named after its directory
+	if ext := path.Ext(file); len(dir) > 1 && dateOnlyName.MatchString(strings.TrimSuffix(file, ext)) {
+		return dir[:len(dir)-1] + ext
+	}
+	// split(1) writes ctrl.log.aa, ctrl.log.ab, …
+	if whole, part, ok := strings.Cut(file, ".log."); ok && len(part) == 2 {
+		file = whole + ".log"
+	}
+	for {
+		if !strings.ContainsAny(file, "0123456789") &&
+			!slices.Contains([]string{".gz", ".zst", ".xz", ".bz2", ".old", ".bak"}, path.Ext(file)) {
+			return dir + file // fast path
+		}
+		cut := rotationSuffix.ReplaceAllString(file, "")
+		ext := path.Ext(cut)
+		if s := rotationSuffix.ReplaceAllString(strings.TrimSuffix(cut, ext), ""); ext == ".log" && s != "" {
+			cut = strings.TrimSuffix(s, ext) + ext
+		}
+		if cut == file || cut == "" {
+			return dir + file
+		}
+		file = cut
+	}
+}

@@ -1,0 +1,169 @@
+package parser
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"zlog/internal/event"
+)
+
+// Limits on the search for a year. A client's journal shows the year within its first lines; other logs show it on
+// every line or never. An archive or a concatenation may have its first such log anywhere.
+const (
+	maxSourcesSearched = 20
+	maxRecordsSearched = 100_000 // in all of them
+)
+
+// A Calendar supplies what a log leaves out of its timestamps: the year, as in syslog and journalctl, or the start of
+// the process. Every reader of the same input must use the same Calendar. It is safe for concurrent use.
+type Calendar struct {
+	mu      sync.Mutex
+	sources []*Source
+	known   map[string]time.Time // by directory
+	learned time.Time
+	starts  map[[2]string]time.Time // by source and stream
+	latest  time.Time
+}
+
+// NewCalendar returns a Calendar that, if no log shows a year, assumes that the logs began in the year up to latest.
+func NewCalendar(latest time.Time) *Calendar {
+	return &Calendar{known: map[string]time.Time{}, starts: map[[2]string]time.Time{}, latest: latest}
+}
+
+// LearnYear provides a time from a log that the Calendar could not search, such as a pipe.
+func (c *Calendar) LearnYear(at time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.learned = at
+}
+
+// LearnStart provides the time from which the timestamps at the beginning of a stream count.
+func (c *Calendar) LearnStart(source, stream string, start time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.starts[[2]string{source, stream}] = start
+}
+
+// startOf returns what LearnStart provided. c may be nil.
+func (c *Calendar) startOf(source, stream string) (start time.Time, known bool) {
+	if c == nil {
+		return start, false
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	start, known = c.starts[[2]string{source, stream}]
+	return start, known
+}
+
+// AddYear returns a time of a source that was read without its year, and so fell in 1970, in the right year.
+func (c *Calendar) AddYear(source string, at time.Time) time.Time {
+	if c == nil || at.Year() != 1970 {
+		return at
+	}
+	clock, yearless := streamClock{wall: fromTime(cmp.Or(c.near(source), c.assumed()))}, fromTime(at)
+	yearless.clock = event.ClockDay
+	return clock.withYear(yearless).time()
+}
+
+// addSources adds the sources among which a year is sought. c may be nil.
+func (c *Calendar) addSources(sources []*Source) {
+	if c == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	have := map[string]bool{}
+	for _, s := range c.sources {
+		have[s.Name] = true
+	}
+	for _, s := range sources {
+		if s.info != nil && !have[s.Name] { // a pipe can be read only once
+			c.sources = append(c.sources, s)
+		}
+	}
+}
+
+// assumed returns the middle of the year in which the logs are assumed to begin. It allows for time zones.
+func (c *Calendar) assumed() time.Time { return c.latest.AddDate(0, 0, 2-365/2) }
+
+// near returns a time within half a year of a source's lines, or the zero time if no log shows a year. The logs of one
+// incident cover about the same time, and those in the closest directory are likeliest to belong to it.
+func (c *Calendar) near(source string) time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var previous int
+	for dir := filepath.Dir(source); ; dir = filepath.Dir(dir) {
+		isRoot := dir == filepath.Dir(dir)
+		at, searched := c.known[dir]
+		if !searched {
+			within := slices.DeleteFunc(slices.Clone(c.sources), func(s *Source) bool {
+				return !isRoot && !strings.HasPrefix(filepath.Clean(s.Name), dir+string(filepath.Separator))
+			})
+			if len(within) > previous {
+				at = firstTimestampWithYear(within)
+			}
+			c.known[dir], previous = at, len(within)
+		}
+		if !at.IsZero() {
+			return at
+		}
+		if isRoot {
+			return c.learned
+		}
+	}
+}
+
+// firstTimestampWithYear returns the first timestamp with a year in any of the sources.
+func firstTimestampWithYear(sources []*Source) (at time.Time) {
+	sources = sources[:min(len(sources), maxSourcesSearched)]
+	for _, src := range sources {
+		again := &Source{Name: src.Name, limit: src.limit}
+		again.limit.Calendar = nil
+		head, stop := context.WithCancel(context.Background())
+		records := 0
+		again.Read(head, Options{ReuseBuffers: true}, func(e *event.Event) {
+			if records++; at.IsZero() && e.Clock >= event.ClockLocal {
+				at = e.Time
+			}
+			if !at.IsZero() || records == maxRecordsSearched/len(sources) {
+				stop()
+			}
+		})
+		stop()
+		if !at.IsZero() {
+			break
+		}
+	}
+	return at
+}
+
+// inferYear settles the year of a stream at its first line that omits it: from the source's earlier lines, from the
+// other logs, or else by assumption.
+func (a *recordAssembler) inferYear(st *stream, own, wrapperTime timestamp) {
+	switch {
+	case own.hasDate():
+		a.statedDate = own
+		return
+	case wrapperTime.hasDate():
+		a.statedDate = wrapperTime
+		return
+	}
+	if wrapperTime.clock != event.ClockDay || st.clock.wall.hasDate() || st.clock.last.hasDate() {
+		return
+	}
+	if a.statedDate.hasDate() || a.calendar == nil {
+		st.clock.wall = a.statedDate
+		return
+	}
+	near := a.calendar.near(a.source.Name)
+	if st.yearAssumed = near.IsZero(); st.yearAssumed {
+		near = a.calendar.assumed()
+		a.source.YearAssumed = true
+	}
+	st.clock.wall = fromTime(near)
+}

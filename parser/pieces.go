@@ -1,0 +1,202 @@
+package parser
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// A source may hold several logs, or one log out of order. It is split wherever the writer may have changed: at a file
+// header, at a change of host or program, and at a step back in time. Package streams decides what belongs together.
+const (
+	minStepBack = 5 * time.Second // after a stall, lines can be out of order by about a second
+	maxCuts     = 2000            // per source; more means that the lines are in no order
+	maxPieces   = 20_000          // per source; further ones are read, but not summarized
+)
+
+// A piece is the state of one diagnosis.Stream. It outlives the buffers of its stream, which may be evicted.
+type piece struct {
+	id          string
+	key         pieceKey
+	cut         *diagnosis.Cut
+	clock       streamClock
+	program     programInfo
+	process     string // the first executable that was recognized
+	mixed       bool
+	wrapper     wrapperKind
+	records     int
+	times       timeRange
+	earlier     timeRange // times without the last record
+	yearAssumed bool
+	undatedRun  *diagnosis.Run
+	lastRun     diagnosis.Run
+	fingerprint fingerprinter
+}
+
+// A pieceKey identifies a writer as far as the lines do. process is empty for the first executable on a host.
+type pieceKey struct{ file, host, process string }
+
+// pieceSet holds the pieces of one source.
+type pieceSet struct {
+	all     []*piece
+	current map[pieceKey]*piece
+	hosts   map[string]bool
+	file    string // from the last header
+	cuts    int
+}
+
+// start begins a new piece.
+func (ps *pieceSet) start(key pieceKey) *piece {
+	p := &piece{id: key.host, key: key}
+	if len(ps.all) == maxPieces {
+		return p
+	}
+	if ps.hosts[key.host] {
+		p.id += diagnosis.StreamSeparator + strconv.Itoa(len(ps.all))
+	}
+	ps.add(p)
+	return p
+}
+
+func (ps *pieceSet) add(p *piece) {
+	if ps.current == nil {
+		ps.current, ps.hosts = map[pieceKey]*piece{}, map[string]bool{}
+	}
+	ps.all = append(ps.all, p)
+	ps.current[p.key] = p
+	ps.hosts[p.key.host] = true
+}
+
+// cutBefore makes the record that is being read, whose time is to, the first of a new piece.
+func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
+	if ps.cuts == maxCuts || len(ps.all) == maxPieces {
+		return
+	}
+	ps.cuts++
+	next := ps.start(st.key)
+	next.cut = &diagnosis.Cut{After: st.id, From: from, To: to}
+	next.clock, next.yearAssumed = st.clock, st.yearAssumed
+	if st.key.host != "" {
+		next.process = st.process
+	}
+	st.piece = next
+}
+
+// count adds a record to the piece.
+func (p *piece) count(at timestamp, wrapper wrapperKind) {
+	p.records++
+	p.earlier = p.times
+	p.times.add(at)
+	p.wrapper = wrapper
+}
+
+// noteProcess records the executable that wrote ev. If another one takes over after a silence, a new piece starts with
+// ev, unless the lines have process IDs that tell executables apart.
+func (a *recordAssembler) noteProcess(ev *event.Event, st *stream, process string) {
+	if st.process = cmp.Or(st.process, process); process == "" || process == st.process || st.mixed {
+		return
+	}
+	tookOver := st.cut != nil && st.cut.To.After(st.cut.From) // a second change means that they share the log
+	if ev.Silence == 0 || tookOver || st.key.host != "" {
+		st.mixed = true
+		return
+	}
+	at, wrapper := st.times.last, st.wrapper
+	st.times = st.earlier
+	st.records--
+	a.pieces.cutBefore(st, ev.Time.Add(-ev.Silence), ev.Time)
+	st.count(at, wrapper)
+	st.process, ev.Stream = process, st.id
+}
+
+// parseFileHeader returns the name in a line that tail and head print above each file:
+//
+//	==> /var/log/ziti/ctrl1.log <==
+func parseFileHeader(p []byte) (name []byte, ok bool) {
+	if name, ok = bytes.CutPrefix(p, []byte("==> ")); !ok {
+		return nil, false
+	}
+	return bytes.CutSuffix(trimTrailingSpace(name), []byte(" <=="))
+}
+
+// switchFile makes the lines that follow those of another file. With tail -f, that may be an earlier one.
+func (a *recordAssembler) switchFile(name string) {
+	for _, st := range a.sortedStreams() {
+		a.completeAllPartials(st)
+		a.flush(st)
+	}
+	clear(a.streams)
+	a.pieces.file = name
+	a.lastStream, a.root = nil, nil
+	a.root = a.streamFor(nil)
+	a.unwrapper.lastKind = wrapNone
+	a.inspectUntil = a.source.Lines + inspectFirstLines
+}
+
+// summarize returns the pieces that have any lines.
+func (ps *pieceSet) summarize() []diagnosis.Stream {
+	programs, _ := loadPrograms()
+	var all []diagnosis.Stream
+	for _, p := range ps.all {
+		if p.records == 0 && p.key.host == "" && p.key.file == "" {
+			continue
+		}
+		s := diagnosis.Stream{
+			ID: p.id, Host: p.key.host, File: p.key.file, Process: p.process, Version: p.program.version,
+			Wrapper: wrappers[p.wrapper].name, Records: p.records, Cut: p.cut, Mixed: p.mixed,
+			First: p.times.first.time(), Last: p.times.last.time(), Zoned: p.times.last.clock == event.ClockZoned,
+			YearAssumed: p.yearAssumed, Fingerprint: p.fingerprint.summary(),
+			UndatedRun: p.undatedRun, LastRun: p.lastRun,
+		}
+		if p.program.number > 0 {
+			s.Kind = programs[p.program.number-1].Kind
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+// restore is the inverse of summarize, for the pieces that later lines continue.
+func (ps *pieceSet) restore(streams []diagnosis.Stream) {
+	programs, _ := loadPrograms()
+	*ps = pieceSet{}
+	ps.start(pieceKey{})
+	for _, s := range streams {
+		p := &piece{
+			id: s.ID, key: pieceKey{file: s.File, host: s.Host}, cut: s.Cut, process: s.Process, mixed: s.Mixed,
+			records: s.Records, yearAssumed: s.YearAssumed, wrapper: wrapperNamed(s.Wrapper),
+		}
+		if first := ps.current[p.key]; first != nil && s.Host != "" && first.process != s.Process {
+			p.key.process = s.Process
+		}
+		p.program.version = s.Version
+		p.program.number = 1 + slices.IndexFunc(programs, func(x program) bool {
+			return x.Kind == s.Kind && (x.Process == s.Process || s.Mixed)
+		})
+		if !s.First.IsZero() {
+			p.times = timeRange{fromTime(s.First), fromTime(s.Last)}
+		}
+		if !s.LastRun.Start.IsZero() {
+			p.lastRun = s.LastRun
+			p.clock.continueRun(s.LastRun)
+		}
+		if s.Zoned {
+			p.times.last.clock = event.ClockZoned
+		}
+		if ps.file = s.File; s.ID == "" {
+			*ps.all[0] = *p
+		} else {
+			ps.add(p)
+		}
+	}
+}
+
+// wrapperNamed returns the wrapper that is reported under a name, or wrapNone.
+func wrapperNamed(name string) wrapperKind {
+	return wrapperKind(max(0, slices.IndexFunc(wrappers[:], func(w wrapperSpec) bool { return w.name == name })))
+}

@@ -1,0 +1,56 @@
+package parser
+
+import (
+	"bytes"
+	"strconv"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// The C SDK counts seconds since startup, and prints the date only once. A later piece of its log gets its dates from
+// the piece that has that line, which the process ID identifies:
+//
+//	(9554)[        0.000]    INFO … ziti_log_init() Ziti C SDK version … starting at (2026-12-25T22:48:52.850)
+//	(9554)[      112.410]   ERROR …
+
+// followRun keeps the clock of st on the run of the process that wrote a record without a date.
+func (a *recordAssembler) followRun(st *stream, s *lineShape, record []byte) {
+	pid, clock := processID(record), &st.clock
+	uptime := s.at.since(timestamp{})
+	switch {
+	case s.wall.hasDate():
+		clock.pid, clock.inRun = pid, true
+	case st.times.last.clock == event.ClockNone && pid != 0:
+		st.undatedRun = &diagnosis.Run{PID: pid, Uptime: uptime}
+		if start, known := a.calendar.startOf(a.source.Name, st.id); known {
+			clock.continueRun(diagnosis.Run{PID: pid, Uptime: uptime, Start: start})
+		}
+	case pid == clock.pid && clock.inRun && (pid >= diagnosis.MinDistinctPID || !s.at.before(clock.cSDK.value)):
+		clock.cSDK.value = s.at // a step back is no restart
+	case pid != clock.pid || clock.cSDK.value.since(s.at) > 2*time.Second:
+		clock.inRun = false
+	}
+	if st.lastRun = (diagnosis.Run{}); clock.inRun {
+		st.lastRun = diagnosis.Run{PID: pid, Uptime: uptime, Start: clock.cSDK.base.time()}
+	}
+}
+
+// continueRun anchors the clock as if it had seen the start of a run.
+func (sc *streamClock) continueRun(run diagnosis.Run) {
+	wall := fromTime(run.Start.Add(run.Uptime))
+	wall.clock = event.ClockZoned
+	sc.syncWallClock(fromTime(time.Unix(0, int64(run.Uptime))), wall)
+	sc.pid, sc.inRun = run.PID, true
+}
+
+// processID returns the number in parentheses at the start of a record, or 0.
+func processID(record []byte) int {
+	digits, _, found := bytes.Cut(record[:min(len(record), 12)], []byte(")"))
+	if !found || len(digits) == 0 || digits[0] != '(' {
+		return 0
+	}
+	pid, _ := strconv.Atoi(unsafeString(digits[1:]))
+	return pid
+}
