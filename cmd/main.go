@@ -126,8 +126,6 @@ func (e *env) run(ctx context.Context, args []string) int {
 // cleanup removes the command's temporary files and releases its input pipe.
 func (e *env) cleanup() {
 	e.temp.RemoveAll()
-	if e.state != nil {
-	}
 }
 
 func rootCommand(e *env) *cobra.Command {

@@ -312,27 +312,32 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		st.ended = st.ended || bytes.Equal(ident, st.ident)
 		a.addUnstructured(st, head, ident, wrapperTime, m)
 	default:
-		a.flush(st)
-		a.source.Events++
-		a.countFormat(s.format)
-		st.hold(&s, head, ident, m)
-		if wrapperTime.clock == event.ClockNone {
-			wrapperTime = s.yearless
-		}
-		st.clock.syncWallClock(s.at, s.wall)
-		if s.wall.clock != event.ClockNone { // a new process, whose version may differ
-			st.program.records = 0
-			a.statedDate = s.wall
-		}
-		if s.at.clock == event.ClockStart && wrapperTime.clock == event.ClockNone {
-			a.followRun(st, &s, head)
-		}
-		st.at, st.silence = a.resolveTime(st, s.at, wrapperTime)
-		st.untimed = isBorrowed(st.at, s.at, wrapperTime)
-		st.fingerprint.add(st.at, head)
+		a.holdRecord(st, head, ident, &s, wrapperTime, m)
 		a.appendEmbeddedLines(st, rest, m)
 		a.limitMemory(st)
 	}
+}
+
+// holdRecord starts a record that is not JSON, whose first line is head.
+func (a *recordAssembler) holdRecord(st *stream, head, ident []byte, s *lineShape, wrapperTime timestamp, m *lineInfo) {
+	a.flush(st)
+	a.source.Events++
+	a.countFormat(s.format)
+	st.hold(s, head, ident, m)
+	if wrapperTime.clock == event.ClockNone {
+		wrapperTime = s.yearless
+	}
+	if s.at.clock == event.ClockStart && wrapperTime.clock == event.ClockNone {
+		a.followRun(st, s, head)
+	}
+	if s.wall.clock != event.ClockNone { // a new process, whose version may differ
+		st.clock.syncWallClock(s.at, s.wall)
+		st.program.records = 0
+		a.statedDate = s.wall
+	}
+	st.at, st.silence = a.resolveTime(st, s.at, wrapperTime)
+	st.untimed = isBorrowed(st.at, s.at, wrapperTime)
+	st.fingerprint.add(st.at, head)
 }
 
 // appendEmbeddedLines adds the remaining lines of a multi-line message that was escaped into one physical line.

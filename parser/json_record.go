@@ -94,6 +94,7 @@ func (a *recordAssembler) fillJSONEvent(
 	}
 	ev.Line, ev.Lines, ev.Cut, ev.Torn, ev.Silence = m.line, m.lines, m.cutBytes, torn, silence
 	ev.Time, ev.Clock, ev.Text = at.time(), at.clock, a.eventText(trimNewline(p))
+	ev.Checksum = st.fingerprint.end.Checksum
 	ev.Marks, ev.Marked, ev.Untimed = m.marks, m.marksComplete, false
 	ev.Level, ev.Msg, ev.Func, ev.File, ev.Fields = event.LevelUnknown, "", "", "", a.fields[:0]
 	a.json.text = a.json.text[:0]

@@ -34,7 +34,8 @@ type piece struct {
 	earlier     timeRange // times without the last record
 	yearAssumed bool
 	undatedRun  *diagnosis.Run
-	lastRun     diagnosis.Run
+	earlierRun  diagnosis.Run // the last run that another one followed
+	wasCut      bool          // its clock has moved on to the first record of the next piece
 	fingerprint fingerprinter
 }
 
@@ -84,6 +85,7 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 	if st.key.host != "" {
 		next.process = st.process
 	}
+	st.wasCut = true
 	st.piece = next
 }
 
@@ -151,7 +153,10 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			Wrapper: wrappers[p.wrapper].name, Records: p.records, Cut: p.cut, Mixed: p.mixed,
 			First: p.times.first.time(), Last: p.times.last.time(), Zoned: p.times.last.clock == event.ClockZoned,
 			YearAssumed: p.yearAssumed, Fingerprint: p.fingerprint.summary(),
-			UndatedRun: p.undatedRun, LastRun: p.lastRun,
+			UndatedRun: p.undatedRun, LastRun: p.clock.run(),
+		}
+		if p.wasCut {
+			s.LastRun = p.earlierRun
 		}
 		if p.program.number > 0 {
 			s.Kind = programs[p.program.number-1].Kind
@@ -182,7 +187,6 @@ func (ps *pieceSet) restore(streams []diagnosis.Stream) {
 			p.times = timeRange{fromTime(s.First), fromTime(s.Last)}
 		}
 		if !s.LastRun.Start.IsZero() {
-			p.lastRun = s.LastRun
 			p.clock.continueRun(s.LastRun)
 		}
 		if s.Zoned {

@@ -310,6 +310,11 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 			l.names = append(l.names, word)
 		}
 	}
+	l.nameStream(line, labeled, w)
+}
+
+// nameStream sets the stream and the process of w from the names in its prefix, or from the value of a label.
+func (l *prefixLearner) nameStream(line, labeled []byte, w *unwrappedLine) {
 	if len(l.names) > maxPrefixNames || l.serial {
 		l.names = l.names[:0]
 	}

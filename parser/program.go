@@ -85,7 +85,8 @@ func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
 	if n > 0 && (learn || ev.Silence > 0) { // these records are parsed whatever the filter wants
 		a.noteProcess(ev, st, list[n-1].Process)
 	}
-	if (learn || ev.Silence > 0 && st.program.number == 0) && n > 0 && (st.program.number == 0 || n < st.program.number) {
+	isFirst := st.program.number == 0 && (learn || ev.Silence > 0)
+	if n > 0 && (isFirst || learn && n < st.program.number) {
 		st.program.number = n
 	}
 	if n == 0 {

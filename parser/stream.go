@@ -147,7 +147,7 @@ func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	*ev = event.Event{
 		Source: source, Line: st.line, Lines: st.lines, Stream: st.id, Time: st.at.time(), Clock: st.at.clock,
 		Fields: ev.Fields[:0], Cut: st.cutBytes, Silence: st.silence, Marks: st.marks, Marked: st.marksComplete,
-		Untimed: st.untimed,
+		Untimed: st.untimed, Checksum: st.fingerprint.end.Checksum,
 	}
 	if reuseBuffers {
 		ev.Text = unsafeString(st.text)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"hash/crc32"
 	"strconv"
 	"time"
 
@@ -81,8 +82,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		Marked: m.marksComplete,
 		Loose:  true,
 
-		Untimed: isBorrowed(at, timestamp{}, wrapperTime),
-		Program: program,
+		Untimed:  isBorrowed(at, timestamp{}, wrapperTime),
+		Program:  program,
+		Checksum: crc32.Checksum(p, castagnoli),
 	}
 	a.emit(&a.ev)
 	a.ev.Loose = false // the JSON fast path does not reset this field

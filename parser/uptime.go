@@ -1,8 +1,7 @@
 package parser
 
 import (
-	"bytes"
-	"strconv"
+	"cmp"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -18,11 +17,14 @@ import (
 // followRun keeps the clock of st on the run of the process that wrote a record without a date.
 func (a *recordAssembler) followRun(st *stream, s *lineShape, record []byte) {
 	pid, clock := processID(record), &st.clock
-	uptime := s.at.since(timestamp{})
+	if s.wall.hasDate() || pid != clock.pid || s.at.before(clock.cSDK.value) { // the piece may end here
+		st.earlierRun = cmp.Or(clock.run(), st.earlierRun)
+	}
 	switch {
 	case s.wall.hasDate():
 		clock.pid, clock.inRun = pid, true
 	case st.times.last.clock == event.ClockNone && pid != 0:
+		uptime := s.at.since(timestamp{})
 		st.undatedRun = &diagnosis.Run{PID: pid, Uptime: uptime}
 		if start, known := a.calendar.startOf(a.source.Name, st.id); known {
 			clock.continueRun(diagnosis.Run{PID: pid, Uptime: uptime, Start: start})
@@ -32,9 +34,14 @@ func (a *recordAssembler) followRun(st *stream, s *lineShape, record []byte) {
 	case pid != clock.pid || clock.cSDK.value.since(s.at) > 2*time.Second:
 		clock.inRun = false
 	}
-	if st.lastRun = (diagnosis.Run{}); clock.inRun {
-		st.lastRun = diagnosis.Run{PID: pid, Uptime: uptime, Start: clock.cSDK.base.time()}
+}
+
+// run returns the state of the process at the last record, if its start is known.
+func (sc *streamClock) run() diagnosis.Run {
+	if !sc.inRun {
+		return diagnosis.Run{}
 	}
+	return diagnosis.Run{PID: sc.pid, Uptime: sc.cSDK.value.since(timestamp{}), Start: sc.cSDK.base.time()}
 }
 
 // continueRun anchors the clock as if it had seen the start of a run.
@@ -46,11 +53,10 @@ func (sc *streamClock) continueRun(run diagnosis.Run) {
 }
 
 // processID returns the number in parentheses at the start of a record, or 0.
-func processID(record []byte) int {
-	digits, _, found := bytes.Cut(record[:min(len(record), 12)], []byte(")"))
-	if !found || len(digits) == 0 || digits[0] != '(' {
-		return 0
+func processID(record []byte) (pid int) {
+	const maxDigits = 9
+	for i := 1; i < len(record) && i <= maxDigits && record[0] == '(' && isDigit(record[i]); i++ {
+		pid = 10*pid + int(record[i]-'0')
 	}
-	pid, _ := strconv.Atoi(unsafeString(digits[1:]))
 	return pid
 }

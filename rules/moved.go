@@ -171,8 +171,8 @@ func (mv *Move) extendSteps(steps []Step) {
 	}
 }
 
-// Admits reports whether a match of one of the step's signatures counts. Of a signature that the step lists only because
-// lines have moved to it, only those lines do.
+// Admits reports whether a match of one of the step's signatures counts. Of a signature that the step lists only
+// because lines have moved to it, only those lines do.
 func (st *Step) Admits(m *event.Match) bool {
 	return !slices.ContainsFunc(st.moves, func(mv *Move) bool { return mv.To == m.Signature && !mv.covers(m) })
 }

@@ -1,7 +1,10 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
+	"math"
+	"slices"
 	"sort"
 	"time"
 
@@ -62,7 +65,8 @@ func (hist *History) detectClockJumps() {
 func (hist *History) findClockJump(
 	n *Node, theirs map[*Node][]appliedEntry,
 ) (by time.Duration, line int, before *event.Match) {
-	for _, st := range n.streams {
+	for _, pieces := range n.streamsByLog() {
+		st, starts := concatenate(pieces)
 		var all []sharedEntries
 		for _, o := range n.witnesses {
 			if o.ID != n.ID && !hist.inDifferentClusters(o, n) {
@@ -77,11 +81,48 @@ func (hist *History) findClockJump(
 				}
 			}
 			if by != 0 {
-				return by, line, st.matchBeforeLine(line)
+				i := max(0, sort.SearchInts(starts, line)-1)
+				line -= starts[i]
+				return by, line, cmp.Or(pieces[i].matchBeforeLine(line),
+					pieces[max(i-1, 0)].matchBeforeLine(math.MaxInt))
 			}
 		}
 	}
 	return 0, 0, nil
+}
+
+// streamsByLog groups the node's consecutive streams of one log.
+func (n *Node) streamsByLog() [][]*stream {
+	var logs [][]*stream
+	for i, st := range n.streams {
+		if i == 0 || n.streams[i-1].log() != st.log() {
+			logs = append(logs, nil)
+		}
+		logs[len(logs)-1] = append(logs[len(logs)-1], st)
+	}
+	return logs
+}
+
+// concatenate returns the entries, times and effects of some streams as one, and the number that it adds to the line
+// numbers of each.
+func concatenate(pieces []*stream) (whole *stream, starts []int) {
+	if len(pieces) == 1 || !slices.ContainsFunc(pieces, func(st *stream) bool { return len(st.applied) > 0 }) {
+		return pieces[0], []int{0}
+	}
+	whole, end := &stream{}, 0
+	for _, st := range pieces {
+		start := end
+		starts = append(starts, start)
+		for _, a := range st.applied {
+			a.line += start
+			whole.applied, end = append(whole.applied, a), max(end, a.line)
+		}
+		for _, m := range st.matches {
+			whole.matches = append(whole.matches, &event.Match{Line: m.Line + start, Time: m.Time, Effect: m.Effect})
+			end = max(end, m.Line+start)
+		}
+	}
+	return whole, starts
 }
 
 // matchBeforeLine returns the stream's last match before a line number, or nil.

@@ -125,7 +125,8 @@ func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History
 	plan := streams.Arrange(b.sources, overlaps)
 	placed := b.placeStreams(plan)
 	in := &buildInput{network: network, stubs: b.streamsEndingAtStartup(placed)}
-	in.sources = slices.DeleteFunc(slices.Clone(b.sources), func(s diagnosis.Source) bool { return plan.IsRepeat(s.Name) })
+	in.sources = slices.DeleteFunc(slices.Clone(b.sources),
+		func(s diagnosis.Source) bool { return plan.IsRepeat(s.Name) })
 	plan.Annotate(in.sources)
 	var parts []*stream
 	mixed := map[string][]string{}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -101,22 +102,32 @@ func (s *stream) log() streams.Log { return s.pieces[0].Log }
 // precedes reports whether s ends before o begins.
 func (s *stream) precedes(o *stream) bool { return s.last.Sub(o.first) <= streams.Jitter }
 
-// joinPieces makes the consecutive streams of a node read as one log: the silence between two files is that of the line
-// after it, and the network continues each piece where the previous one ended.
+// continueFrom gives the first lines of a stream what they would have had from the line before, which is in another
+// piece: its time if they have none, and the silence since.
+func (s *stream) continueFrom(last time.Time) {
+	line := 0
+	for _, m := range s.matches {
+		if m.Time.IsZero() {
+			m.Time, m.Last, m.Untimed = last, last, !last.IsZero()
+			continue
+		}
+		if line = cmp.Or(line, m.Line); m.Line != line || !m.Time.Equal(s.first) || s.first.Sub(last) < minSilence {
+			return
+		}
+		m.Silence = s.first.Sub(last)
+	}
+}
+
+// joinPieces makes the consecutive streams of a node read as one log.
 func (n *Node) joinPieces(network Network) {
 	var keys []streams.Key
 	var previous *stream
 	for _, st := range n.streams {
+		if previous != nil && previous.log() == st.log() {
+			st.continueFrom(previous.last)
+		}
 		if st.supervisor || previous != nil && !previous.precedes(st) {
 			continue
-		}
-		if previous != nil && previous.log() == st.log() && st.first.Sub(previous.last) >= minSilence {
-			for _, m := range st.matches {
-				if m.Line != st.matches[0].Line || !m.Time.Equal(st.first) {
-					break
-				}
-				m.Silence = st.first.Sub(previous.last)
-			}
 		}
 		for _, p := range st.pieces {
 			keys = append(keys, p.Key)
@@ -165,5 +176,6 @@ func (n *Node) inOneLog(a, b *event.Match) bool {
 	for _, p := range n.pieces() {
 		logs[p.Key] = p.Log
 	}
-	return logs[streams.Key{Source: a.Source, Stream: a.Stream}] == logs[streams.Key{Source: b.Source, Stream: b.Stream}]
+	return logs[streams.Key{Source: a.Source, Stream: a.Stream}] ==
+		logs[streams.Key{Source: b.Source, Stream: b.Stream}]
 }

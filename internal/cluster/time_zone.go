@@ -140,7 +140,8 @@ func (hist *History) timeZoneCaveats() []diagnosis.Unassessed {
 	if len(dated) < 2 || len(hist.parts) > 0 {
 		return nil
 	}
-	longest := slices.MaxFunc(dated, func(a, b *Node) int { return cmp.Compare(a.Last.Sub(a.First), b.Last.Sub(b.First)) })
+	longest := slices.MaxFunc(dated,
+		func(a, b *Node) int { return cmp.Compare(a.Last.Sub(a.First), b.Last.Sub(b.First)) })
 	var unsettled []string
 	suspect := false
 	for _, n := range dated {

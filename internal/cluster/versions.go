@@ -78,7 +78,8 @@ func (hist *History) ControllerVersions() map[string]string {
 				note(n.Name, m.Capture("version"), m.At)
 			} else if m.Effect == effect.ReadOnly {
 				note(n.Name, m.Capture("local"), m.LastAt)
-				note(cmp.Or(hist.Inventory.ControllerName(m.Capture("peer")), m.Capture("peer")), m.Capture("version"), m.LastAt)
+				peer := m.Capture("peer")
+				note(cmp.Or(hist.Inventory.ControllerName(peer), peer), m.Capture("version"), m.LastAt)
 			}
 		}
 	}

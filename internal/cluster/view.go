@@ -101,7 +101,7 @@ func (hist *History) clockNote(n *Node) string {
 	case len(hist.Nodes) < 2:
 		return "no other node to compare with"
 	case pairs == 0 && off != 0:
-		return fmt.Sprintf("assumed to be off by %s, like another process with its ID or its lines after the time range",
+		return fmt.Sprintf("assumed to be off by %s, as in later lines or another process with its ID",
 			offset)
 	case pairs == 0:
 		return "not compared: no events shared with another node, so timestamps are used as logged"

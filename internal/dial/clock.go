@@ -87,7 +87,8 @@ func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration,
 				return (p.ahead - ahead).Abs() <= maxLogDelay
 			}))
 			// Two dials suffice only for an offset as unlikely as a whole number of hours.
-			if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && (ahead-ahead.Round(time.Hour)).Abs() <= time.Second {
+			wholeHours := (ahead - ahead.Round(time.Hour)).Abs() <= time.Second
+			if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && wholeHours {
 				for range dials {
 					yield(router.key(), l.key(), ahead, true)
 				}

@@ -31,7 +31,7 @@ type Event struct {
 	Source string    // the input's display name, e.g. "ctrl1.log" or "bundle.tgz/ctrl1.log"
 	Line   int       // number of the record's first line in Source, starting at 1
 	Lines  int       // number of lines in the record, at least 1
-	Stream string    // host, container, pod or service named by the wrapper, or event_src_id; may be empty
+	Stream string    // the ID of its diagnosis.Stream, which starts with its host; may be empty
 	Time   time.Time // zero if the record has no timestamp; see Clock
 	Clock  TimestampKind
 	Level  Level
@@ -48,9 +48,10 @@ type Event struct {
 	Untimed bool
 	// Marks holds the ID of each Mark that the prefilter found in the raw line, in any order. It is meaningful only if
 	// Marked is set.
-	Marks  []int
-	Marked bool
-	Cut    int // number of bytes dropped because they exceeded the size limit
+	Marks    []int
+	Marked   bool
+	Checksum uint32 // of the first line of Text
+	Cut      int    // number of bytes dropped because they exceeded the size limit
 
 	// Loose reports that the event is unstructured text rather than a log record, such as output from a shell, a
 	// package script or systemd. Text and Msg hold its lines. It has no level, and it has a time of its own only if

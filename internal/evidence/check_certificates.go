@@ -175,7 +175,7 @@ func (r *Report) nodeCertificateTest() func(*Certificate) bool {
 	return func(leaf *Certificate) bool {
 		_, id := leaf.trustDomainAndID()
 		_, isRouter := r.set.routers.get(leaf.CommonName)
-		return id != "" || isRouter || leaf.CommonName != "" && r.loggedNodes(r.logs.Inventory.WithID(leaf.CommonName)) != nil ||
+		return id != "" || isRouter || r.logs.Inventory.WithID(leaf.CommonName) != nil ||
 			slices.ContainsFunc(leaf.Hosts, func(san string) bool { return hosts[strings.ToLower(san)] })
 	}
 }

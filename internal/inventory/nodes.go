@@ -49,7 +49,8 @@ func (inv *Inventory) AddRaftID(node, id string) {
 // AddRaftAddress records an address at which a controller whose log was provided has been seen.
 func (inv *Inventory) AddRaftAddress(node, address string) {
 	nodes := inv.raft.addresses[address]
-	at, _ := slices.BinarySearchFunc(nodes, node, func(a, b string) int { return inv.raft.order[a] - inv.raft.order[b] })
+	at, _ := slices.BinarySearchFunc(nodes, node,
+		func(a, b string) int { return inv.raft.order[a] - inv.raft.order[b] })
 	inv.raft.addresses[address] = slices.Insert(nodes, at, node)
 }
 

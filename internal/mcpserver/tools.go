@@ -301,7 +301,7 @@ func (s *server) explain(ctx context.Context, args explainArgs) (explanation, er
 type ruleArgs struct {
 	ID string `json:"id" jsonschema:"ID of a finding, a signature or a procedure, such as recipe-rejoin-node"`
 
-	Version      string `json:"ziti_version,omitempty" jsonschema:"for a procedure: the OpenZiti version, such as 2.0.3"`
+	Version      string `json:"ziti_version,omitempty" jsonschema:"for a procedure: the OpenZiti version"`
 	Installation string `json:"installation,omitempty" jsonschema:"for a procedure: package, docker or kubernetes"`
 }
 

@@ -62,8 +62,8 @@ func (plan *Plan) concatenatedFiles(pieces []*Piece, longest time.Duration) map[
 	return files
 }
 
-// isStall reports whether the step back before p is short, also compared with the longest piece in its source. A process
-// that stalls can write lines minutes after it has dated them.
+// isStall reports whether the step back before p is short, also compared with the longest piece in its source. A
+// process that stalls can write lines minutes after it has dated them.
 func isStall(p, previous *Piece, longest time.Duration) bool {
 	const maxStall = 10 * time.Minute
 	return p.stepBack() < min(maxStall, longest/20) && !haveDifferentWriters(p, previous)
@@ -79,7 +79,8 @@ func (plan *Plan) fitsBeside(p *Piece, log []*Piece) bool {
 
 func (plan *Plan) sharesLines(a, b *Piece) bool {
 	repeats := func(p, kept *Piece) bool {
-		return slices.ContainsFunc(plan.overlaps.byStream[p.Key], func(o overlap) bool { return o.kept.Key == kept.Key })
+		return slices.ContainsFunc(plan.overlaps.byStream[p.Key],
+			func(o overlap) bool { return o.kept.Key == kept.Key })
 	}
 	return repeats(a, b) || repeats(b, a)
 }

@@ -1,7 +1,6 @@
 package streams
 
 import (
-	"hash/maphash"
 	"maps"
 	"slices"
 	"strings"
@@ -28,13 +27,10 @@ type edge struct {
 // A mark identifies a record.
 type mark struct {
 	time int64 // Unix milliseconds
-	text uint64
+	text uint32
 }
 
-// seed differs between runs, but hashes are only ever compared for equality.
-var seed = maphash.MakeSeed()
-
-func markOf(e *event.Event) mark { return mark{e.Time.UnixMilli(), maphash.String(seed, e.Text)} }
+func markOf(e *event.Event) mark { return mark{e.Time.UnixMilli(), e.Checksum} }
 
 // Add records an event.
 func (x *Edges) Add(e *event.Event) {

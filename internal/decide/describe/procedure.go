@@ -63,6 +63,14 @@ func procedure(
 	return out
 }
 
+// fitNodeVersion returns the steps that apply to a node. The versions in recipes are those of controllers.
+func fitNodeVersion(steps []diagnosis.Step, s *finding.Scope, node string) []diagnosis.Step {
+	if s.Node(node).Kind != diagnosis.Controller {
+		return steps
+	}
+	return fitVersions(steps, []rules.VersionRange{s.PossibleVersions(node)})
+}
+
 // fitVersions returns the steps that apply to any of the possible versions.
 func fitVersions(steps []diagnosis.Step, possible []rules.VersionRange) []diagnosis.Step {
 	out := steps[:0:0]

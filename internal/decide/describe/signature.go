@@ -42,9 +42,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 		return captured(name)
 	}
 	m := set.Describe(c.Signature, reason, at, value)
-	if node.Kind == diagnosis.Controller { // the versions in recipes are those of controllers
-		m.Steps = fitVersions(m.Steps, []rules.VersionRange{c.Scope.PossibleVersions(last.Node)})
-	}
+	m.Steps = fitNodeVersion(m.Steps, c.Scope, last.Node)
 	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
 	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
 	d.Cause, d.Alternatives = rules.SplitCauses(m)
