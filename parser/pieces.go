@@ -31,6 +31,7 @@ type piece struct {
 	wrapper     wrapperKind
 	records     int
 	times       timeRange
+	leap        timeRange // the longest step forward
 	earlier     timeRange // times without the last record
 	yearAssumed bool
 	undatedRun  *diagnosis.Run
@@ -81,6 +82,9 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 	ps.cuts++
 	next := ps.start(st.key)
 	next.cut = &diagnosis.Cut{After: st.id, From: from, To: to}
+	landing := to.Sub(st.leap.first.time())
+	next.cut.Returns = landing > -time.Second && landing < from.Sub(to)/20 &&
+		from.Sub(st.leap.last.time()) < from.Sub(to)/20
 	next.clock, next.yearAssumed = st.clock, st.yearAssumed
 	if st.key.host != "" {
 		next.process = st.process
@@ -93,6 +97,9 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 func (p *piece) count(at timestamp, wrapper wrapperKind) {
 	p.records++
 	p.earlier = p.times
+	if last := p.times.last; at.sec-last.sec > p.leap.last.sec-p.leap.first.sec && last.hasDate() {
+		p.leap = timeRange{last, at}
+	}
 	p.times.add(at)
 	p.wrapper = wrapper
 }

@@ -173,7 +173,7 @@ func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map
 		Inventory: inventory.New()}
 	all := 0
 	for _, n := range s.Nodes {
-		n.stub = len(n.streams) == 1 && stubs[n.streams[0]]
+		n.stub = n.endsAtStartup(stubs)
 		n.collectMatches()
 		all += len(n.matches)
 	}

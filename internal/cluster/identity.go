@@ -290,11 +290,11 @@ func ownAddresses(n *Node) []string {
 // maxRestartDelay is the longest that a supervisor takes to restart a process.
 const maxRestartDelay = 5 * time.Minute
 
-// mayAwaitDBLockHeldBy reports whether a may be a second process waiting for b's database lock: a's only stream is in
-// stubs, the streams that end at a startup line, b had opened its storage, and a does not look like a supervisor's
+// mayAwaitDBLockHeldBy reports whether a may be a second process waiting for b's database lock: a's log ends at a
+// startup line, b had opened its storage, and a does not look like a supervisor's
 // restart of b.
 func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
-	if len(a.streams) != 1 || !stubs[a.streams[0]] {
+	if !a.endsAtStartup(stubs) {
 		return false
 	}
 	opened, stopped := false, false
@@ -308,6 +308,11 @@ func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
 	}
 	gap := a.streams[0].first.Sub(last)
 	return opened && (stopped || gap < 0 || gap > maxRestartDelay)
+}
+
+// endsAtStartup reports whether the node has one log, whose last stream is among those that end at a startup line.
+func (n *Node) endsAtStartup(stubs map[*stream]bool) bool {
+	return stubs[n.streams[len(n.streams)-1]] && len(n.streamsByLog()) == 1
 }
 
 // logsOwnID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log

@@ -47,6 +47,8 @@ type Cut struct {
 	After string    `json:"after"` // the ID of the stream that ends there
 	From  time.Time `json:"from"`  // the times of the lines on either side
 	To    time.Time `json:"to"`
+	// Returns is set if the step back undoes an earlier leap forward, as after lines with a wrong time.
+	Returns bool `json:"returns,omitempty"`
 }
 
 // StreamSeparator follows the host in the ID of any stream but the first of that host.

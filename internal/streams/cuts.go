@@ -27,7 +27,7 @@ func (plan *Plan) followCuts(pieces []*Piece) {
 	members := map[Log][]*Piece{} // of each log so far
 	for _, p := range pieces {
 		previous := plan.Previous(p)
-		unnamed := p.Host == "" && concatenated[p.File] && (previous == nil || !isStall(p, previous, longest))
+		unnamed := p.Host == "" && concatenated[p.File] && (previous == nil || !isGlitch(p, previous, longest))
 		switch {
 		case previous == nil || unnamed && !plan.fitsBeside(p, members[previous.Log]):
 			if unnamed {
@@ -52,7 +52,7 @@ func (plan *Plan) concatenatedFiles(pieces []*Piece, longest time.Duration) map[
 	files := map[string]bool{}
 	for _, p := range pieces {
 		previous := plan.Previous(p)
-		if p.Host != "" || previous == nil || plan.sharesLines(p, previous) || isStall(p, previous, longest) {
+		if p.Host != "" || previous == nil || plan.sharesLines(p, previous) || isGlitch(p, previous, longest) {
 			continue
 		}
 		if haveDifferentWriters(p, previous) || coverSamePeriod(p, previous) {
@@ -62,11 +62,11 @@ func (plan *Plan) concatenatedFiles(pieces []*Piece, longest time.Duration) map[
 	return files
 }
 
-// isStall reports whether the step back before p is short, also compared with the longest piece in its source. A
-// process that stalls can write lines minutes after it has dated them.
-func isStall(p, previous *Piece, longest time.Duration) bool {
+// isGlitch reports whether the step back before p undoes a leap forward, or is short, also compared with the longest
+// piece in its source. A process that stalls can write lines minutes after it has dated them.
+func isGlitch(p, previous *Piece, longest time.Duration) bool {
 	const maxStall = 10 * time.Minute
-	return p.stepBack() < min(maxStall, longest/20) && !haveDifferentWriters(p, previous)
+	return (p.Cut.Returns || p.stepBack() < min(maxStall, longest/20)) && !haveDifferentWriters(p, previous)
 }
 
 // fitsBeside reports whether p can be part of the log that has the given pieces.

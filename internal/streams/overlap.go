@@ -146,6 +146,9 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	}
 	mostMatch := matching > 0 && c.samplesMatch(kept, matching, stride)
 	shared := max(c.startsWithEndOf(kept), kept.startsWithEndOf(c))
+	if shared > 0 && !mostMatch && !agreeThroughout(c.Fingerprint, kept.Fingerprint) {
+		return // nodes that are stopped together can end with the same line
+	}
 	// Two hosts may each have a few lines, all the same.
 	if identical := shared == kept.Records; !mostMatch && (shared == 0 || identical && c.Fingerprint.Coarse) {
 		return
@@ -214,6 +217,16 @@ func (c *candidate) startsWithEndOf(earlier *candidate) int {
 func diverge(a, b []diagnosis.FingerprintSample) bool {
 	n := min(len(a), len(b))
 	return a[0] == b[0] && !slices.Equal(a[:n], b[:n])
+}
+
+// agreeThroughout reports whether two streams have the same samples while both are logging, apart from the ends.
+func agreeThroughout(a, b diagnosis.Fingerprint) bool {
+	if len(a.Samples) == 0 || len(b.Samples) == 0 {
+		return false
+	}
+	_, denser := commonSeconds(a, b, 1)
+	matching, conflict := compareSamples(a, b, 1)
+	return !conflict && matching >= denser-2
 }
 
 // compareSamples counts the samples that two streams share, and reports whether they have different lines at the same
