@@ -109,6 +109,14 @@ var arrivalForms = map[string]func(r *rand.Rand, logs []*wholeLog, files map[str
 			files["first/"+l.name], files["second/"+l.name] = l.text(0, l.recordEnd(b)), l.text(a, len(l.lines))
 		}
 	},
+	"copied": func(_ *rand.Rand, logs []*wholeLog, files map[string]string) {
+		for _, l := range logs {
+			files[l.name] = l.text(0, len(l.lines))
+			if len(slices.Compact(slices.Clone(l.times))) > 20 { // two hosts may log the same few lines
+				files["copy/"+l.name] = files[l.name]
+			}
+		}
+	},
 	"appended": func(r *rand.Rand, logs []*wholeLog, files map[string]string) {
 		for _, l := range logs {
 			a, b := l.cuts(r)

@@ -72,7 +72,7 @@ func (c *Calendar) AddYear(source string, at time.Time) time.Time {
 
 // addSources adds the sources among which a year is sought. c may be nil.
 func (c *Calendar) addSources(sources []*Source) {
-	if c == nil {
+	if c == nil || len(sources) == 1 && sources[0].info == nil {
 		return
 	}
 	c.mu.Lock()

@@ -55,13 +55,16 @@ func (sess *Session) newScope(
 	h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match,
 ) *finding.Scope {
 	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
+	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
+		return s.Repeats != "" && h.Plan != nil && h.Plan.IsRepeat(s.Name)
+	})
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.Inventory.ControllerName,
 		}),
 		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
-		Excerpt: sess.detectExcerpt(sources), WarningsOnly: sess.hasOnlyWarnings(sources), Pasted: sess.pasted,
+		Excerpt: sess.detectExcerpt(distinct), WarningsOnly: sess.hasOnlyWarnings(sources), Pasted: sess.pasted,
 		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
 	}
 }

@@ -18,6 +18,7 @@ import (
 const (
 	minMatchingSeconds       = 3
 	minMatchingSecondsCoarse = 200
+	minMatchingSecondsCopied = 10 // for files of the same name and size
 	minMatchingPercent       = 75 // below 100 because a bundle holds only some of the lines
 
 	maxComparedSeconds = 1 << 18 // fingerprint samples of all streams
@@ -155,7 +156,9 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	}
 	// Two nodes that log the same lines do so over the same period.
 	staggered := isNamedAlike(c, kept) && !(c.First.Equal(kept.First) && c.Last.Equal(kept.Last))
-	if c.Fingerprint.Coarse && matching < minMatchingSecondsCoarse && !staggered && !c.isSameLogAs(kept) {
+	copied := isNamedAlike(c, kept) && c.source.Bytes == kept.source.Bytes && matching >= minMatchingSecondsCopied
+	certain := staggered || copied || c.isSameLogAs(kept)
+	if c.Fingerprint.Coarse && matching < minMatchingSecondsCoarse && !certain {
 		o.Uncertain = append(o.Uncertain, diagnosis.Unassessed{
 			ID:   diagnosis.LinesDuplicated,
 			Need: "only one of the two files, if they are the same log",
