@@ -1,12 +1,14 @@
 package follow
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/textutil"
 )
 
@@ -22,6 +24,8 @@ type Event struct {
 	Event     string              `json:"event"`
 	Why       string              `json:"why,omitempty"`
 	Diagnosis diagnosis.Diagnosis `json:"diagnosis"`
+	// Incident is the ID with which it was opened. That of Diagnosis can change.
+	Incident string `json:"incident,omitempty"`
 }
 
 // retractionDelay is how long a diagnosis must be absent before it is retracted. A line that has not yet arrived from
@@ -42,6 +46,7 @@ type Ledger struct {
 // Incident tracks one diagnosis across evaluations.
 type Incident struct {
 	Last        diagnosis.Diagnosis `json:"last"`
+	OpenedAs    string              `json:"opened_as,omitempty"`
 	Open        bool                `json:"open"`
 	Newest      diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	CountDigits int                 `json:"tenfold"`
@@ -60,6 +65,7 @@ func (l *Ledger) Observe(
 	resolution func(*diagnosis.Diagnosis) string,
 	now time.Time,
 ) (events []Event, recheckAfter time.Duration) {
+	l.followExplanations(ds)
 	ds, recheckAfter = l.withholdProvisional(ds, now)
 	present := map[string]bool{}
 	for i := range ds {
@@ -86,7 +92,7 @@ func (l *Ledger) Observe(
 			events = append(events, x.markOpen(d))
 		default:
 			if why := x.describeChanges(d); why != "" {
-				events = append(events, Event{Update, why, *d})
+				events = append(events, Event{Update, why, *d, x.key()})
 				x.update(d)
 			}
 			x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
@@ -95,7 +101,7 @@ func (l *Ledger) Observe(
 		if why := resolution(d); why != "" {
 			x.Open = false
 			x.update(d)
-			events = append(events, Event{Resolved, why, *d})
+			events = append(events, Event{Resolved, why, *d, x.key()})
 		}
 	}
 	for _, id := range l.openIDs() {
@@ -111,9 +117,51 @@ func (l *Ledger) Observe(
 			continue
 		}
 		x.Open = false
-		events = append(events, Event{Resolved, "no longer supported by the logs", x.Last})
+		events = append(events, Event{Resolved, "no longer supported by the logs", x.Last, x.key()})
 	}
 	return events, recheckAfter
+}
+
+// followExplanations moves each open incident to the finding that now leads it, if that is another one. The rule that
+// explains an outage best changes as lines arrive, but the outage is the same.
+func (l *Ledger) followExplanations(ds []diagnosis.Diagnosis) {
+	for _, id := range l.openIDs() {
+		x := l.Incidents[id]
+		lead := x.currentLead(ds)
+		if lead == nil || lead.ID == id || !lead.Alarming() {
+			continue
+		}
+		if other := l.Incidents[lead.ID]; other == nil || !other.Open {
+			x.OpenedAs = x.key()
+			l.Incidents[lead.ID] = x
+			delete(l.Incidents, id)
+		}
+	}
+}
+
+// currentLead returns the finding that explains the last one of inc or, if that is gone, that has taken its place: one
+// of its former consequences, or one with the same place and start. It returns nil if there is none.
+func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis {
+	was := &inc.Last
+	withID := func(id string) int {
+		return slices.IndexFunc(ds, func(d diagnosis.Diagnosis) bool { return d.ID == id })
+	}
+	i := withID(was.ID)
+	if i < 0 {
+		i = slices.IndexFunc(ds, func(d diagnosis.Diagnosis) bool {
+			related := slices.Contains(was.Explains, d.ID) || textutil.Intersect(was.Place, d.Place)
+			return related && d.Alarming() && d.From.Sub(was.From.Time).Abs() <= event.Related
+		})
+	}
+	if i < 0 {
+		return nil
+	}
+	for range ds { // bounded, in case rules explain each other
+		if cause := withID(ds[i].ExplainedBy); cause >= 0 && ds[i].Role == diagnosis.Consequence {
+			i = cause
+		}
+	}
+	return &ds[i]
 }
 
 // AnyOpen reports whether any incident is open.
@@ -162,11 +210,14 @@ func (l *Ledger) CitedLines() func(source string, line int) bool {
 	return func(source string, line int) bool { return held[place{source, line}] }
 }
 
+// key returns the ID with which the incident was opened. Earlier versions did not save it.
+func (inc *Incident) key() string { return cmp.Or(inc.OpenedAs, inc.Last.ID) }
+
 func (inc *Incident) markOpen(d *diagnosis.Diagnosis) Event {
-	inc.Open = true
+	inc.Open, inc.OpenedAs = true, d.ID
 	inc.update(d)
 	inc.Newest.Time = later(inc.Newest.Time, latestEvidenceTime(d))
-	return Event{Event: Open, Diagnosis: *d}
+	return Event{Event: Open, Incident: d.ID, Diagnosis: *d}
 }
 
 // hasRecurred reports whether d has a newer line for a signature that was already evidence for inc. Lines of other
@@ -193,6 +244,9 @@ func (inc *Incident) update(d *diagnosis.Diagnosis) {
 func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 	was := &inc.Last
 	var why []string
+	if d.ID != was.ID {
+		why = append(why, "explanation changed from "+was.ID)
+	}
 	fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) })
 	if len(fresh) > 0 {
 		why = append(why, "also affects "+strings.Join(fresh, ", "))

@@ -51,7 +51,7 @@ func TestLedger_Observe(t *testing.T) {
 			{ds: one(twice), resolved: "a", want: "open a, resolved a"}},
 		"retracted after a delay":         {{ds: one(ctrl1), want: "open a"}, {now: 10}, {ds: one(ctrl1), now: 20}, {now: 30}, {now: 279}, {now: 280, want: "resolved a"}, {now: 900}},
 		"a consequence is not reported":   {{ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}}},
-		"a finding becomes a consequence": {{ds: one(turned), want: "open b"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a, update b"}},
+		"a finding becomes a consequence": {{ds: one(turned), want: "open b"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "update a"}},
 		"a consequence without its cause": {{ds: one(folded), want: "open b"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -102,5 +102,23 @@ func TestLedger_RenameKeepsIncidentOpen(t *testing.T) {
 	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, unresolved, at(2))
 	if len(events) > 0 || l.Incidents["new"] == nil || l.Incidents["old"] != nil {
 		t.Errorf("unexpected events: %+v", events)
+	}
+}
+
+func TestLedger_IncidentOutlivesItsExplanation(t *testing.T) {
+	l := NewLedger()
+	var got []string
+	for i, id := range []string{"disconnected", "offline", "disconnected"} {
+		d := diagnosisAt(id, i)
+		d.Place = []string{"er1"}
+		events, _ := l.Observe(one(d), func(*diagnosis.Diagnosis) string { return []string{"", "", "recovered"}[i] }, at(i))
+		for _, e := range events {
+			if got = append(got, e.Event); e.Incident != "disconnected" {
+				t.Errorf("%s of incident %q", e.Event, e.Incident)
+			}
+		}
+	}
+	if want := []string{Open, Update, Update, Resolved}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
