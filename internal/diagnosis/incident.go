@@ -25,6 +25,17 @@ type Impact struct {
 	Operations []string `json:"operations,omitempty"` // that fail, such as "establish a link"
 	Routers    []string `json:"routers,omitempty"`    // the edge routers that the affected clients kept
 	Redundant  bool     `json:"redundant,omitempty"`  // dials kept working
+
+	Dials []DialTally `json:"dials,omitempty"` // for each of Services with failed dials in the logs
+}
+
+// A DialTally counts the dials during an incident that could be traced to one service. There may have been more.
+type DialTally struct {
+	Service string `json:"service"`
+	First   Time   `json:"first"` // the times of the first and last failures
+	Last    Time   `json:"last"`
+	Failed  int    `json:"failed"`
+	Dials   int    `json:"dials,omitempty"` // all from First to Last; 0 if the logs cannot tell
 }
 
 // IsOutage reports whether d is critical or makes a service unavailable.

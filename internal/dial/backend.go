@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// An Outage is a period in which every dial of a service that reached a host failed there.
+// An Outage is a period in which every dial of a service failed, as far as some logs show.
 type Outage struct {
 	From, Last time.Time // the first and the last failure
 	Recovered  time.Time // the next dial, which succeeded; zero if there is none
@@ -67,5 +67,5 @@ func findOutages(outcomes []*observation) (all []Outage) {
 	return all
 }
 
-// nodeTime returns the time of o on the clock of the findings, which is not corrected by comparing dials.
+// nodeTime returns the time of o on the clock of the findings, on which a log without dates is not placed.
 func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.nodeOffset) }

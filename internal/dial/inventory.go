@@ -95,8 +95,7 @@ func (n *Network) Successes(service string) []time.Time {
 	superseded := supersededObservations(all)
 	var times []time.Time
 	for _, o := range all {
-		// A router reports that it passed a dial on, whatever becomes of it.
-		if o.ok && !superseded[o] && o.loggedBy != "egress-router" && !o.firstTime().IsZero() {
+		if o.provesSuccess() && !superseded[o] && !o.firstTime().IsZero() {
 			times = append(times, o.firstTime(), o.lastTime())
 		}
 	}

@@ -21,7 +21,8 @@ func impactStatement(c *finding.Candidate, impact *diagnosis.Impact) string {
 	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand })
 	switch services := withKinds(c.Scope.Rules, inc.Services); {
 	case services != "" && dialed:
-		sentences = append(sentences, "Dials to "+services+pick(c, " fail", " failed")+dialingClients(c)+".")
+		sentences = append(sentences,
+			"Dials to "+services+pick(c, " fail", " failed")+dialCounts(impact)+dialingClients(c)+".")
 	case services != "":
 		sentences = append(sentences, "Access to "+services+pick(c, " is affected.", " was affected."))
 	}
@@ -39,6 +40,23 @@ func impactStatement(c *finding.Candidate, impact *diagnosis.Impact) string {
 		sentences = append(sentences, api)
 	}
 	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// dialCounts returns how many dials failed, as " (42 of 50 traced)", or "" if that is not known for every service.
+func dialCounts(impact *diagnosis.Impact) string {
+	failed, all, complete := 0, 0, true
+	for _, tally := range impact.Dials {
+		failed += tally.Failed
+		all += tally.Dials
+		complete = complete && tally.Dials > 0
+	}
+	switch {
+	case failed < 2 || len(impact.Dials) < len(impact.Services):
+		return ""
+	case !complete:
+		return " (" + textutil.Thousands(failed) + " traced)"
+	}
+	return " (" + textutil.Thousands(failed) + " of " + textutil.Thousands(all) + " traced)"
 }
 
 // dialingClients returns a clause that names the clients whose dials fail, or "". There may be others without a log.

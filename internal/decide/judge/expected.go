@@ -110,7 +110,7 @@ func (l *lifecycle) splitAtIdle(e episode) []episode {
 type expectedEventWindows struct {
 	sv       *judge
 	events   []interval            // short transient events, which explain any retried failure
-	restarts map[string][]interval // by node; they explain failures to reach that node, however long they take
+	restarts map[string][]interval // by node; they explain failures to reach that node
 }
 
 // maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
@@ -125,12 +125,15 @@ func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEve
 			case !d.Transient:
 			case d.Rule.Layer == rules.LinkLayer: // the failures while a link stays down may be what keeps it down
 				x.events = append(x.events, around(o.From.Time, o.From.Time))
-			case o.End().Sub(o.From.Time) <= maxSideEffect:
+			case o.End().Sub(o.From.Time) <= maxSideEffect && sv.isTolerable(o.From.Time, o.End()):
 				x.events = append(x.events, around(o.From.Time, o.End()))
 			}
 		}
 	}
 	for _, f := range sv.Of("fact:restart") {
+		if !sv.isTolerable(f.At, f.LastAt) {
+			continue
+		}
 		all, v := x.restarts[f.Node], around(f.At, f.LastAt)
 		if n := len(all); n > 0 && !v.from.After(all[n-1].to) { // such as a second restart to install a snapshot
 			all, v.from = all[:n-1], all[n-1].from
@@ -138,6 +141,16 @@ func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEve
 		x.restarts[f.Node] = append(all, v)
 	}
 	return x
+}
+
+// isTolerable reports whether a planned event excuses the failures during it: it is brief, or dials keep working.
+func (j *judge) isTolerable(from, to time.Time) bool {
+	const minFailedDials = 3
+	if j.Dials == nil || to.Sub(from) <= defaultLimit {
+		return true
+	}
+	dials := j.Dials.Tally("", from, to)
+	return dials.Failed < minFailedDials || dials.Last.Sub(dials.First.Time) <= retryGap
 }
 
 // explains reports whether e lies entirely within an expected event.

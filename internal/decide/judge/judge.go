@@ -24,13 +24,17 @@ type judge struct {
 	restarts   []time.Time                   // cache for restartTimes
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
 
-	outages map[string]map[string][]dial.Outage // cache for hostOutages
+	outages   map[string]map[string][]dial.Outage // cache for hostOutages
+	sustained []dial.Outage
 }
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
 // failures that ended.
 func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, BriefFailures) {
 	j := &judge{Scope: s, outages: map[string]map[string][]dial.Outage{}}
+	if s.Dials != nil {
+		j.sustained = s.Dials.SustainedOutages()
+	}
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.expected = newExpectedEventWindows(j, found)
 	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -30,6 +31,7 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
+	isDial   bool                     // its lines are failed dials
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
@@ -41,6 +43,7 @@ type retryPolicy struct {
 // "times" keys in the rule's "harmless" section take precedence over its "retried" section.
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
+	p.isDial = p.onDemand && s.LayerOf(sig) == rules.DialLayer
 	if a := s.Operation(sig.Operation); a != nil {
 		p.success, p.atHost = a.Success, p.onDemand && a.Layer == rules.BackendLayer
 	}
@@ -221,7 +224,7 @@ func (j *retryJudge) alarming(e episode) bool {
 	if !j.exceedsBackgroundNoise(&e) {
 		return false
 	}
-	if j.rateOnly || j.runningTime(&e) > j.limit {
+	if j.rateOnly || j.isLasting(&e) {
 		return true
 	}
 	if e.end != stillOpen || j.familiar {
@@ -233,7 +236,14 @@ func (j *retryJudge) alarming(e episode) bool {
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.
 func (j *retryJudge) isConfirmedProblem(e episode) bool {
 	proven := j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.proven[m] })
-	return proven && (j.rateOnly || j.runningTime(&e) > j.limit)
+	return proven && (j.rateOnly || j.isLasting(&e))
+}
+
+// isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
+func (j *retryJudge) isLasting(e *episode) bool {
+	return j.runningTime(e) > j.limit || j.isDial && slices.ContainsFunc(j.sv.sustained, func(o dial.Outage) bool {
+		return !e.last.Before(o.From) && !e.from.After(o.Last)
+	})
 }
 
 // exceedsBackgroundNoise reports whether e exceeds the signature's background noise.

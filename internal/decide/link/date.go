@@ -218,9 +218,27 @@ func isProvisional(g *group) bool {
 	return every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
 }
 
-// isStrayRequest reports whether an incident is one user's failed attempt at the end of a whole network's logs, such as
-// a mistyped password. Beside a real incident it is noise.
-func (n *network) isStrayRequest(g *group) bool {
-	return isProvisional(g) && len(g.Members) == 1 && g.Lead().OnDemand && g.Lead().Layer == rules.APILayer &&
-		g.last.Sub(g.start) <= event.Nearby && n.to.Sub(n.from) > time.Hour
+// splitIsolated separates the failures that are a few requests in the logs of a whole network while nothing else fails,
+// such as a mistyped password. They are no incident, and must not reopen or extend one.
+func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*finding.Failure) {
+	const maxRequests = 3
+	isFew := func(f *finding.Failure) bool {
+		return f.Of.Retried && (f.OnDemand || f.Vague) && !f.Own && !f.Of.Periodic && f.Of.Pattern == "" &&
+			f.Last.Sub(f.Start) <= event.Nearby && countRequests(f.Lines) <= maxRequests
+	}
+	if n.to.Sub(n.from) <= time.Hour {
+		return all, nil
+	}
+	lasting := keep(all, func(f *finding.Failure) bool { return !isFew(f) })
+	for _, f := range all {
+		during := func(o *finding.Failure) bool {
+			return o.Start.Sub(f.Last) <= lag && f.Start.Sub(event.Later(o.Last, final(o).Until.Time)) <= together
+		}
+		if isFew(f) && !f.Of.ProvisionalAt.IsZero() && !slices.ContainsFunc(lasting, during) {
+			isolated = append(isolated, f)
+		} else {
+			rest = append(rest, f)
+		}
+	}
+	return rest, isolated
 }

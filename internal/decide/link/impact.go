@@ -60,7 +60,7 @@ func leastSeverity(inc *finding.Incident) diagnosis.Severity {
 }
 
 // impactOf lists who and what an incident affects. It returns nil if the logs show nothing beyond the lead's own lines.
-func impactOf(inc *finding.Incident) *diagnosis.Impact {
+func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
 	impact := &diagnosis.Impact{Services: inc.Services.Names(), Redundant: inc.Working}
 	if len(impact.Services) == 0 {
 		impact.Routers = inc.Routers
@@ -70,6 +70,12 @@ func impactOf(inc *finding.Incident) *diagnosis.Impact {
 	for _, f := range inc.Members {
 		if op := f.Of.Operation(); op != "" && !f.Vague && !slices.Contains(impact.Operations, op) {
 			impact.Operations = append(impact.Operations, op)
+		}
+	}
+	for i := 0; n.Dials != nil && i < len(impact.Services); i++ {
+		tally := n.Dials.Tally(impact.Services[i], inc.From.Add(-event.Simultaneous), inc.End().Add(event.Simultaneous))
+		if tally.Failed > 0 {
+			impact.Dials = append(impact.Dials, tally)
 		}
 	}
 	impact.Clients = clients.Names()

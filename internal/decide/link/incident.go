@@ -29,15 +29,19 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 		failures = append(failures, n.failures(c)...)
 	}
 	var brief *diagnosis.Interruptions
+	failures, isolated := n.splitIsolated(failures)
+	for _, g := range groupFailures(isolated) {
+		g.From.Time, g.Last.Time = g.start, g.last
+		brief = brief.Merge(interruption(g))
+	}
 	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
 		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
 	})
-	confirmed := slices.ContainsFunc(groups, func(g *group) bool { return !isProvisional(g) })
 	var incidents []*group
 	for _, g := range groups {
 		n.findImpact(g)
-		if n.date(g); n.isInterruption(g) || confirmed && n.isStrayRequest(g) {
+		if n.date(g); n.isInterruption(g) {
 			brief = brief.Merge(interruption(g))
 		} else {
 			incidents = append(incidents, g)
@@ -63,7 +67,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 			c.AlsoFollows = len(led) < len(in[c])
 			g := reported(led)
 			c.Map, g.Dialers = n.mapOf(g)
-			c.Impact = impactOf(&g.Incident)
+			c.Impact = n.impactOf(&g.Incident)
 		}
 	}
 	for _, c := range problems {

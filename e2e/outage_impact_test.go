@@ -1,0 +1,81 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+func secondsAfterEight(n int) string {
+	return time.Date(0, 1, 1, 8, 0, n, 0, time.UTC).Format(time.TimeOnly)
+}
+
+// failDial adds one dial that a controller, a router and a client all log.
+func (logs dialLogs) failDial(second int, controller, router, client string) {
+	const reason = "service sv1 has no terminators"
+	at, conn := secondsAfterEight(second), fmt.Sprint(second)
+	logs[controller] += goLine(at, "error", "responded with error", "operation", "create.circuit", "error", reason)
+	logs[router] += goLine(at, "warning", "failed to dial fabric", "connId", conn, "error", reason)
+	logs[client] += cLine(at, "ERROR", "conn[0."+conn+"/x/Connecting](billing) failed to connect, reason="+reason)
+}
+
+// continueWorking adds a successful dial, and extends every log by two hours.
+func (logs dialLogs) continueWorking() {
+	logs["host.log"] += cLine("08:30:00", "INFO", "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
+	for name, text := range logs {
+		if text[0] == '{' {
+			logs[name] += goLine("10:30:00", "info", "still running as "+name)
+		} else {
+			logs[name] += cLine("10:30:00", "INFO", "still running as "+name)
+		}
+	}
+}
+
+func TestImpact_RestartExcusesOnlyBriefOutage(t *testing.T) {
+	for minutes, want := range map[int]diagnosis.Verdict{2: diagnosis.Healthy, 12: diagnosis.Problem} {
+		logs := workingNetwork()
+		logs["router-b.log"] += goLine("08:00:00", "info", "shutting down ziti router") +
+			goLine(secondsAfterEight(minutes*60), "info", "starting ziti router", "routerId", "rb")
+		for second := 10; second < minutes*60; second += 30 {
+			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+		}
+		logs.continueWorking()
+		r := diagnoseFiles(t, logs)
+		if r.Verdict != want {
+			t.Fatalf("%d minutes: %s", minutes, describeDecision(r))
+		}
+		if want != diagnosis.Problem {
+			continue
+		}
+		impact := r.Diagnoses[0].Impact
+		if len(impact.Dials) != 1 || impact.Dials[0].Failed != 24 || !strings.Contains(impact.Statement, "24 of 24") {
+			t.Errorf("each dial must count once: %+v", impact)
+		}
+	}
+}
+
+func TestImpact_OutageSpreadOverNodes(t *testing.T) {
+	logs := workingNetwork()
+	for i := range 8 {
+		logs.failDial(i*70, "unused", fmt.Sprintf("router-%d.log", i), "unused")
+	}
+	delete(logs, "unused")
+	logs.continueWorking()
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Problem {
+		t.Errorf("dials failed for eight minutes: %s", describeDecision(r))
+	}
+}
+
+func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
+	logs := workingNetwork()
+	logs.continueWorking()
+	for _, at := range []string{"10:30:01", "10:30:09"} {
+		logs["ctrl1.log"] += goLine(at, "error", "could not authenticate, password does not match", "username", "ops")
+	}
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
+		t.Errorf("%sinterruptions: %+v", describeDecision(r), r.Interruptions)
+	}
+}
