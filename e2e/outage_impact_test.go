@@ -69,6 +69,18 @@ func TestImpact_OutageSpreadOverNodes(t *testing.T) {
 	}
 }
 
+func TestImpact_UnrelatedFailureDuringOutageIsNoFinding(t *testing.T) {
+	logs := workingNetwork()
+	for second := 0; second < 1200; second += 30 {
+		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+	}
+	logs["router-b.log"] += goLine("08:15:15", "warning", "failed to dial fabric", "connId", "7", "error", "invalid session")
+	logs.continueWorking()
+	if got := describeDecision(diagnoseFiles(t, logs)); strings.Contains(got, "dial-session-unknown-to-controller") {
+		t.Error(got)
+	}
+}
+
 func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
 	logs := workingNetwork()
 	logs.continueWorking()

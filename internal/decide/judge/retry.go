@@ -31,7 +31,7 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
-	isDial   bool                     // its lines are failed dials
+	outages  []dial.Outage            // those of the whole network in which it keeps failing dials
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
@@ -43,7 +43,6 @@ type retryPolicy struct {
 // "times" keys in the rule's "harmless" section take precedence over its "retried" section.
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
-	p.isDial = p.onDemand && s.LayerOf(sig) == rules.DialLayer
 	if a := s.Operation(sig.Operation); a != nil {
 		p.success, p.atHost = a.Success, p.onDemand && a.Layer == rules.BackendLayer
 	}
@@ -241,8 +240,26 @@ func (j *retryJudge) isConfirmedProblem(e episode) bool {
 
 // isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
 func (j *retryJudge) isLasting(e *episode) bool {
-	return j.runningTime(e) > j.limit || j.isDial && slices.ContainsFunc(j.sv.sustained, func(o dial.Outage) bool {
+	return j.runningTime(e) > j.limit || slices.ContainsFunc(j.outages, func(o dial.Outage) bool {
 		return !e.last.Before(o.From) && !e.from.After(o.Last)
+	})
+}
+
+// sustainedOutagesOf returns the sustained outages in which dials keep failing with sig, on any nodes. A single failure
+// may only coincide with the outage of another service.
+func (j *judge) sustainedOutagesOf(sig *rules.Signature) []dial.Outage {
+	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig) != rules.DialLayer {
+		return nil
+	}
+	lines := j.Of(sig.ID)
+	index := func(t time.Time) int {
+		i, _ := slices.BinarySearchFunc(lines, t, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
+		return i
+	}
+	return slices.DeleteFunc(slices.Clone(j.sustained), func(o dial.Outage) bool {
+		during := lines[index(o.From.Add(-event.Simultaneous)):index(o.Last.Add(event.Simultaneous))]
+		series := splitAtGaps(episodePerMatch(during), defaultLimit)
+		return !slices.ContainsFunc(series, func(s []episode) bool { return s[len(s)-1].last.Sub(s[0].from) > retryGap })
 	})
 }
 

@@ -66,6 +66,9 @@ type problems struct {
 // mayBeHarmless is set, all of them are.
 func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBeHarmless bool) bool {
 	sig, policy := c.Signature, newRetryPolicy(j.Rules, c.Signature)
+	if policy != nil {
+		policy.outages = j.sustainedOutagesOf(sig)
+	}
 	var p problems
 	byNode := map[string][]*event.Match{}
 	for _, m := range lines {
