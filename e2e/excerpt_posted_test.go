@@ -3,6 +3,8 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -51,5 +53,23 @@ func TestPasted_QuotedMessages(t *testing.T) {
 				t.Errorf("%s\n%s", input, out)
 			}
 		}
+	}
+}
+
+func TestPasted_BaselineDoesNotChangeTheReading(t *testing.T) {
+	logs, baseline := t.TempDir(), filepath.Join(t.TempDir(), "known.json")
+	for name, text := range map[string]string{
+		"install.log": "WARN: failed to chown /srv/ziti to ziti-controller:ziti-controller\n",
+		"unit.log":    "Mar 03 10:00:00 east systemd[1]: ziti-controller.service: Main process exited, code=exited, status=217/USER\n",
+	} {
+		if err := os.WriteFile(filepath.Join(logs, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if code, out, errs := runZlog(t, "", logs, "-o", baseline); code != 1 {
+		t.Fatalf("exit status %d: %s%s", code, out, errs)
+	}
+	if r := diagnoseJSON(t, "", logs, "--baseline", baseline); len(r.Diagnoses) > 0 {
+		t.Errorf("its own baseline leaves: %s", describeDecision(r))
 	}
 }

@@ -101,7 +101,9 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 			again.History.AddSource(*s)
 		}
 	}
-	if lenient := again.Diagnose(sources, false); !found || lenient.Result.Verdict == diagnosis.Problem {
+	lenient := again.Diagnose(sources, false)
+	accepted := lenient.Result.Hidden.Diagnoses > strict.Result.Hidden.Diagnoses // a baseline describes this reading
+	if !found || accepted || lenient.Result.Verdict == diagnosis.Problem {
 		return lenient
 	}
 	return strict
