@@ -258,8 +258,8 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []dial.Outage {
 	}
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o dial.Outage) bool {
 		during := lines[index(o.From.Add(-event.Simultaneous)):index(o.Last.Add(event.Simultaneous))]
-		series := splitAtGaps(episodePerMatch(during), defaultLimit)
-		return !slices.ContainsFunc(series, func(s []episode) bool { return s[len(s)-1].last.Sub(s[0].from) > retryGap })
+		return !slices.ContainsFunc(splitAtGaps(episodePerMatch(during), defaultLimit),
+			func(s []episode) bool { return s[len(s)-1].last.Sub(s[0].from) > retryGap })
 	})
 }
 
