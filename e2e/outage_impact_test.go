@@ -91,3 +91,17 @@ func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
 		t.Errorf("%sinterruptions: %+v", describeDecision(r), r.Interruptions)
 	}
 }
+
+func TestImpact_MistypedPasswordDuringOutageIsNoFinding(t *testing.T) {
+	logs := workingNetwork()
+	logs.continueWorking()
+	for second := 9030; second < 10200; second += 30 {
+		logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+			"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: connection refused")
+	}
+	logs["ctrl1.log"] += goLine("10:49:35", "error", "could not authenticate, password does not match", "username", "ops")
+	r := diagnoseFiles(t, logs)
+	if got := describeDecision(r); r.Verdict != diagnosis.Problem || strings.Contains(got, "login-wrong-password") {
+		t.Error(got)
+	}
+}

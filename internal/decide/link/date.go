@@ -218,23 +218,26 @@ func isProvisional(g *group) bool {
 	return every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
 }
 
-// splitIsolated separates the failures that are a few requests in the logs of a whole network while nothing else fails,
-// such as a mistyped password. They are no incident, and must not reopen or extend one.
-func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*finding.Failure) {
+func isFewRequests(f *finding.Failure) bool {
 	const maxRequests = 3
-	isFew := func(f *finding.Failure) bool {
-		return f.Of.Retried && (f.OnDemand || f.Vague) && !f.Own && !f.Of.Periodic && f.Of.Pattern == "" &&
-			f.Last.Sub(f.Start) <= event.Nearby && countRequests(f.Lines) <= maxRequests
-	}
-	if n.to.Sub(n.from) <= time.Hour {
-		return all, nil
-	}
-	lasting := keep(all, func(f *finding.Failure) bool { return !isFew(f) })
+	return f.Of.Retried && (f.OnDemand || f.Vague) && !f.Own && !f.Of.Periodic && f.Of.Pattern == "" &&
+		f.Last.Sub(f.Start) <= event.Nearby && countRequests(f.Lines) <= maxRequests
+}
+
+// isStray reports whether f is a few requests at the end of a long log, such as a mistyped password. They can be part
+// of an incident, but are not one themselves.
+func (n *network) isStray(f *finding.Failure) bool {
+	return n.to.Sub(n.from) > time.Hour && !f.Of.ProvisionalAt.IsZero() && isFewRequests(f)
+}
+
+// splitIsolated separates the stray failures during which nothing else fails, so that they reopen no incident.
+func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*finding.Failure) {
+	lasting := keep(all, func(f *finding.Failure) bool { return !isFewRequests(f) })
 	for _, f := range all {
 		during := func(o *finding.Failure) bool {
 			return o.Start.Sub(f.Last) <= lag && f.Start.Sub(event.Later(o.Last, final(o).Until.Time)) <= together
 		}
-		if isFew(f) && !f.Of.ProvisionalAt.IsZero() && !slices.ContainsFunc(lasting, during) {
+		if n.isStray(f) && !slices.ContainsFunc(lasting, during) {
 			isolated = append(isolated, f)
 		} else {
 			rest = append(rest, f)

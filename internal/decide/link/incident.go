@@ -41,7 +41,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	var incidents []*group
 	for _, g := range groups {
 		n.findImpact(g)
-		if n.date(g); n.isInterruption(g) {
+		if n.date(g); n.isInterruption(g) || every(g.Members, n.isStray) {
 			brief = brief.Merge(interruption(g))
 		} else {
 			incidents = append(incidents, g)
