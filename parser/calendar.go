@@ -49,6 +49,16 @@ func (c *Calendar) LearnStart(source, stream string, start time.Time) {
 	c.starts[[2]string{source, stream}] = start
 }
 
+// HasLearned reports whether LearnYear or LearnStart has been called. c may be nil.
+func (c *Calendar) HasLearned() bool {
+	if c == nil {
+		return false
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return !c.learned.IsZero() || len(c.starts) > 0
+}
+
 // startOf returns what LearnStart provided. c may be nil.
 func (c *Calendar) startOf(source, stream string) (start time.Time, known bool) {
 	if c == nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"slices"
 	"sort"
 
 	"zlog/internal/event"
@@ -27,8 +28,10 @@ type File struct {
 	chunks      []uint32
 	inLineOrder bool // the records were added in line order
 	sourceLines []uint32
-	reversed    bool  // sourceLines is descending; see RenumberReversed
-	lastTime    int64 // timestamp of the last record
+	reversed    bool   // sourceLines is descending; see RenumberReversed
+	lastTime    int64  // timestamp of the last record
+	lastWriter  uint16 // the highest of its records
+	runStarts   []int  // ordinals at which another log begins, as in a concatenation
 
 	untimed map[uint32]bool // by line: see event.Event.Untimed, for which a record has no room
 }
@@ -158,7 +161,7 @@ func (f *File) Add(e *event.Event, before int) {
 	if !e.Time.IsZero() {
 		r.at = e.Time.UnixMilli()
 	}
-	f.lastTime = r.at
+	f.noteTime(f.count, &r)
 	if e.Untimed {
 		if f.untimed == nil {
 			f.untimed = map[uint32]bool{}
@@ -182,6 +185,46 @@ func (f *File) Add(e *event.Event, before int) {
 	c.records = append(c.records, r)
 	f.count++
 	x.count++
+}
+
+// noteTime starts a new run if r is the first record of a stream, and earlier than the record before it.
+func (f *File) noteTime(ordinal int, r *record) {
+	if r.writer > f.lastWriter && r.at < f.lastTime {
+		f.runStarts = append(f.runStarts, ordinal)
+	}
+	f.lastTime = r.at
+	f.lastWriter = max(f.lastWriter, r.writer)
+}
+
+// Redate gives the records the times and streams of the events that read emits. It is for a source that was indexed
+// before another one revealed its dates. The order changes at the next Merge.
+func (idx *Index) Redate(read func(emit func(*event.Event))) {
+	var f *File
+	next := 0
+	read(func(e *event.Event) {
+		idx.mu.Lock()
+		defer idx.mu.Unlock()
+		if f == nil || f.source != e.Source {
+			i := slices.IndexFunc(idx.files, func(f *File) bool { return f.source == e.Source })
+			if i < 0 {
+				return
+			}
+			f, next = idx.files[i], 0
+			f.lastTime, f.lastWriter, f.runStarts = noTime, 0, nil
+		}
+		if next >= f.count || idx.head(f.id(next)).Line != e.Line {
+			next = max(0, f.recordAtSourceLine(e.Line))
+		}
+		if f.count > 0 && idx.head(f.id(next)).Line == e.Line && !e.Time.IsZero() {
+			_, r := idx.record(f.id(next))
+			r.at, r.writer = e.Time.UnixMilli(), idx.streamID(e.Source, e.Stream)
+			f.noteTime(next, r)
+		}
+		next++
+	})
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
+	idx.cache = newEventCache(idx.cache.size)
 }
 
 // ExtendLastRecord adds n lines to the last record, for continuation lines that arrived in a later read.

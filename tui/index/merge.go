@@ -1,47 +1,50 @@
 package index
 
 import (
+	"cmp"
 	"container/heap"
+	"slices"
 	"sort"
 	"time"
 
 	"zlog/internal/event"
 )
 
-// Merge orders the records of all files by time on the common clock. The records of each file stay in the order in
+// Merge orders the records of all files by time on the common clock. The records of each log stay in the order in
 // which they were written, even if their timestamps do not. The order takes 4 bytes per record, or nothing for a single
-// file.
+// log.
 func (idx *Index) Merge() {
 	idx.mergeMu.Lock()
 	defer idx.mergeMu.Unlock()
 	idx.mu.RLock()
-	var files []*File
+	var cursors []*cursor
 	for _, f := range idx.files {
-		if f.count > 0 {
-			files = append(files, f)
+		start := 0
+		for _, stop := range slices.Concat(f.runStarts, []int{f.count}) {
+			if stop > start {
+				cursors = append(cursors, &cursor{f: f, key: noTime, next: start, stop: stop, latest: map[*chunk]int64{}})
+				start = stop
+			}
 		}
 	}
 	total := idx.count
 	idx.mu.RUnlock()
-	if len(files) < 2 {
+	if len(cursors) < 2 {
 		idx.mu.Lock()
 		idx.order, idx.single, idx.length = nil, nil, 0
-		if len(files) == 1 {
-			idx.single, idx.length = files[0], files[0].count
+		if len(cursors) == 1 {
+			idx.single, idx.length = cursors[0].f, cursors[0].stop
 		}
 		idx.version++
 		idx.mu.Unlock()
 		return
 	}
 	order := make([]uint32, 0, total)
-	m := make(cursorHeap, 0, len(files))
+	m := cursorHeap(slices.Clone(cursors))
 	idx.mu.RLock()
-	for _, f := range files {
-		c := &cursor{f: f, key: noTime, stop: f.count}
+	for _, c := range cursors {
 		c.advance(idx)
-		m = append(m, c)
 	}
-	cursors := append([]*cursor{}, m...)
 	heap.Init(&m)
 	for len(m) > 0 {
 		c := m[0]
@@ -59,8 +62,8 @@ func (idx *Index) Merge() {
 	idx.mu.RUnlock()
 	idx.mu.Lock()
 	for _, c := range cursors {
-		for i, k := range c.latest {
-			idx.chunks[c.f.chunks[i]].latest = k
+		for chunk, key := range c.latest {
+			chunk.latest = key
 		}
 	}
 	idx.order, idx.single, idx.length = order, nil, len(order)
@@ -68,14 +71,14 @@ func (idx *Index) Merge() {
 	idx.mu.Unlock()
 }
 
-// cursor iterates over the records of a file during Merge. Its key is the latest corrected time so far.
+// cursor iterates over one run of a file during Merge. Its key is the latest corrected time so far.
 type cursor struct {
 	f    *File
 	next int
 	stop int
 	key  int64
 	// latest holds the key at the start of each chunk. It is copied to the chunks when the merge completes.
-	latest []int64
+	latest map[*chunk]int64
 }
 
 func (c *cursor) advance(x *Index) bool {
@@ -84,7 +87,7 @@ func (c *cursor) advance(x *Index) bool {
 	}
 	ch := x.chunks[c.f.chunks[c.next>>chunkBits]]
 	if c.next&(chunkSize-1) == 0 {
-		c.latest = append(c.latest, c.key)
+		c.latest[ch] = c.key
 	}
 	r := &ch.records[c.next&(chunkSize-1)]
 	c.key = max(c.key, x.correctedMillis(r))
@@ -106,7 +109,7 @@ func (h cursorHeap) Less(i, j int) bool {
 	if h[i].key != h[j].key {
 		return h[i].key < h[j].key
 	}
-	return h[i].f.number < h[j].f.number
+	return cmp.Or(h[i].f.number-h[j].f.number, h[i].next-h[j].next) < 0
 }
 func (h cursorHeap) Swap(i, j int) { h[i], h[j] = h[j], h[i] }
 
@@ -212,11 +215,14 @@ func (idx *Index) SortByRow(ids []uint32) []uint32 {
 	return out
 }
 
-// sortKey returns the time by which Merge sorts a record: the latest corrected time in its file up to that record.
+// sortKey returns the time by which Merge sorts a record: the latest corrected time in its run up to that record.
 func (idx *Index) sortKey(id uint32) int64 {
 	c := idx.chunks[id>>chunkBits]
-	k := c.latest
-	for i := range c.records[:id&(chunkSize-1)+1] {
+	k, from := c.latest, 0
+	if n := sort.SearchInts(c.file.runStarts, idx.ordinal(id)+1); n > 0 && c.file.runStarts[n-1] >= c.first {
+		k, from = noTime, c.file.runStarts[n-1]-c.first
+	}
+	for i := from; i <= int(id&(chunkSize-1)); i++ {
 		k = max(k, idx.correctedMillis(&c.records[i]))
 	}
 	return k

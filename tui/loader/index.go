@@ -16,7 +16,6 @@ import (
 // indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete
 // lines arrive.
 func (l *Loader) indexAll(ctx context.Context) error {
-	<-l.analyzed
 	o := &sortScheduler{l: l, nextSortAt: 256}
 	growing := l.following.Load()
 	for _, s := range l.allInputs() {
@@ -33,6 +32,16 @@ func (l *Loader) indexAll(ctx context.Context) error {
 	if growing {
 		return l.indexGrowing(ctx)
 	}
+	return ctx.Err()
+}
+
+// redate corrects the index with the dates that the analysis has learned from one log about another.
+func (l *Loader) redate(ctx context.Context) error {
+	opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true}
+	for _, src := range l.Sources() {
+		l.index.Redate(func(emit func(*event.Event)) { src.Read(ctx, opt, emit) })
+	}
+	l.index.Merge()
 	return ctx.Err()
 }
 

@@ -57,7 +57,6 @@ type Loader struct {
 
 	mu           sync.Mutex // guards latest and indexedBytes
 	latest       tui.Update
-	analyzed     chan struct{}    // closed once indexing need not wait for the analysis
 	indexedBytes map[string]int64 // bytes indexed, by source; -1 when complete
 }
 
@@ -74,7 +73,6 @@ func Start(ctx context.Context, opt Options) *Loader {
 		opt:          opt,
 		updates:      make(chan tui.Update, 1),
 		ignored:      ignoreList{file: opt.IgnoreFile},
-		analyzed:     make(chan struct{}),
 		ready:        make(chan struct{}),
 		indexedBytes: map[string]int64{},
 	}
@@ -193,6 +191,9 @@ func (l *Loader) run(ctx context.Context) error {
 	wg.Go(func() { errs[0] = panics.Catch(func() error { return l.runAnalysisLoop(ctx, live) }) })
 	wg.Go(func() { errs[1] = panics.Catch(func() error { return l.indexAll(ctx) }) })
 	wg.Wait()
+	if a.Limits.Calendar.HasLearned() {
+		errs = append(errs, panics.Catch(func() error { return l.redate(ctx) }))
+	}
 	l.publish(ctx, func(u *tui.Update) { u.Live, u.Loading = false, nil })
 	return errors.Join(errs...)
 }
@@ -220,12 +221,6 @@ func (l *Loader) runAnalysisLoop(ctx context.Context, live bool) error {
 	for _, s := range l.allInputs() {
 		total += s.src.Size()
 		part += min(s.src.Size(), previewBytes)
-	}
-	// The analysis may learn dates from one log that the index needs for another. A small input is worth that wait.
-	startIndexing := sync.OnceFunc(func() { close(l.analyzed) })
-	defer startIndexing()
-	if live || total > previewBytes {
-		startIndexing()
 	}
 	if !live && part < total/2 {
 		if err := l.analyze(ctx, previewBytes, float64(part)/float64(total)); err != nil {
