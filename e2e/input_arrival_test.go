@@ -28,42 +28,29 @@ var (
 
 // A wholeLog is the log of one node, with the time of the record that each line belongs to.
 type wholeLog struct {
-	name      string
-	lines     []string
-	times     []time.Time
-	continues map[int]bool // the line is part of the previous record
+	name          string
+	lines         []string
+	times         []time.Time
+	continuations []int // the lines that are part of the previous record
 }
 
 func (l *wholeLog) text(from, to int) string { return strings.Join(l.lines[from:to], "") }
 
-// cuts returns two line numbers, in order. Half of the time they are close together.
+// cuts returns two line numbers, in order. They are often close together, and often within a record.
 func (l *wholeLog) cuts(r *rand.Rand) (int, int) {
 	a, b := r.IntN(len(l.lines)), r.IntN(len(l.lines))
+	if len(l.continuations) > 0 && r.IntN(2) == 0 {
+		a = l.continuations[r.IntN(min(len(l.continuations), 12))]
+	}
 	if r.IntN(2) == 0 {
 		b = min(a+r.IntN(5), len(l.lines)-1)
 	}
-	return l.recordStart(min(a, b)), l.recordStart(max(a, b))
-}
-
-// recordStart returns the first line of the record that a line is part of. A stack trace that is cut in two is not
-// joined again.
-func (l *wholeLog) recordStart(line int) int {
-	for l.continues[line] {
-		line--
-	}
-	return line
-}
-
-func (l *wholeLog) recordEnd(line int) int {
-	for line++; l.continues[line]; {
-		line++
-	}
-	return line
+	return min(a, b), max(a, b)
 }
 
 // readWholeLog reads a log, after the file that it has been rotated into, if there is one.
 func readWholeLog(t *testing.T, path string) *wholeLog {
-	l := &wholeLog{name: strings.TrimSuffix(filepath.Base(path), ".gz"), continues: map[int]bool{}}
+	l := &wholeLog{name: strings.TrimSuffix(filepath.Base(path), ".gz")}
 	rotated, _ := filepath.Glob(strings.TrimSuffix(path, ".gz") + ".[0-9]*")
 	slices.Reverse(rotated)
 	for _, name := range append(rotated, path) {
@@ -82,7 +69,7 @@ func readWholeLog(t *testing.T, path string) *wholeLog {
 	sources[0].Read(t.Context(), parser.Options{}, func(e *event.Event) {
 		l.times[e.Line-1] = e.Time
 		for i := 1; i < e.Lines; i++ {
-			l.continues[e.Line-1+i] = true
+			l.continuations = append(l.continuations, e.Line-1+i)
 		}
 	})
 	for i := 1; i < len(l.times); i++ {
@@ -106,7 +93,7 @@ var arrivalForms = map[string]func(r *rand.Rand, logs []*wholeLog, files map[str
 				files[l.name] = l.text(0, len(l.lines))
 				continue
 			}
-			files["first/"+l.name], files["second/"+l.name] = l.text(0, l.recordEnd(b)), l.text(a, len(l.lines))
+			files["first/"+l.name], files["second/"+l.name] = l.text(0, b+1), l.text(a, len(l.lines))
 		}
 	},
 	"copied": func(_ *rand.Rand, logs []*wholeLog, files map[string]string) {
@@ -121,9 +108,9 @@ var arrivalForms = map[string]func(r *rand.Rand, logs []*wholeLog, files map[str
 		for _, l := range logs {
 			a, b := l.cuts(r)
 			if l.times[b].Sub(l.times[a]) < 5*time.Second { // such a repeat cannot be told from a retry
-				a = l.recordEnd(b)
+				a = b + 1
 			}
-			files[l.name] = l.text(0, l.recordEnd(b)) + l.text(a, len(l.lines))
+			files[l.name] = l.text(0, b+1) + l.text(a, len(l.lines))
 		}
 	},
 	"newest-file-first": func(r *rand.Rand, logs []*wholeLog, files map[string]string) {

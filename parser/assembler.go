@@ -122,6 +122,7 @@ func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *line
 	if x.logrusJSON && !m.last && !m.first && !a.expectsShipperEnvelopes() && !a.needsNormalizing &&
 		!a.shouldCheckForEnvelope(m.line) {
 		m.wanted = x.wantedAsRecord
+		a.root.dump.closed = true
 		a.addLogrusJSON(raw, x.at, &m)
 		return
 	}
@@ -290,6 +291,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		s = a.classifier.classifyAs(&format.WinstonBare, head)
 	}
 	m.wanted, m.success = m.wanted || s.unfiltered, a.session.addOutput(head, m.line)
+	st.dump.addLeadingLine(head, s.kind, m.line)
 	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, &s, m)
 	switch {
 	case m.cutBytes == 0 && (torn || s.kind == kindUnknown) && isFragmentWithoutMessage(head, torn, m):
@@ -357,6 +359,9 @@ func (a *recordAssembler) flush(st *stream) {
 		return
 	}
 	st.held = false
+	if st.kind == kindDump {
+		st.dump.Latest, st.dump.LatestLine = string(st.text), st.line
+	}
 	if !st.emitted {
 		a.emitHeld(st)
 	}
@@ -401,6 +406,7 @@ func (a *recordAssembler) finish() diagnosis.Source {
 		a.completeAllPartials(st)
 	}
 	for _, st := range a.sortedStreams() {
+		st.noteOpenDump()
 		a.flush(st)
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()

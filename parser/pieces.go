@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -38,6 +39,7 @@ type piece struct {
 	earlierRun  diagnosis.Run // the last run that another one followed
 	wasCut      bool          // its clock has moved on to the first record of the next piece
 	fingerprint fingerprinter
+	dump        dumpEnds
 }
 
 // A pieceKey identifies a writer as far as the lines do. process is empty for the first executable on a host.
@@ -89,6 +91,7 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 	if st.key.host != "" {
 		next.process = st.process
 	}
+	next.dump.closed = true
 	st.wasCut = true
 	st.piece = next
 }
@@ -137,6 +140,7 @@ func parseFileHeader(p []byte) (name []byte, ok bool) {
 func (a *recordAssembler) switchFile(name string) {
 	for _, st := range a.sortedStreams() {
 		a.completeAllPartials(st)
+		st.noteOpenDump()
 		a.flush(st)
 	}
 	clear(a.streams)
@@ -152,7 +156,8 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 	programs, _ := loadPrograms()
 	var all []diagnosis.Stream
 	for _, p := range ps.all {
-		if p.records == 0 && p.key.host == "" && p.key.file == "" {
+		dump := p.dump.summary()
+		if p.records == 0 && p.key.host == "" && p.key.file == "" && strings.TrimSpace(dump.Rest) == "" {
 			continue
 		}
 		s := diagnosis.Stream{
@@ -160,7 +165,7 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			Wrapper: wrappers[p.wrapper].name, Records: p.records, Cut: p.cut, Mixed: p.mixed,
 			First: p.times.first.time(), Last: p.times.last.time(), Zoned: p.times.last.clock == event.ClockZoned,
 			YearAssumed: p.yearAssumed, Fingerprint: p.fingerprint.summary(),
-			UndatedRun: p.undatedRun, LastRun: p.clock.run(),
+			UndatedRun: p.undatedRun, LastRun: p.clock.run(), Dump: dump,
 		}
 		if p.wasCut {
 			s.LastRun = p.earlierRun

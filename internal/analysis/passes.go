@@ -16,6 +16,7 @@ import (
 // what a pass assumed, the input is read again, so that no later stage has to undo anything.
 type settled struct {
 	overlaps streams.Overlaps
+	dumps    streams.SplitDumps
 	from, to time.Time                     // Since and Until; zero means unbounded
 	offsets  map[streams.Key]time.Duration // of the clocks that differ from the one that from and to refer to
 }
@@ -52,10 +53,12 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	assumed, s := p.settled, p.settleTimeRange()
 	if a.Store == nil {
 		s.overlaps = streams.FindOverlaps(p.sources, &p.edges)
+		s.dumps = streams.FindSplitDumps(p.sources)
 	}
 	endMoved, startMoved := !s.to.Equal(assumed.to), a.ClipDials && !s.from.Equal(assumed.from)
 	clips := !s.to.IsZero() || a.ClipDials && !s.from.IsZero()
-	switch again := endMoved || startMoved || s.overlaps.Any() || clips && len(s.offsets) > 0; {
+	rejoins := s.overlaps.Any() || s.dumps.Any()
+	switch again := endMoved || startMoved || rejoins || clips && len(s.offsets) > 0; {
 	case again && rewind():
 		run(s)
 	case ctx.Err() == nil && (endMoved || startMoved):

@@ -106,6 +106,14 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 		if !sess.to.IsZero() && sess.commonTime(e).After(sess.to) || sess.overlaps.IsRepeat(e) || isProse(e) {
 			return
 		}
+		if sess.dumps.Any() {
+			if sess.dumps.IsRest(e) {
+				return
+			}
+			if text := sess.dumps.Whole(e); text != "" {
+				e = parser.WithDump(e, text)
+			}
+		}
 		explained := false
 		for _, m := range matcher.Match(e) {
 			if dial.IsDialMatch(m) {

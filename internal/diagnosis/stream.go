@@ -26,10 +26,22 @@ type Stream struct {
 	Cut         *Cut        `json:"cut,omitempty"`   // set if it was split from the lines before it
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
 	Fingerprint Fingerprint `json:"-"`
+	Dump        DumpEnds    `json:"-"`
 
 	// These are set if its timestamps count from the start of a process.
 	UndatedRun *Run `json:"-"`                 // at its first line
 	LastRun    Run  `json:"last_run,omitzero"` // at its last line, if the start is known
+}
+
+// DumpEnds holds the parts of crash dumps at the ends of a stream.
+type DumpEnds struct {
+	Rest       string // the stack traces that it starts with, each line after a newline
+	RestEnd    int    // their last line
+	OnlyRest   bool   // it has nothing else
+	Open       string // the dump that it ends with
+	OpenLine   int
+	Latest     string // its last dump, whatever follows
+	LatestLine int
 }
 
 // A Run is the state of a process at one line.

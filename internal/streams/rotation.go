@@ -1,9 +1,11 @@
 package streams
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -42,4 +44,25 @@ func RotationStem(source string) string {
 		}
 		file = cut
 	}
+}
+
+// generation matches the number that logrotate and Docker append, which grows with age.
+var generation = regexp.MustCompile(`\.(\d{1,4})(?:\.[a-z][a-z0-9]+)?$`)
+
+// compareRotated orders the names of the files of one log, oldest first.
+func compareRotated(a, b string) int {
+	age := func(name string) int {
+		if m := generation.FindStringSubmatch(name); m != nil {
+			n, _ := strconv.Atoi(m[1])
+			return n
+		}
+		if name == RotationStem(name) {
+			return -1
+		}
+		return 0
+	}
+	if a == b {
+		return 0
+	}
+	return cmp.Or(age(b)-age(a), strings.Compare(a, b))
 }
