@@ -15,6 +15,7 @@ import (
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/record"
 	"zlog/parser"
 )
 
@@ -214,7 +215,7 @@ func checkClockOffsets(t *testing.T, s *cluster.History, moved int, by time.Dura
 }
 
 func TestHistory_MatchCountIsBounded(t *testing.T) {
-	b := cluster.NewBuilder()
+	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i := range 300_000 {
 		when := at.Add(time.Duration(i) * 50 * time.Millisecond)
@@ -222,21 +223,14 @@ func TestHistory_MatchCountIsBounded(t *testing.T) {
 			Captures: []event.Field{{Key: "peer", Value: fmt.Sprint("p", i)}}})
 	}
 	s := b.Build()
-	total := 0
-	for _, m := range s.Matches {
-		total += m.Count
-	}
-	if total != 300_000 {
-		t.Errorf("%d of 300000 matches are accounted for", total)
-	}
-	if len(s.Matches) > 25_000 {
-		t.Errorf("%d matches are kept", len(s.Matches))
+	if len(s.Matches) > record.BatchBudget.Series || s.Matches[len(s.Matches)-1].Line != 300_000 || !b.Record.Logs()[0].Truncated {
+		t.Errorf("%d matches are kept; want only the latest, and a record of that", len(s.Matches))
 	}
 }
 
 // Evidence from a quiet node must be kept, however much a busy node logs.
 func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
-	b := cluster.NewBuilder()
+	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, n int) {
 		for i := range n {

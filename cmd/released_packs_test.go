@@ -13,8 +13,8 @@ import (
 
 	"zlog/internal/builtin"
 	"zlog/internal/diagnosis"
-	"zlog/internal/dial"
 	"zlog/internal/event"
+	"zlog/internal/record"
 	"zlog/rules"
 	"zlog/rules/ruletest"
 )
@@ -67,7 +67,7 @@ func exampleLines(t *testing.T, set *rules.Set) []string {
 // reportingSignature returns the signature under which a line would be reported, or nil.
 func reportingSignature(set *rules.Set, e *event.Event) (best *rules.Signature) {
 	for _, m := range set.Match(e) {
-		if sig := set.Signature(m.Signature); !dial.IsDialMatch(m) &&
+		if sig := set.Signature(m.Signature); !record.IsTraced(m) &&
 			(best == nil || sig.Specificity() > best.Specificity()) {
 			best = sig
 		}

@@ -6,16 +6,16 @@ import (
 	"time"
 )
 
-func TestLimits_AnswerSaysWhenEpisodesWereMerged(t *testing.T) {
+func TestLimits_AnswerSaysWhenAPeriodWasGivenUp(t *testing.T) {
 	skipIfShort(t)
-	for episodes, want := range map[int]bool{1_000: false, 60_000: true} {
+	for episodes, want := range map[int]bool{60_000: false, 310_000: true} {
 		var log strings.Builder
 		for i := range episodes {
 			log.WriteString(zrokLine(time.Duration(i)*7*time.Minute, "error",
 				"An error occurred (open /dev/tty: no such device or address)"))
 		}
 		_, out, _ := runZlog(t, log.String())
-		if strings.Contains(unwrap(out), "too many separate failures") != want {
+		if strings.Contains(unwrap(out), "were not analyzed") != want {
 			t.Errorf("with %d episodes:\n%s", episodes, out)
 		}
 	}

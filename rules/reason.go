@@ -154,7 +154,7 @@ func (s *Set) Operation(phrase string) *Operation { return s.operations[phrase] 
 // initLazyIndexes arranges for the indexes of texts to be built on first use. Many commands need none.
 func (s *Set) initLazyIndexes() {
 	s.messages = sync.OnceValue(func() *messageIndex { return newMessageIndex(s.Signatures) })
-	s.required = sync.OnceValue(s.requiredSignatures)
+	s.usages = sync.OnceValue(s.findUsages)
 	s.hints = sync.OnceValue(func() *multimatch.SmallFinder { return newHintFinder(s.network.Mentions) })
 	s.reasons = sync.OnceValue(func() *reasonIndex {
 		var list []*Reason

@@ -56,14 +56,3 @@ func (c *checker) checkRetry(sig *Signature, r *Retry) {
 		c.fail(sig.pos, sig.ID, "retried: once: nothing can end an episode; list the signatures that do in success")
 	}
 }
-
-// IsSubject reports whether a capture of a signature tells its episodes apart.
-func (s *Set) IsSubject(signature, capture string) bool {
-	sig := s.Signature(signature)
-	if sig == nil {
-		return false
-	}
-	same := func(c HarmlessCondition) bool { return slices.Contains(c.Same, capture) }
-	r := s.RetrySettings(sig)
-	return r != nil && slices.Contains(r.Subject, capture) || slices.ContainsFunc(s.HarmlessConditions(sig), same)
-}

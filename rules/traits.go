@@ -6,28 +6,51 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// SeverityOf returns the severity of a signature. A saved history may name one that is no longer in the rules.
-func (s *Set) SeverityOf(signature string) diagnosis.Severity {
-	if sig := s.Signature(signature); sig != nil {
-		return sig.Severity
-	}
-	return diagnosis.Error
+// A usage says how other rules use the lines of a signature.
+type usage struct {
+	inStep   bool     // a diagnosis requires them
+	timed    bool     // their times end or excuse a failure
+	subjects []string // the captures by which they are compared with other lines
 }
 
-// IsOnlyCounted reports whether no decision depends on when the lines of a signature were logged: it is no finding,
-// cannot explain one, and no rule requires it. A finding may still quote them.
+// IsOnlyCounted reports whether no decision depends on when the lines of a signature were logged. A finding may still
+// quote them.
 func (s *Set) IsOnlyCounted(signature string) bool {
+	return s.IsOnlyTimed(signature) && !s.usages()[signature].timed
+}
+
+// IsOnlyTimed reports whether decisions need no more than the times of a signature's lines: it is no finding, cannot
+// explain one, and no diagnosis requires it.
+func (s *Set) IsOnlyTimed(signature string) bool {
 	sig := s.byID[signature]
 	return sig != nil && !sig.IsFinding() && (sig.Severity == diagnosis.Info || sig.Operation == "") &&
-		sig.Effect == "" && !s.required()[signature]
+		sig.Effect == "" && !s.usages()[signature].inStep
 }
 
-// requiredSignatures returns the signatures that a diagnosis, a recovery or a harmless condition depends on.
-func (s *Set) requiredSignatures() map[string]bool {
-	required := map[string]bool{}
-	add := func(lists ...[]string) {
+// IsSubject reports whether a capture of a signature identifies what failed or recovered.
+func (s *Set) IsSubject(signature, capture string) bool {
+	return slices.Contains(s.usages()[signature].subjects, capture)
+}
+
+// Successes returns the signatures whose lines end a failure of sig.
+func (s *Set) Successes(sig *Signature) []string {
+	var ids []string
+	if op := s.Operation(sig.Operation); op != nil {
+		ids = op.Success
+	}
+	if r := s.RetrySettings(sig); r != nil {
+		return slices.Concat(ids, r.Success)
+	}
+	return ids
+}
+
+func (s *Set) findUsages() map[string]usage {
+	all := map[string]usage{}
+	add := func(more usage, lists ...[]string) {
 		for _, id := range slices.Concat(lists...) {
-			required[id] = true
+			u := all[id]
+			subjects := slices.Compact(slices.Sorted(slices.Values(slices.Concat(u.subjects, more.subjects))))
+			all[id] = usage{u.inStep || more.inStep, u.timed || more.timed, subjects}
 		}
 	}
 	for _, d := range s.Diagnoses {
@@ -36,19 +59,24 @@ func (s *Set) requiredSignatures() map[string]bool {
 			steps = append(steps, d.When[i].Steps...)
 		}
 		for i := range steps {
-			add(steps[i].See, steps[i].Maybe, steps[i].Absent)
+			add(usage{inStep: true}, steps[i].See, steps[i].Maybe, steps[i].Absent)
 		}
 	}
 	for _, op := range s.operations {
-		add(op.Success)
+		add(usage{timed: true}, op.Success)
 	}
 	for _, sig := range s.Signatures {
+		var subjects, others []string
 		if r := s.RetrySettings(sig); r != nil {
-			add(r.Success)
+			subjects, others = r.Subject, r.Success
 		}
 		for _, c := range s.HarmlessConditions(sig) {
-			add(c.Then, c.After, c.Without)
+			subjects, others = slices.Concat(subjects, c.Same), slices.Concat(others, c.Then, c.After, c.Without)
+		}
+		if len(subjects)+len(others) > 0 {
+			add(usage{subjects: subjects}, []string{sig.ID})
+			add(usage{timed: true, subjects: subjects}, others, s.Successes(sig))
 		}
 	}
-	return required
+	return all
 }

@@ -18,6 +18,7 @@ import (
 	"zlog/internal/evidence"
 	"zlog/internal/fileio"
 	"zlog/internal/panics"
+	"zlog/internal/record"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -28,8 +29,9 @@ type Analyzer struct {
 	TrustedRules *rules.Set // Rules without LocalRulesFile, if that file could hide findings; otherwise nil
 	Version      string     // zlog's version, recorded in the result
 	Limits       parser.Limits
-	ZitiVersion  string // assumed for the controllers and routers whose logs do not show their version
-	NoPrefilter  bool   // parse every record instead of using the prefilter; for tests
+	Budget       record.Budget // record.BatchBudget if zero
+	ZitiVersion  string        // assumed for the controllers and routers whose logs do not show their version
+	NoPrefilter  bool          // parse every record instead of using the prefilter; for tests
 
 	Since, Until TimeSpec
 	Node         string

@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"zlog/internal/cluster"
+	"zlog/internal/dial"
 	"zlog/internal/inventory"
 	"zlog/rules"
 )
@@ -9,6 +10,7 @@ import (
 // buildHistory builds the cluster history. It passes the names in terminator and edge router lists to the dial
 // collector, and router and identity names from there to the history, so that a node has one name throughout a report.
 func (sess *Session) buildHistory() *cluster.History {
+	sess.network = dial.Trace(sess.History.Record)
 	for _, t := range sess.evidence.Terminators() {
 		sess.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
 	}

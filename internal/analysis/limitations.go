@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/parser"
 )
@@ -16,7 +19,7 @@ const maxUnfilteredWarnings = 10
 
 // filteredInputCaveats reports input that is missing a whole class of lines and therefore cannot support a healthy
 // verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
-func (sess *Session) filteredInputCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches int) []diagnosis.Unassessed {
 	records := 0
 	for i := range sources {
 		records += sources[i].Events
@@ -29,7 +32,7 @@ func (sess *Session) filteredInputCaveats(sources []diagnosis.Source) []diagnosi
 			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
 			Need:   "the full logs",
 		}}
-	case records > 0 && sess.History.Kept() == 0 && !slices.ContainsFunc(sources, isLog):
+	case records > 0 && matches == 0 && !slices.ContainsFunc(sources, isLog):
 		return []diagnosis.Unassessed{{
 			ID:     diagnosis.EventsOnly,
 			Reason: "the input is a controller's event stream, which records changes rather than errors",
@@ -80,14 +83,29 @@ func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	return limits
 }
 
-// noteApproximateSources adds a notice to the sources whose matches exceeded the history's limits.
-func noteApproximateSources(sources []diagnosis.Source, approximate map[string]bool) {
-	for i := range sources {
-		if s := &sources[i]; approximate[s.Name] && s.Notice == "" {
-			s.Notice = "too many separate failures to keep, so later times and statuses may be wrong. " +
-				"Export a shorter period of the logs."
+// unobservedCaveats reports the periods that were given up to stay within the memory budget.
+func (sess *Session) unobservedCaveats(history *cluster.History) []diagnosis.Unassessed {
+	var until time.Time
+	logs := map[string]bool{}
+	for _, l := range sess.History.Record.Logs() {
+		end := l.UnobservedUntil.Add(-history.OffsetOf(l.Source, l.Stream))
+		if l.Truncated && !sess.following && !end.Before(sess.from) {
+			until = event.Later(until, end)
+			logs[sourceLabel(filepath.Base(l.Source))] = true
 		}
 	}
+	if len(logs) == 0 {
+		return nil
+	}
+	period, need := "the first lines", "a shorter part of the logs"
+	if !until.IsZero() {
+		period, need = "the lines up to "+until.Format("2 Jan 15:04"), "a second run with --until"
+	}
+	return []diagnosis.Unassessed{{
+		ID: diagnosis.Unobserved, Need: need,
+		Reason: fmt.Sprintf("%s in %s were not analyzed, because there are too many to keep", period,
+			textutil.AndAtMost(textutil.SortedKeys(logs), 3, "other logs")),
+	}}
 }
 
 func sourceLabel(name string) string {

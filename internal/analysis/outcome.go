@@ -15,7 +15,6 @@ import (
 func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a, history := sess.analyzer, sess.buildHistory()
 	history.Plan.Annotate(all)
-	noteApproximateSources(all, sess.History.ApproximateSources())
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
 		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),
@@ -79,7 +78,7 @@ func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.U
 // addSourcesAndLimitations completes the list of sources, and adds everything that makes the input incomplete.
 func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
 	a, res := sess.analyzer, out.Result
-	filtered := sess.filteredInputCaveats(res.Sources)
+	filtered := sess.filteredInputCaveats(res.Sources, len(out.History.Matches))
 	sess.appendEvidenceSources(res, out.Evidence)
 	for i := range res.Sources {
 		s := &res.Sources[i]
@@ -93,7 +92,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
 		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.InputCaveats(),
-		droppedLineCaveats(res.Sources),
+		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History),
 		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
 	sess.reportSkipped(out)
 }

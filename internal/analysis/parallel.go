@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/internal/panics"
 	"zlog/internal/streams"
@@ -23,12 +22,11 @@ const readWindow = 8
 
 // readJob is the task of parsing and matching one source.
 type readJob struct {
-	source     *parser.Source
-	matchCount int     // number of matches in the history when the job was queued
-	share      float64 // its part of the input; 1 if its size is unknown
-	readAhead  bool    // the source is a large part of the input, so it is worth several cores
-	done       chan struct{}
-	err        error // set if reading panicked
+	source    *parser.Source
+	share     float64 // its part of the input; 1 if its size is unknown
+	readAhead bool    // the source is a large part of the input, so it is worth several cores
+	done      chan struct{}
+	err       error // set if reading panicked
 
 	forks    []*sessionFork // one for each rule set
 	stats    []diagnosis.Source
@@ -47,7 +45,6 @@ type sessionFork struct {
 // worker holds the memory that the jobs of one goroutine reuse.
 type worker struct {
 	matchers map[*rules.Set]*rules.Matcher
-	keeper   event.MatchCloner
 }
 
 // readAll reads the sources into sess and returns their statistics, in order. It stops early if ctx is canceled.
@@ -78,7 +75,7 @@ func (sess *Session) readAll(
 	var pending []*readJob
 	for {
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
-			j := &readJob{source: sources[0], matchCount: sess.History.Kept(), done: make(chan struct{})}
+			j := &readJob{source: sources[0], done: make(chan struct{})}
 			j.readAhead = j.source.Size() == 0 || j.source.Size() > fairShare*2/3
 			if j.share = 1; j.source.Size() > 0 {
 				j.share = float64(j.source.Size()) / float64(total)
@@ -129,8 +126,8 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 		w.matchers[set] = set.Matcher()
 	}
 	f := &sessionFork{parent: parent, Session: Session{
-		analyzer: parent.analyzer, settled: parent.settled, network: dial.New(),
-		History: parent.History.Fork(j.matchCount, j.share, &w.keeper),
+		analyzer: parent.analyzer, settled: parent.settled,
+		History: parent.History.Fork(j.share),
 		unknown: rules.NewUnknowns(), warnings: map[string]int{},
 	}}
 	f.AddEvent = f.newEventHandler(w.matchers[set])
@@ -141,7 +138,6 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 func (sess *Session) merge(j *readJob) {
 	sess.edges.Merge(&j.edges)
 	for _, f := range j.forks {
-		f.parent.network.Merge(f.network)
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
 		for source, n := range f.warnings {

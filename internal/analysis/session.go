@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"cmp"
 	"runtime"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
 	"zlog/internal/evidence"
+	"zlog/internal/record"
 	"zlog/internal/streams"
 	"zlog/parser"
 	"zlog/rules"
@@ -30,10 +32,11 @@ type Session struct {
 	settled
 	edges    streams.Edges
 	unknown  *rules.Unknowns
-	network  *dial.Network
+	network  *dial.Network  // set by buildHistory
 	warnings map[string]int // number of warning, error and crash records, by source
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
+	following  bool                    // the lines that were given up had been diagnosed before
 	pasted     map[event.Position]bool // see finding.Scope
 	trusted    *Session                // receives the same events, but uses TrustedRules; nil if those are not set
 
@@ -72,9 +75,8 @@ func (a *Analyzer) newSession(s settled) *Session {
 func (a *Analyzer) newSingleSession(s settled) *Session {
 	r := &Session{
 		analyzer: a,
-		History:  cluster.NewBuilder(),
+		History:  cluster.NewBuilder(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
 		unknown:  rules.NewUnknowns(),
-		network:  dial.New(),
 		warnings: map[string]int{},
 		commands: map[string][]parser.Command{},
 		evidence: &evidence.Set{},
@@ -91,7 +93,6 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 		r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = true, true
 	}
 	r.settle(s)
-	r.History.SetSignatureTraits(a.Rules)
 	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
 	return r
 }
@@ -99,6 +100,7 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
 func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) {
 	set := sess.analyzer.Rules
+	var traced, others []*event.Match
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			sess.warnings[e.Source]++
@@ -115,17 +117,23 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			}
 		}
 		explained := false
+		traced, others = traced[:0], others[:0]
 		for _, m := range matcher.Match(e) {
-			if dial.IsDialMatch(m) {
-				if !sess.analyzer.ClipDials || e.Time.IsZero() || !sess.commonTime(e).Before(sess.from) {
-					sess.network.Add(m)
-				}
+			if record.IsTraced(m) {
+				traced = append(traced, m)
 				continue
 			}
 			// The process exits after a fatal line, whatever a rule says about the same text at another level.
 			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
 			sess.unfiltered = sess.unfiltered || m.Effect == effect.ServiceStarted
-			sess.History.Add(m)
+			others = append(others, m)
+		}
+		if len(others) > 0 {
+			sess.History.Add(others...)
+		}
+		clipped := sess.analyzer.ClipDials && !e.Time.IsZero() && sess.commonTime(e).Before(sess.from)
+		if len(traced) > 0 && !clipped {
+			sess.History.Record.Add(traced...)
 		}
 		if !explained {
 			sess.unknown.Add(e)
@@ -133,19 +141,11 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 	}
 }
 
-// In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches
-// takes about 10 ms.
-const (
-	maxLiveMatches = 3000
-	minLiveMatches = 2000
-)
-
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.
 func (sess *Session) TrimMatches(hold func(source string, line int) bool) {
 	for ; sess != nil; sess = sess.trusted {
-		if sess.History.Kept() > maxLiveMatches {
-			sess.History.Evict(minLiveMatches, hold)
-		}
+		sess.following = true
+		sess.History.Trim(hold)
 	}
 }
 

@@ -9,8 +9,7 @@
 package cluster
 
 import (
-	"encoding/binary"
-	"math"
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -19,11 +18,14 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/record"
 	"zlog/internal/streams"
 )
 
 // Builder collects the matches of one analysis. The zero value is not usable; see NewBuilder.
 type Builder struct {
+	Record *record.Store
+
 	streams      map[streamKey]*stream
 	order        []*stream
 	last         *stream // cache of the most recently used stream
@@ -32,12 +34,6 @@ type Builder struct {
 	commandIDs   map[string]int32 // command type ID by type name, with and without package qualifiers
 	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
 	applied      *appliedCounts   // shared with forks
-	signatures   SignatureTraits
-	keyBuf       []byte
-	keeper       *event.MatchCloner
-	kept         int
-	reserve      int // matches per stream after which even rare lines are folded
-	seq          int
 
 	from, to time.Time // set by SetTimeRange
 	offsets  map[streams.Key]time.Duration
@@ -68,23 +64,15 @@ func (b *Builder) addAppliedCount(source string, n int) {
 
 // stream holds the matches that one process wrote to one source, in log order.
 type stream struct {
-	key          streamKey
-	pieces       []*streams.Piece // its own and those that resume it; set by Build
-	matches      []*event.Match
-	applied      []appliedEntry
-	failed       map[uint64]bool       // Raft indexes that failed to apply
-	folds        map[string]*foldState // by signature and captures
-	perSignature map[string]int        // the number of kept matches
-	thinnedTo    int                   // the number of matches after the last call of thin
-	folded       int                   // the matches that thin has dropped since it last copied the others
-	startups     int                   // number of startup lines kept; repeats are never folded across a restart
-	supervisor   bool                  // the source has no OpenZiti records, only supervisor output such as systemd's
-	continues    bool                  // the source has lines after the time range
-	// the last startup line was folded, so the lines that follow belong to no known process
-	startupFolded bool
-	lostEpisodes  bool // a limit was reached, and separate episodes were folded into one match
-	first         time.Time
-	last          time.Time
+	key        streamKey
+	pieces     []*streams.Piece // its own and those that resume it; set by Build
+	matches    []*event.Match   // likewise
+	applied    []appliedEntry
+	failed     map[uint64]bool // Raft indexes that failed to apply
+	supervisor bool            // the source has no OpenZiti records, only supervisor output such as systemd's
+	continues  bool            // the source has lines after the time range
+	first      time.Time
+	last       time.Time
 }
 
 // appliedEntry records that a node applied a Raft log entry. There is one for every write to the data model, so it is
@@ -108,189 +96,43 @@ func (s *stream) addApplied(index uint64, line int, at time.Time, kind int32) {
 	s.applied = append(s.applied, appliedEntry{index, line, at.Unix(), int32(at.Nanosecond()), kind})
 }
 
-// foldState tracks a series of repeated matches: how many were kept in the current foldSpan, and the last of them.
-type foldState struct {
-	since    time.Time
-	kept     int
-	startups int
-	last     *event.Match
-}
-
-const (
-	foldSpan           = time.Minute
-	foldKeep           = 12              // repeats kept per foldSpan; further ones only increment the last one's count
-	streamKeptLimit    = 10_000          // matches per stream after which folding becomes more aggressive
-	totalKeptLimit     = 100_000         // matches in all streams after which each stream is held to minStreamQuota
-	minStreamQuota     = 1_000           // matches that a stream may keep regardless of totalKeptLimit
-	rareSignatureLimit = 500             // a signature with fewer kept matches in a stream is rare
-	minStreamReserve   = 25_000          // the lowest Builder.reserve
-	streamReserveLimit = 50_000          // the highest Builder.reserve
-	foldPause          = 2 * time.Minute // the shortest pause that separates episodes
-	maxFoldStates      = 4_000           // fold states per stream
-)
-
 // MaxApplied is the number of applied Raft entries kept per source. Later entries are dropped.
 const MaxApplied = 20_000
 
-// NewBuilder returns an empty Builder.
-func NewBuilder() *Builder {
+// NewBuilder returns a Builder that adds to an empty store.
+func NewBuilder(store *record.Store) *Builder {
 	return &Builder{
-		streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0}, commandNames: []string{""},
-		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.MatchCloner{},
-		reserve: streamReserveLimit, signatures: defaultTraits{},
+		Record: store, streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0},
+		commandNames: []string{""}, applied: &appliedCounts{bySource: map[string]int{}},
 	}
 }
 
-// Add records a copy of m. Matches of one stream must be added in log order. Repeated matches are folded into a count,
-// so that memory use is bounded regardless of the size of the log.
-func (b *Builder) Add(m *event.Match) {
-	s := b.stream(m.Source, m.Stream)
-	if m.Effect == effect.Applied && b.HasMaxApplied(m.Source) {
-		return // as if the prefilter had skipped the line
-	}
-	b.seq++
-	m.Seq = b.seq
-	if !m.Time.IsZero() {
-		if s.first.IsZero() {
-			s.first = m.Time
+// Add records the matches of one line, none of which is traced. It may reorder them. The lines of one stream must be
+// added in order.
+func (b *Builder) Add(line ...*event.Match) {
+	s := b.stream(line[0].Source, line[0].Stream)
+	kept := line[:0]
+	for _, m := range line {
+		if m.Effect == effect.Applied && b.HasMaxApplied(m.Source) {
+			continue // as if the prefilter had skipped the line
 		}
-		s.last = m.Time
-	}
-	if m.Effect == effect.Applied {
-		b.addAppliedCount(m.Source, 1)
-		s.addApplied(parseUint(m.Capture("index")), m.Line, m.Time, b.internCommand(m.Capture("type")))
-		if m.Silence == 0 {
-			return
+		if !m.Time.IsZero() {
+			s.first, s.last = cmp.Or(s.first, m.Time), m.Time
 		}
-	}
-	if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
-		s.failed[parseUint(m.Capture("index"))] = true
-	}
-	kept := b.effectiveKeptCount(s, m.Signature)
-	f := b.foldStateFor(s, m, kept > streamKeptLimit)
-	if f.startups != s.startups && !isStartup(m.Effect) && !s.startupFolded && kept <= streamKeptLimit {
-		f.since, f.kept = m.Time, 0
-	}
-	f.startups = s.startups
-	keep, span := foldKeep, foldSpan
-	for over := kept; over > streamKeptLimit && keep > 1; over /= 2 {
-		keep /= 2
-	}
-	if kept > 2*streamKeptLimit {
-		span = math.MaxInt64 // from here on, repeats are only counted
-	}
-	// A line that follows a pause begins a new episode, which must not be folded into an earlier one.
-	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause
-	if since := m.Time.Sub(f.since).Abs(); since > span || resumes && b.canKeepExtraMatches(s) {
-		f.since, f.kept = m.Time, 0
-	}
-	if f.last != nil && (f.kept >= keep || s.startupFolded && !isStartup(m.Effect)) {
-		f.last.Count++
-		f.last.Last = m.Time
-		s.lostEpisodes = s.lostEpisodes || resumes
-		s.startupFolded = s.startupFolded || isStartup(m.Effect)
-		return
-	}
-	if isStartup(m.Effect) {
-		s.startups++
-		s.startupFolded = false
-	}
-	m = b.keeper.Clone(m)
-	f.kept++
-	f.last = m
-	b.kept++
-	s.matches = append(s.matches, m)
-	s.perSignature[m.Signature]++
-	if len(s.matches) >= max(streamKeptLimit, s.thinnedTo*3/2) && !s.startupFolded {
-		b.thin(s)
-	}
-}
-
-// effectiveKeptCount returns the number of matches that s counts as holding when the next match of signature is added.
-// The higher it is, the more aggressively repeats are folded into a count. It is capped for rare signatures, so that
-// weeks of one noisy line do not blur the times of the lines that matter.
-func (b *Builder) effectiveKeptCount(s *stream, signature string) int {
-	kept := len(s.matches)
-	switch {
-	case b.kept > totalKeptLimit && kept > minStreamQuota:
-		return 2*streamKeptLimit + 1
-	case kept > streamKeptLimit && s.perSignature[signature] < rareSignatureLimit && b.canKeepExtraMatches(s):
-		return streamKeptLimit
-	}
-	return kept
-}
-
-// canKeepExtraMatches reports whether s may keep extra matches: it holds fewer than b.reserve, and all streams
-// together are within totalKeptLimit.
-func (b *Builder) canKeepExtraMatches(s *stream) bool {
-	return len(s.matches) < b.reserve && b.kept <= totalKeptLimit
-}
-
-// foldStateFor returns the fold state for m's signature and, unless coarse is set, its captures. When a stream has too
-// many states, all of them are discarded.
-func (b *Builder) foldStateFor(s *stream, m *event.Match, coarse bool) *foldState {
-	key := b.foldKey(m, coarse, false)
-	f := s.folds[string(key)]
-	if f == nil {
-		if len(s.folds) >= maxFoldStates {
-			clear(s.folds)
+		if m.Effect == effect.Applied {
+			b.addAppliedCount(m.Source, 1)
+			s.addApplied(parseUint(m.Capture("index")), m.Line, m.Time, b.internCommand(m.Capture("type")))
 		}
-		f = &foldState{}
-		s.folds[string(key)] = f
-	}
-	return f
-}
-
-// foldKey returns what the repeats of m have in common. It is valid until the next call. If anyRequest is set, the
-// repeats may be about different requests.
-func (b *Builder) foldKey(m *event.Match, coarse, anyRequest bool) []byte {
-	key := append(b.keyBuf[:0], m.Signature...)
-	if !coarse {
-		key = binary.AppendVarint(key, int64(m.Wording))
-		for _, c := range m.Captures {
-			ignored := anyRequest && isRequestID(c.Key) && !b.signatures.IsSubject(m.Signature, c.Key)
-			if !isVolatile(c.Key) && !ignored {
-				key = append(append(append(append(key, 0), c.Key...), '='), c.Value...)
-			}
+		if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
+			s.failed[parseUint(m.Capture("index"))] = true
+		}
+		if m.Effect != effect.Applied || m.Silence > 0 {
+			kept = append(kept, m)
 		}
 	}
-	b.keyBuf = key
-	return key
-}
-
-// isStartup reports whether an effect belongs to one of the first lines that a process logs.
-func isStartup(what effect.Effect) bool {
-	return what == effect.Starting || what == effect.Started || what == effect.StartFailed ||
-		what == effect.RouterStarting || what == effect.Launched
-}
-
-// isVolatile reports whether a capture changes with every repeat and must therefore be ignored when folding.
-func isVolatile(capture string) bool {
-	switch capture {
-	case "index", "elapsed", "error", "previous", "next":
-		return true
+	if len(kept) > 0 {
+		b.Record.Add(kept...)
 	}
-	return false
-}
-
-// isRequestID reports whether a capture is new for each attempt, so that a failure that is retried has many of them.
-func isRequestID(capture string) bool {
-	switch capture {
-	case "terminatorId", "circuitId", "connId", "token", "marker", "attempt", "attemptNumber":
-		return true
-	}
-	return false
-}
-
-// ApproximateSources returns the sources that had too many episodes to keep them apart.
-func (b *Builder) ApproximateSources() map[string]bool {
-	sources := map[string]bool{}
-	for _, s := range b.order {
-		if s.lostEpisodes {
-			sources[s.key.source] = true
-		}
-	}
-	return sources
 }
 
 // AddSource records the summary of a source that has been read completely.
@@ -308,7 +150,7 @@ func (b *Builder) stream(source, name string) *stream {
 	}
 	s := b.streams[k]
 	if s == nil {
-		s = &stream{key: k, folds: map[string]*foldState{}, failed: map[uint64]bool{}, perSignature: map[string]int{}}
+		s = &stream{key: k, failed: map[uint64]bool{}}
 		b.streams[k] = s
 		b.order = append(b.order, s)
 	}

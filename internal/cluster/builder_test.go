@@ -27,7 +27,7 @@ func TestStripPackages(t *testing.T) {
 // Only the first few identical startups in a minute are kept. Lines from the later processes must be folded too, or
 // they would be attributed to the previous process in the log.
 func TestBuilder_FoldedStartupKeepsAttribution(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	at, line := time.Date(2026, 11, 22, 19, 45, 0, 0, time.UTC), 0
 	add := func(signature, what, id string) {
 		at, line = at.Add(100*time.Millisecond), line+1

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 // In a node's own log, a forward clock jump looks like a silence. Raft entries that another node also applied
@@ -215,7 +216,7 @@ func (st *stream) silentFor(from, to time.Time, length time.Duration) bool {
 		if !m.Time.After(from) || !m.Time.Before(to) {
 			continue
 		}
-		if isStartup(m.Effect) {
+		if effect.IsStartup(m.Effect) {
 			return false
 		}
 		found, last = found || m.Time.Sub(last) >= length, m.Time

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 	"testing"
@@ -17,7 +16,7 @@ var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 // routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
 // STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
 func routerHistory(lines ...string) *History {
-	b, c := NewBuilder(), &connection.Log{}
+	b, c := newBuilder(), &connection.Log{}
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
 		f := append(strings.Fields(line), "", "", "")
 		second, _ := strconv.Atoi(f[0])
@@ -86,20 +85,6 @@ func TestConnections_OutageIsOnLaneAndTimeline(t *testing.T) {
 	}
 	if want := "started; link to b up; link to b down; link to b up; stopped cleanly"; strings.Join(got, "; ") != want {
 		t.Errorf("timeline is %q, want %q", got, want)
-	}
-}
-
-func TestConnections_FlappingDoesNotEvictStableConnection(t *testing.T) {
-	lines := []string{"1 link up stable l0"}
-	for i := range 2 * connection.MaxEvents {
-		lines = append(lines, fmt.Sprint("2 link up flapping ", i), fmt.Sprint("2 link down flapping ", i))
-	}
-	s := routerHistory(lines...)
-	if got, want := describeState(s, 50), "running, link to flapping unknown, link to stable up"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-	if n := len(s.Nodes[0].connections); n > connection.MaxEvents {
-		t.Errorf("kept %d changes, want at most %d", n, connection.MaxEvents)
 	}
 }
 

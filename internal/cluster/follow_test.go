@@ -27,26 +27,23 @@ func leaderLossMatches() []*event.Match {
 	return ms
 }
 
-func TestEvict_KeepsIdentityAndHeldMatches(t *testing.T) {
-	b := NewBuilder()
+func TestTrim_KeepsIdentityAndHeldMatches(t *testing.T) {
+	b := newBuilder()
 	for _, m := range leaderLossMatches() {
 		b.Add(m)
 	}
 	at := time.Date(2026, 11, 22, 20, 0, 0, 0, time.UTC)
-	for i := range 5000 {
-		when := at.Add(time.Duration(i) * time.Minute)
+	for i := range 9000 {
+		when := at.Add(time.Duration(i) * time.Hour)
 		b.Add(&event.Match{Signature: "noise", Source: "a.log", Line: 100 + i, Time: when, Last: when, Count: 1})
 	}
-	b.Evict(1000, func(_ string, line int) bool { return line == 101 })
-	if b.Kept() != 1000 {
-		t.Errorf("%d are kept, want 1000", b.Kept())
-	}
+	b.Trim(func(_ string, line int) bool { return line == 101 })
 	kept := map[int]bool{}
 	s := b.Build()
 	for _, m := range s.Matches {
 		kept[m.Line] = true
 	}
-	for _, line := range []int{1, 3, 5, 6, 101, 5099} {
+	for _, line := range []int{1, 3, 5, 6, 101, 9099} {
 		if !kept[line] {
 			t.Errorf("line %d was evicted", line)
 		}
@@ -57,7 +54,7 @@ func TestEvict_KeepsIdentityAndHeldMatches(t *testing.T) {
 }
 
 func TestSave_JSONRoundTrip(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	for _, m := range concatenatedLogMatches() {
 		b.Add(m)
 	}
@@ -69,15 +66,17 @@ func TestSave_JSONRoundTrip(t *testing.T) {
 	if err := json.Unmarshal(data, &saved); err != nil {
 		t.Fatal(err)
 	}
-	c := NewBuilder()
-	c.Restore(saved)
+	c := newBuilder()
+	if err := c.Restore(saved); err != nil {
+		t.Fatal(err)
+	}
 	if got, want := dumpHistory(c.Build()), dumpHistory(b.Build()); got != want {
 		t.Errorf("restored:\n%s\nsaved:\n%s", got, want)
 	}
 }
 
 func TestRename_KeepsNode(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	for _, m := range leaderLossMatches() {
 		b.Add(m)
 	}
@@ -91,7 +90,7 @@ func TestRename_KeepsNode(t *testing.T) {
 }
 
 func TestSave_KeepsFailedEntries(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source, what string, after time.Duration, captures ...event.Field) {
 		when := at.Add(after)
@@ -103,8 +102,10 @@ func TestSave_KeepsFailedEntries(t *testing.T) {
 		add(source, "applied", 9*time.Second, index, kind)
 		add(source, "apply-failed", 9*time.Second, index, event.Field{Key: "error", Value: "name must be unique"})
 	}
-	restored := NewBuilder()
-	restored.Restore(b.Save())
+	restored := newBuilder()
+	if err := restored.Restore(b.Save()); err != nil {
+		t.Fatal(err)
+	}
 	want := dumpHistory(b.Build())
 	if got := dumpHistory(restored.Build()); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)

@@ -77,7 +77,7 @@ func TestGaps_FoundFromPeerLogs(t *testing.T) {
 }
 
 func TestGaps_ConnectionLoggedByOneEnd(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, l := range connectedPair("ctrl1 30 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 60 named address=tls:b:1", "ctrl2 61 stopping", "ctrl1 61 stopping") {
 		f := strings.Fields(l)
@@ -95,7 +95,7 @@ func TestGaps_ConnectionLoggedByOneEnd(t *testing.T) {
 }
 
 func TestLimits_NameMissingLogs(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	b.AddSource(diagnosis.Source{Name: "ctrl9.log"})
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, m := range []*event.Match{

@@ -8,12 +8,13 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/record"
 )
 
 // buildHistory builds a history from lines of the form "LOG SECOND EFFECT [KEY=VALUE...]", such as "ctrl1 12 started
 // id=ctrl1". In a value, "~" represents a space.
 func buildHistory(lines ...string) *History {
-	b := NewBuilder()
+	b := newBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, l := range lines {
 		f := strings.Fields(l)
@@ -77,3 +78,5 @@ func limitIDs(us []diagnosis.Unassessed) string {
 	}
 	return strings.Join(ids, " ")
 }
+
+func newBuilder() *Builder { return NewBuilder(record.New(nil, record.BatchBudget)) }

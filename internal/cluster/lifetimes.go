@@ -26,7 +26,7 @@ func (n *Node) findLifetimes() {
 	})
 	var run *ProcessLifetime
 	for _, m := range n.matches {
-		startup := isStartup(m.Effect) && (!startsRouterOrClient(m) || !n.hasController)
+		startup := effect.IsStartup(m.Effect) && (!startsRouterOrClient(m) || !n.hasController)
 		if run == nil || startup && run.isSupersededBy(m) {
 			if run != nil {
 				run.endBefore(m)

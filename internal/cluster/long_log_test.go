@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -11,10 +12,12 @@ import (
 
 var longLogStart = time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC)
 
+var lastLine atomic.Int64
+
 // addLine adds a match to the log of a node. captures are pairs of a name and a value.
 func addLine(b *Builder, node string, at time.Duration, what effect.Effect, captures ...string) {
 	when := longLogStart.Add(at)
-	m := &event.Match{Signature: "s-" + string(what), Effect: what, Source: node + ".log", Line: b.seq + 1,
+	m := &event.Match{Signature: "s-" + string(what), Effect: what, Source: node + ".log", Line: int(lastLine.Add(1)),
 		Time: when, Last: when, Clock: event.ClockZoned, Count: 1}
 	for i := 0; i < len(captures); i += 2 {
 		m.Captures = append(m.Captures, event.Field{Key: captures[i], Value: captures[i+1]})
@@ -33,7 +36,7 @@ func factsNamed(s *History, name string) (facts []*event.Match) {
 
 func TestSlowFlapping(t *testing.T) {
 	for every, want := range map[time.Duration]bool{time.Hour: true, 3 * time.Hour: true, 12 * time.Hour: false} {
-		b := NewBuilder()
+		b := newBuilder()
 		nodes := []string{"ctrl1", "ctrl2"}
 		for _, node := range nodes {
 			addLine(b, node, 0, effect.Started, "id", node)
@@ -56,7 +59,7 @@ func TestSlowFlapping(t *testing.T) {
 
 func TestOutages_StallEndsWithoutRecoveryLine(t *testing.T) {
 	const day = 24 * time.Hour
-	b := NewBuilder()
+	b := newBuilder()
 	addLine(b, "ctrl1", 0, effect.Started, "id", "ctrl1")
 	for _, stall := range []time.Duration{day, 5 * day} {
 		addLine(b, "ctrl1", stall, effect.ContactMissed, "peer", "ctrl2")
@@ -75,8 +78,8 @@ func TestOutages_StallEndsWithoutRecoveryLine(t *testing.T) {
 }
 
 func TestBuilder_NoiseDoesNotFoldRareLines(t *testing.T) {
-	b := NewBuilder()
-	const minutes = 3 * streamKeptLimit
+	b := newBuilder()
+	const minutes = 40_000
 	for i := range minutes {
 		at := time.Duration(i) * 61 * time.Second
 		addLine(b, "ctrl1", at, "")
@@ -100,7 +103,7 @@ func BenchmarkBuild_ManyBootstrapFiles(b *testing.B) {
 	for _, files := range []int{1000, 4000} {
 		b.Run(fmt.Sprint(files), func(b *testing.B) {
 			for b.Loop() {
-				builder := NewBuilder()
+				builder := newBuilder()
 				for i := range files {
 					at := longLogStart.Add(time.Duration(i) * time.Second)
 					builder.Add(&event.Match{Signature: "bootstrap", Effect: effect.Founded,

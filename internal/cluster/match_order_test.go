@@ -14,7 +14,7 @@ import (
 func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 42e6, time.UTC)
 	ordered := func(texts ...string) string {
-		b := NewBuilder()
+		b := newBuilder()
 		for i, text := range texts {
 			sig, _, _ := strings.Cut(text, " ")
 			m := &event.Match{Signature: sig, Effect: "stopping", Source: "ctrl1.log", Line: i + 1, Time: at, Last: at, Text: text, Count: 1}

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 // nodeIndex provides constant-time lookups of nodes and sources. The analysis makes many passes, and there may be
@@ -159,7 +160,7 @@ func (hist *History) RanThrough(node string, from, to time.Time) bool {
 func (hist *History) NextStart(node string, after time.Time) time.Time {
 	if n := hist.node(node); n != nil {
 		for _, m := range n.matches {
-			if isStartup(m.Effect) && m.At.After(after) {
+			if effect.IsStartup(m.Effect) && m.At.After(after) {
 				return m.At
 			}
 		}

@@ -37,6 +37,10 @@ func (b *Builder) placeStreams(plan *streams.Plan) []*stream {
 		st.supervisor = known && !records
 		st.pieces = []*streams.Piece{plan.Piece(st.key.source, st.key.name)}
 		b.extendToPiece(st)
+		if l := b.Record.Log(st.pieces[0].Key); l != nil {
+			st.matches = l.Matches()
+			st.first = event.Later(st.first, l.UnobservedUntil)
+		}
 	}
 	joined := map[streamKey]*stream{} // the copy that replaces each stream of a resumed log
 	for _, p := range plan.Pieces {

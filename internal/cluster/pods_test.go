@@ -32,7 +32,7 @@ func TestPods_ReplacementIsSameNode(t *testing.T) {
 // A Compose project uses the same container name on every host, so a log without an ID must not be merged with either
 // of the others.
 func TestNodes_SharedContainerNameDoesNotMerge(t *testing.T) {
-	b := NewBuilder()
+	b := newBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, id := range []string{"", "ctrl1", "ctrl2"} {
 		m := &event.Match{Signature: "started", Effect: effect.Started, Source: fmt.Sprintf("host%d.log", i), Stream: "ziti-1", Line: 1, Time: at.Add(time.Duration(i) * time.Hour), Count: 1}

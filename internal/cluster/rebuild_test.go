@@ -50,7 +50,7 @@ func concatenatedLogMatches() []*event.Match {
 }
 
 func TestBuild_IncrementalMatchesBatch(t *testing.T) {
-	once := NewBuilder()
+	once := newBuilder()
 	for _, m := range concatenatedLogMatches() {
 		once.Add(m)
 	}
@@ -58,7 +58,7 @@ func TestBuild_IncrementalMatchesBatch(t *testing.T) {
 	if again := dumpHistory(once.Build()); again != want {
 		t.Errorf("built twice:\n%s\nonce:\n%s", again, want)
 	}
-	often := NewBuilder()
+	often := newBuilder()
 	var last *History
 	for _, m := range concatenatedLogMatches() {
 		often.Add(m)

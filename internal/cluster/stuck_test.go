@@ -58,7 +58,7 @@ func TestState_LinkShowsTimeOfLastChange(t *testing.T) {
 // historyWithStubLog builds a history from two logs with one ID. The second has only a startup line, at the given
 // offset from the first.
 func historyWithStubLog(after time.Duration, growing bool, ending string) *History {
-	b := NewBuilder()
+	b := newBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, line int, t time.Time, what string, caps ...event.Field) {
 		b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: source, Line: line, Time: t, Last: t, Count: 1, Captures: caps})

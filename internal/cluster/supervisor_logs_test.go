@@ -19,7 +19,7 @@ func TestSupervisorLogs_AttachToTheirNode(t *testing.T) {
 		{"ctrl1 ctrl2", "host7", "ctrl1 ctrl2 host7"},
 		{"ctrl1 ctrl12", "ctrl12-0", "ctrl1 ctrl12"},
 	} {
-		b := NewBuilder()
+		b := newBuilder()
 		at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 		add := func(source, stream string, events int, what effect.Effect, id string) {
 			b.AddSource(diagnosis.Source{Name: source, Events: events})

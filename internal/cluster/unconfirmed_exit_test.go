@@ -25,7 +25,7 @@ func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 		{"a controller that never logs its storage", "started became-follower started", "ctrl3", "ctrl3"},
 	} {
 		for _, growing := range []bool{true, false} {
-			b := NewBuilder()
+			b := newBuilder()
 			last := at
 			for i, what := range strings.Fields(x.lines) {
 				last = at.Add(time.Duration(i) * 10 * time.Second)

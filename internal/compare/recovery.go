@@ -92,8 +92,9 @@ func (c *comparison) evidence(m *event.Match) *diagnosis.Evidence {
 		m = m.Because[len(m.Because)-1]
 	}
 	e := diagnosis.Evidence{
-		Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
+		Source: m.Source, Line: m.Quotable().Line,
+		Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
 	}
 	if sig := c.rules.Signature(m.Signature); sig != nil {
 		e.Label = sig.Title

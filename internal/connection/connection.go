@@ -5,8 +5,6 @@ package connection
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -18,9 +16,6 @@ const FromRouter diagnosis.LinkKind = "router"
 
 // ReportedLink is the kind of a link between two routers in the controller's log.
 const ReportedLink diagnosis.LinkKind = "reported-link"
-
-// MaxEvents limits the events of one process.
-const MaxEvents = 4000
 
 // State is what a line says about a connection.
 type State string
@@ -64,13 +59,13 @@ type Log struct {
 	retried   map[Key]bool      // a failed attempt has been recorded since the connection was last up
 }
 
-// Add records m if it is about a connection, and copies what it keeps. Of the attempts that fail in a row, only the
+// Add records m if it is about a connection. Of the attempts that fail in a row, only the
 // first is kept.
 func (l *Log) Add(m *event.Match) {
 	if m.Capture("connection-type") == "" {
 		return
 	}
-	get := func(name string) string { return strings.Clone(m.Capture(name)) }
+	get := m.Capture
 	e := Event{
 		Key: Key{diagnosis.LinkKind(get("connection-type")), get("remote")}, Channel: get("channel"),
 		Instance: get("instance"), Iteration: get("iteration"), Origin: get("origin"),
@@ -104,28 +99,27 @@ func (l *Log) add(e Event, m *event.Match) {
 	if l.retried == nil {
 		l.channels, l.retried = map[string]string{}, map[Key]bool{}
 	}
-	if e.Channel != "" && len(l.channels) < MaxEvents {
+	if e.Channel != "" {
 		e.Peer = l.nameChannel(e.Channel, e.Peer)
 	}
 	if e.State == "" || e.State == Failed && l.retried[e.Key] {
 		return
 	}
-	if e.State == Up || len(l.retried) >= MaxEvents {
+	if e.State == Up {
 		clear(l.retried) // the line may not name the connection in the way that a failure does
 	} else if e.State == Failed {
 		l.retried[e.Key] = true
 	}
 	if m != nil && (e.State == Down || e.State == Failed) {
-		e.Match = m.Clone()
+		e.Match = m
 	}
-	if l.events = append(l.events, e); len(l.events) > MaxEvents {
-		l.compact()
-	}
+	l.events = append(l.events, e)
 }
 
 // countDroppedCircuit charges a circuit to the last time that a connection went down.
 func (l *Log) countDroppedCircuit(instance string) {
-	for i := len(l.events) - 1; i >= 0; i-- {
+	const maxSearched = 4000
+	for i := len(l.events) - 1; i >= max(0, len(l.events)-maxSearched); i-- {
 		if e := &l.events[i]; e.Instance == instance && e.State == Down {
 			e.Circuits++
 			return
@@ -145,25 +139,6 @@ func (l *Log) nameChannel(channel, name string) string {
 	}
 	l.channels[channel] = cmp.Or(name, l.channels[channel])
 	return l.channels[channel]
-}
-
-// compact keeps the latest half of the events. Of the older half it keeps the last event of up to half as many
-// connections, so that a stable connection is not forgotten because another one flaps.
-func (l *Log) compact() {
-	half, run := len(l.events)/2, l.run
-	l.run = max(0, run-half)
-	seen := map[Key]bool{}
-	var kept []Event
-	for i, e := range slices.Backward(l.events[:half]) {
-		if !seen[e.Key] && len(kept) < half/2 {
-			seen[e.Key], kept = true, append(kept, e)
-			if i < run {
-				l.run++
-			}
-		}
-	}
-	slices.Reverse(kept)
-	l.events = append(kept, l.events[half:]...)
 }
 
 // Restart records that the process started, which ends all its connections.

@@ -415,6 +415,7 @@ const (
 	LogMissing        = "log-not-given"      // a cluster member is mentioned, but its log is missing
 	MemberUnreachable = "member-unreachable" // a member stays unreachable, and its log does not show why
 	LinesLost         = "lines-lost"         // a log collector reports that it dropped lines
+	Unobserved        = "period-unobserved"  // the oldest lines were given up to limit memory
 	LinesMixed        = "lines-mixed"        // a log mixes lines from several nodes without labels
 	LinesUnattributed = "lines-unattributed" // some logs in a concatenation do not say who wrote them
 	ZoneUnknown       = "zone-unknown"       // a log without a zone seems to be in another one than the rest

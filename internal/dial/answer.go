@@ -94,8 +94,9 @@ func (n *Network) ServiceSummaries() []diagnosis.DialSummary {
 func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	l := n.logOf(m)
 	return diagnosis.Evidence{
-		Source: m.Source, Line: m.Line, Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
+		Source: m.Source, Line: m.Quotable().Line,
+		Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
 	}
 }
 

@@ -21,7 +21,6 @@ type change struct {
 }
 
 const (
-	maxChanges       = 2_000            // the latest are kept
 	changeLookback   = 15 * time.Minute // how far to look back if no dial succeeded earlier
 	propagationDelay = 2 * time.Minute  // how long a change can take to reach every router
 )
@@ -30,33 +29,25 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
-	kept := m.Clone()
 	c := &change{
-		log: l, match: kept, affects: kept.Capture("touches"), router: kept.Capture("router"),
-		service: kept.Capture("service"), refinement: kept.Capture("makes"),
+		log: l, match: m, affects: m.Capture("touches"), router: m.Capture("router"),
+		service: m.Capture("service"), refinement: m.Capture("makes"),
 	}
-	if is := kept.Capture("version"); is != "" {
+	if is := m.Capture("version"); is != "" {
 		if was := l.version; was != "" && was != is {
 			c.description = "Version changed from " + was + " to " + is
 		}
 		l.version = is
 	}
-	if kind := kept.Capture("kind"); kind != "" {
-		subject := strings.TrimSpace(kind + " " + cmp.Or(kept.Capture("name"), c.service))
-		c.description = subject + " was " + kept.Capture("did")
+	if kind := m.Capture("kind"); kind != "" {
+		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.service))
+		c.description = subject + " was " + m.Capture("did")
 		if strings.HasSuffix(c.description, " from") {
 			c.description += " " + cmp.Or(n.nameOf(l), "a tunneler")
 		}
-		if by := kept.Capture("by"); by != "" {
+		if by := m.Capture("by"); by != "" {
 			c.description += " by " + by
 		}
-	}
-	n.keepChange(c)
-}
-
-func (n *Network) keepChange(c *change) {
-	if len(n.changes) >= 2*maxChanges {
-		n.changes = slices.Clone(n.changes[maxChanges:])
 	}
 	n.changes = append(n.changes, c)
 }

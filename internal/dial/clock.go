@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"zlog/internal/connection"
@@ -44,8 +45,8 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 	}
 	for _, l := range n.orderedLogs {
 		for _, o := range l.observations {
-			if o.circuit != "" && !o.folded {
-				see(o.circuit, sighting{log: l, at: o.time, exact: o.ok})
+			if o.circuit != 0 && !o.folded {
+				see(o.circuitName(), sighting{log: l, at: o.time, exact: o.ok})
 			}
 		}
 		for _, e := range l.connections.Events() {
@@ -111,8 +112,8 @@ const (
 // pairingSubjects returns the keys by which a line is paired with lines of other logs, with their weights.
 func (o *observation) pairingSubjects() map[string]int {
 	subjects := map[string]int{}
-	if conn := o.capture("conn"); o.circuit != "" {
-		subjects["circuit "+o.circuit] = byCircuit
+	if conn := o.capture("conn"); o.circuit != 0 {
+		subjects[o.circuitName()] = byCircuit
 	} else if conn != "" && (o.reason != "unanswered" || o.service == "") {
 		subjects["connection "+conn] = byConnection
 	}
@@ -120,7 +121,7 @@ func (o *observation) pairingSubjects() map[string]int {
 		subjects["service "+o.service] = byService
 		subjects["hosted"] = byService // the router may know only the ID of the service, and the host only its name
 	}
-	if !o.ok && o.circuit == "" && o.reason != "" && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
+	if !o.ok && o.circuit == 0 && o.reason != "" && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
 		subjects["failure "+o.reason+" "+o.service] = byService
 	}
 	return subjects
@@ -245,3 +246,6 @@ func (o *observation) firstTime() time.Time {
 	}
 	return o.time.Add(-o.log.clockOffset)
 }
+
+// circuitName returns the circuit of o as a key among other kinds of subject.
+func (o *observation) circuitName() string { return "circuit " + strconv.FormatUint(o.circuit, 16) }

@@ -8,46 +8,33 @@ package dial
 
 import (
 	"cmp"
-	"encoding/binary"
 	"strings"
 	"time"
 
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 	"zlog/internal/inventory"
+	"zlog/internal/panics"
+	"zlog/internal/record"
 )
 
-// The effects of matches that are about dials.
-const (
-	EffectDial   = "dial"        // how far a dial got, and its outcome
-	EffectChange = "dial-change" // something on the path started, stopped or changed
-	EffectName   = "dial-name"   // names and IDs, and the services that a tunneler intercepts or hosts
-)
-
-// IsDialMatch reports whether m belongs in a Network.
-func IsDialMatch(m *event.Match) bool {
-	return m.Effect == EffectDial || m.Effect == EffectName || m.Effect == EffectChange
-}
-
-// Network holds what a set of logs says about dials. Use New to create one.
+// Network holds what a set of logs says about dials. Use Trace to create one.
 type Network struct {
-	logs             map[logKey]*processLog
-	orderedLogs      []*processLog
-	last             *processLog // the log that received the previous match
-	names            *inventory.Names
-	interned         map[string]string // see intern
-	kinds            map[string]*kind  // see kindOf
-	counted          map[sighting]bool // see dedupeBeforeFolding
-	keyBuf           []byte
-	observationCount int // number of observations in all logs
-	compactAt        int // number of observations that triggers compact
-	correlated       bool
-	failed           bool // at least one dial failed
+	logs        map[logKey]*processLog
+	orderedLogs []*processLog
+	last        *processLog // the log that received the previous match
+	names       *inventory.Names
+	kinds       map[*event.Match]*kind // by the model of their series
+	correlated  bool
+	failed      bool // at least one dial failed
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
 	byService   map[string][]*observation  // by service, in time order; set by correlate
+	outcomesOf  map[string][]*observation  // cache for outcomes
+	successesOf map[string][]time.Time     // cache for Successes
 
 	nodeOf    func(source, stream string) string       // see SetNodeNameLookup
 	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact that was last returned
@@ -90,21 +77,22 @@ type processLog struct {
 	reportedLinks connection.Log // kept apart, so that a large mesh does not displace a controller's own connections
 }
 
-// observation is one line about one dial. After compaction it may stand for many similar dials.
+// observation is one line about one dial. Once folded, it may stand for many similar dials.
 type observation struct {
 	*kind
 	line      int
-	time      time.Time // on the clock of its log
-	service   string    // the name, or else the ID; it may come from another line
-	circuit   string
+	time      time.Time    // on the clock of its log
+	service   string       // the name, or else the ID; it may come from another line
+	circuit   uint64       // see record.CircuitKey
 	match     *event.Match // nil for a success
 	clientKey string       // the client's canonical name across all logs; see Network.identifyClients
 
-	folded  bool          // it summarizes several lines; see compact
-	refuted bool          // a host's next line, which may since have been folded, shows that the dial failed
-	fate    fate          // what the current compaction does with it
-	dials   int           // number of dials that it stands for
-	span    time.Duration // from the first of them to the last
+	folded  bool            // it summarizes several lines; see folder
+	refuted bool            // a host's next line, which may since have been folded, shows that the dial failed
+	old     bool            // it need not stay separate
+	repeats []time.Duration // from the first dial to each later one
+	dials   int             // number of dials that it stands for
+	span    time.Duration   // from the first of them to the last
 }
 
 // A kind is what the observations share whose lines differ only in time and circuit.
@@ -120,51 +108,63 @@ type kind struct {
 	peer, clientID, client   string // the client's hostname or ID as its router logs it, its identity ID, and its name
 	server                   string
 
-	series []*observation // set only during groupIntoSeries
+	run *observation // see folder.fold
 }
 
-// maxInterned bounds the table of shared strings.
-const maxInterned = 100_000
+// Trace returns what the lines in a store say about dials.
+func Trace(store *record.Store) *Network {
+	logs := store.Logs()
+	n := emptyNetwork()
+	parts := make([]*Network, len(logs))
+	panics.Each(len(logs), len(logs), func() func(int) {
+		f := &folder{counted: map[sighting]bool{}}
+		return func(i int) {
+			parts[i] = emptyNetwork()
+			for line := range logs[i].Traced() {
+				parts[i].add(line, f, !line.HasText() && line.Later >= max(minRecentLines, maxRecentLines/len(logs)))
+			}
+			f.flush(len(f.pending))
+		}
+	})
+	for _, part := range parts {
+		n.merge(part)
+	}
+	return n
+}
 
-// New returns an empty Network.
-func New() *Network {
+func emptyNetwork() *Network {
 	return &Network{
 		logs:        map[logKey]*processLog{},
 		names:       inventory.NewNames(),
-		interned:    map[string]string{},
-		kinds:       map[string]*kind{},
-		counted:     map[sighting]bool{},
+		kinds:       map[*event.Match]*kind{},
 		terminators: map[string]map[string]bool{},
 		incidents:   map[*event.Match]*diagnosis.DialIncident{},
-		compactAt:   maxObservations,
 	}
 }
 
-// Add records a match for which IsDialMatch is true, copying what it retains. The matches of one log must arrive in
-// order.
-func (n *Network) Add(m *event.Match) {
-	l := n.ensureLog(m)
-	n.correlated = false
-	switch m.Effect {
-	case EffectDial:
-		n.addObservation(l, m)
-	case EffectName:
-		n.recordNamesAndState(l, m)
-	case EffectChange:
-		n.addChange(l, m)
-	}
-	switch {
-	case m.Effect == EffectDial:
-	case m.Capture("connection-type") == string(connection.ReportedLink):
-		l.reportedLinks.Add(m)
-	default:
-		l.connections.Add(m)
+func (n *Network) add(line *record.Line, f *folder, old bool) {
+	for i, model := range line.Model {
+		l := n.ensureLog(model)
+		if l.latest = line.Time; model.Effect == effect.Dial {
+			f.add(n.observe(l, line, i, old))
+			continue
+		}
+		m := line.Match(i)
+		if m.Effect == effect.DialName {
+			n.recordNamesAndState(l, m)
+		} else {
+			n.addChange(l, m)
+		}
+		if m.Capture("connection-type") == string(connection.ReportedLink) {
+			l.reportedLinks.Add(m)
+		} else {
+			l.connections.Add(m)
+		}
 	}
 }
 
-// Merge adds the logs of another Network, as if their matches had been passed to n.Add. This lets each source be
-// collected and compacted on its own. later must not be used afterwards.
-func (n *Network) Merge(later *Network) {
+// merge adds the logs of another Network, which must not be used afterward.
+func (n *Network) merge(later *Network) {
 	for _, l := range later.orderedLogs {
 		l.order = len(n.orderedLogs)
 		n.logs[logKey{l.source, l.stream}], n.orderedLogs = l, append(n.orderedLogs, l)
@@ -175,13 +175,8 @@ func (n *Network) Merge(later *Network) {
 			n.addTerminator(service, router)
 		}
 	}
-	for _, c := range later.changes {
-		n.keepChange(c)
-	}
+	n.changes = append(n.changes, later.changes...)
 	n.failed, n.correlated = n.failed || later.failed, false
-	if n.observationCount += later.observationCount; n.observationCount > n.compactAt {
-		n.compact()
-	}
 }
 
 // AddTerminator records a row of a terminator list, which supplies the names that circuit events lack.
@@ -219,7 +214,7 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 		l = n.logOf(m)
 	}
 	if l == nil {
-		key := logKey{strings.Clone(m.Source), strings.Clone(m.Stream)}
+		key := logKey{m.Source, m.Stream}
 		l = &processLog{
 			source:       key.source,
 			stream:       key.stream,
@@ -235,50 +230,38 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 		n.orderedLogs = append(n.orderedLogs, l)
 	}
 	l.dated = l.dated || m.Clock >= event.ClockLocal || !m.Time.Before(datelessTimeCutoff)
-	n.last, l.latest = l, m.Time
+	n.last = l
 	return l
 }
 
-// addObservation records a line about a dial. Only failures keep their text.
-func (n *Network) addObservation(l *processLog, m *event.Match) {
-	k := &observation{kind: n.kindOf(l, m), line: m.Line, time: m.Time, dials: 1}
-	k.service, k.circuit = k.loggedService, strings.Clone(m.Capture("circuit"))
-	if !k.ok {
-		k.match, n.failed = m.Clone(), true
+// observe returns the observation for a match of a line. Only failures keep their text.
+func (n *Network) observe(l *processLog, line *record.Line, i int, old bool) observation {
+	k := observation{
+		kind: n.kindOf(l, line.Model[i]), line: line.Number, time: line.Time, circuit: line.Circuit,
+		dials: line.Count, span: line.Span, folded: line.Count > 1, old: old,
+	}
+	if k.service = k.loggedService; !k.ok {
+		k.match, n.failed = line.Match(i), true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
 		l.exit, l.ran = nil, true
 	}
-	l.observations = append(l.observations, k)
-	if n.observationCount++; n.observationCount > n.compactAt {
-		n.compact()
-	}
+	return k
 }
 
-// kindOf returns the kind of m. A log repeats the same few kinds, so each is built only once.
-func (n *Network) kindOf(l *processLog, m *event.Match) *kind {
-	key := append(binary.AppendUvarint(n.keyBuf[:0], uint64(l.order)), m.Signature...)
-	for _, c := range m.Captures {
-		switch c.Key {
-		case "went", "at", "why", "service", "service-id", "peer", "client-id", "client", "server", "event", "egress":
-			key = append(append(append(append(key, 0), c.Key...), 0), c.Value...)
-		}
-	}
-	n.keyBuf = key
-	if k := n.kinds[string(key)]; k != nil {
+// kindOf returns the kind of the lines of a series.
+func (n *Network) kindOf(l *processLog, model *event.Match) *kind {
+	if k := n.kinds[model]; k != nil {
 		return k
 	}
-	if len(n.kinds) > maxInterned {
-		clear(n.kinds)
-	}
-	get := func(name string) string { return n.intern(m.Capture(name)) }
+	get := model.Capture
 	k := &kind{
 		log: l, loggedBy: get("at"), ok: get("went") == "ok", event: get("event") != "",
 		loggedService: cmp.Or(get("service"), get("service-id")), serviceID: get("service-id"),
 		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
 	}
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
-	n.kinds[string(key)], l.steps[k.loggedBy] = k, true
+	n.kinds[model], l.steps[k.loggedBy] = k, true
 	return k
 }
 
@@ -291,26 +274,13 @@ func (o *observation) capture(name string) string {
 	return o.match.Capture(name)
 }
 
-// intern returns a copy of s that equal strings share.
-func (n *Network) intern(s string) string {
-	same, known := n.interned[s]
-	if !known {
-		if len(n.interned) > maxInterned {
-			clear(n.interned)
-		}
-		same = strings.Clone(s)
-		n.interned[same] = same
-	}
-	return same
-}
-
 // recordNamesAndState records what a line says about names and about the state of its process.
 func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
-	get := func(name string) string { return n.intern(m.Capture(name)) }
+	get := m.Capture
 	service := get("service")
 	n.names.Services.Add(service, get("service-id"))
 	n.names.Routers.Add(get("router"), get("router-id"))
-	if host := get("router-host"); host != "" && len(n.names.RouterHosts) < maxInterned {
+	if host := get("router-host"); host != "" {
 		n.names.RouterHosts[get("router")] = host
 	}
 	switch get("self") {
@@ -324,7 +294,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	switch {
 	case get("ends") != "":
-		l.exit = m.Clone()
+		l.exit = m
 		return
 	case get("starts") != "":
 		l.started = true
@@ -336,15 +306,15 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	switch {
 	case get("login") != "":
 		if l.authFailure == nil {
-			l.authFailure = m.Clone()
+			l.authFailure = m
 		}
 		l.client = cmp.Or(l.client, get("client"))
 	case get("barred") != "":
 		if l.bindRejected[service] == nil {
-			l.bindRejected[service] = m.Clone()
+			l.bindRejected[service] = m
 		}
 	case get("role") == "client":
-		l.intercepts, l.intercepted[service] = true, m.Clone()
+		l.intercepts, l.intercepted[service] = true, m
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
 	case get("hosts") != "":
@@ -353,7 +323,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	if sees := get("sees"); sees != "" {
 		if l.hasAccess[service] = sees == "yes"; !l.hasAccess[service] {
-			l.removed[service] = m.Clone()
+			l.removed[service] = m
 		}
 	}
 }

@@ -13,6 +13,7 @@ func (n *Network) correlate() {
 		return
 	}
 	n.correlated = true
+	n.outcomesOf, n.successesOf = map[string][]*observation{}, map[string][]time.Time{}
 	n.nameServices()
 	n.useServiceNames()
 	fillServices(n.orderedLogs...)
@@ -39,10 +40,10 @@ func (n *Network) correlate() {
 
 // fillServices sets the service of observations that lack it, from other observations with the same circuit.
 func fillServices(logs ...*processLog) {
-	lacking := map[string][]*observation{} // by circuit; usually few
+	lacking := map[uint64][]*observation{} // by circuit; usually few
 	for _, l := range logs {
 		for _, k := range l.observations {
-			if k.service == "" && k.circuit != "" {
+			if k.service == "" && k.circuit != 0 {
 				lacking[k.circuit] = append(lacking[k.circuit], k)
 			}
 		}
@@ -140,7 +141,7 @@ func (l *processLog) clientKey() string { return "log " + l.source + " " + l.str
 
 // identifyClients merges the names that refer to the same client, and sets the client of each observation.
 func (n *Network) identifyClients() {
-	circuits := map[string]string{}
+	circuits := map[uint64]string{}
 	for _, l := range n.orderedLogs {
 		if l.client != "" {
 			n.names.Clients.Union(l.clientKey(), "name "+l.client)
@@ -150,7 +151,7 @@ func (n *Network) identifyClients() {
 			if k.peer != "" && k.clientID != "" {
 				n.names.Clients.Union("machine "+strings.ToLower(k.peer), "id "+k.clientID)
 			}
-			if who := k.clientAlias(); who != "" && k.circuit != "" {
+			if who := k.clientAlias(); who != "" && k.circuit != 0 {
 				if other := circuits[k.circuit]; other != "" {
 					n.names.Clients.Union(who, other)
 				}
@@ -160,7 +161,7 @@ func (n *Network) identifyClients() {
 	}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			if k.clientKey = n.names.Clients.Find(k.clientAlias()); k.clientKey == "" && k.circuit != "" {
+			if k.clientKey = n.names.Clients.Find(k.clientAlias()); k.clientKey == "" && k.circuit != 0 {
 				k.clientKey = n.names.Clients.Find(circuits[k.circuit])
 			}
 		}

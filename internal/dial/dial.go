@@ -109,10 +109,10 @@ func (o *observation) vantagePoint() string {
 // sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry, and is used only if
 // no other log shows a dial.
 func countDials(observations []*observation) int {
-	counts, seen := map[string]int{}, map[[2]string]bool{}
+	counts, seen := map[string]int{}, map[sighting]bool{}
 	for _, k := range observations {
-		if k.circuit != "" {
-			key := [2]string{k.vantagePoint(), k.circuit}
+		if k.circuit != 0 {
+			key := sighting{place: k.vantagePoint(), circuit: k.circuit}
 			if seen[key] {
 				continue
 			}
@@ -135,10 +135,10 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 	if !slices.ContainsFunc(observations, func(k *observation) bool { return !k.ok }) {
 		return nil
 	}
-	established, failed := map[string]bool{}, map[string]bool{}
+	established, failed := map[uint64]bool{}, map[uint64]bool{}
 	for _, k := range observations {
 		switch {
-		case k.circuit == "":
+		case k.circuit == 0:
 		case !k.ok:
 			failed[k.circuit] = true
 		case stepIndex(k.loggedBy) <= stepIndex("controller"): // these report success only for a complete circuit
@@ -217,9 +217,9 @@ const minFailedCircuits = 3
 // cause, newest first. It returns nil if there are fewer than minFailedCircuits.
 func (d *Dial) latestFailureRun() []*observation {
 	var run []*observation
-	seen := map[string]bool{}
+	seen := map[uint64]bool{}
 	for _, k := range slices.Backward(d.failing) {
-		if !k.event || k.circuit != "" && seen[k.circuit] {
+		if !k.event || k.circuit != 0 && seen[k.circuit] {
 			continue
 		}
 		if len(run) > 0 && k.capture("cause") != run[0].capture("cause") {

@@ -8,7 +8,6 @@ import (
 
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
-	"zlog/internal/event"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -88,21 +87,6 @@ func (n *Network) addClientIDs(inv *inventory.Inventory) {
 	}
 }
 
-// Successes returns the times, in order, at which dials of a service succeeded.
-func (n *Network) Successes(service string) []time.Time {
-	n.correlate()
-	all := n.byService[n.names.Services.Name(service)]
-	superseded := supersededObservations(all)
-	var times []time.Time
-	for _, o := range all {
-		if o.provesSuccess() && !superseded[o] && !o.firstTime().IsZero() {
-			times = append(times, o.firstTime(), o.lastTime())
-		}
-	}
-	slices.SortFunc(times, time.Time.Compare)
-	return times
-}
-
 // UseClocks puts the logs on the common clock of the nodes. offsetOf returns how far a log's clock is ahead of it.
 func (n *Network) UseClocks(offsetOf func(source, stream string) time.Duration) {
 	for _, l := range n.orderedLogs {
@@ -110,22 +94,6 @@ func (n *Network) UseClocks(offsetOf func(source, stream string) time.Duration) 
 			l.nodeOffset, n.correlated = offset, false
 		}
 	}
-}
-
-// AllSucceeded reports whether dials were made between two times, and none of them failed.
-func (n *Network) AllSucceeded(from, to time.Time) bool {
-	n.correlate()
-	made := false
-	for _, l := range n.orderedLogs {
-		for _, o := range l.observations {
-			if t := o.firstTime(); t.After(from.Add(event.Nearby)) && t.Before(to) {
-				if made = true; !o.ok {
-					return false
-				}
-			}
-		}
-	}
-	return made
 }
 
 // EdgeRouters returns the routers to which a tunneler was connected throughout a period, and at any time in it. ok is

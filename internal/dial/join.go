@@ -25,7 +25,6 @@ func (n *Network) Join(pieces []streams.Key) {
 		for i, o := range n.orderedLogs {
 			o.order = i
 		}
-		clear(n.kinds) // they are keyed by the order
 		n.last, n.correlated = nil, false
 	}
 }

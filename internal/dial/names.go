@@ -60,9 +60,9 @@ func (n *Network) identifyRouters() {
 	routers := map[[2]string]string{} // by step, and circuit or client
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			if k.loggedBy == "controller" && k.circuit != "" {
+			if k.loggedBy == "controller" && k.circuit != 0 {
 				for step, capture := range map[string]string{"ingress-router": "router", "egress-router": "egress"} {
-					key := [2]string{step, k.circuit}
+					key := [2]string{step, k.circuitName()}
 					routers[key] = cmp.Or(routers[key], k.capture(capture))
 				}
 			}
@@ -76,7 +76,7 @@ func (n *Network) identifyRouters() {
 		for i := 0; i < len(l.observations) && l.router == ""; i++ {
 			if k := l.observations[i]; !k.ok { // after a retry, another router may have succeeded with the circuit
 				l.router = cmp.Or(
-					routers[[2]string{k.loggedBy, k.circuit}],
+					routers[[2]string{k.loggedBy, k.circuitName()}],
 					routers[[2]string{k.loggedBy, k.clientKey}],
 				)
 			}

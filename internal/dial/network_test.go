@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/record"
 	"zlog/internal/streams"
 )
 
@@ -21,8 +22,8 @@ func at(clock string) time.Time {
 }
 
 // newMatch returns a match with the given effect. Each capture is written as "key value".
-func newMatch(source string, number int, t time.Time, what string, captures ...string) *event.Match {
-	m := &event.Match{Signature: "s", Effect: effect.Effect(what), Source: source, Line: number, Time: t, Last: t, Clock: event.ClockZoned, Count: 1}
+func newMatch(source string, number int, t time.Time, what effect.Effect, captures ...string) *event.Match {
+	m := &event.Match{Signature: "s", Effect: what, Source: source, Line: number, Time: t, Last: t, Clock: event.ClockZoned, Count: 1}
 	for _, c := range captures {
 		key, value, _ := strings.Cut(c, " ")
 		m.Captures = append(m.Captures, event.Field{Key: key, Value: value})
@@ -31,18 +32,19 @@ func newMatch(source string, number int, t time.Time, what string, captures ...s
 }
 
 func failedDial(source string, number int, t time.Time, place, why string, more ...string) *event.Match {
-	return newMatch(source, number, t, EffectDial, append([]string{"at " + place, "went failed", "why " + why}, more...)...)
+	return newMatch(source, number, t, effect.Dial, append([]string{"at " + place, "went failed", "why " + why}, more...)...)
 }
 
 func successfulDial(source string, number int, t time.Time, place string, more ...string) *event.Match {
-	return newMatch(source, number, t, EffectDial, append([]string{"at " + place, "went ok"}, more...)...)
+	return newMatch(source, number, t, effect.Dial, append([]string{"at " + place, "went ok"}, more...)...)
 }
 
 func newNetwork(ms ...*event.Match) *Network {
-	n := New()
+	store := record.New(nil, record.BatchBudget)
 	for _, m := range ms {
-		n.Add(m)
+		store.Add(m)
 	}
+	n := Trace(store)
 	return n
 }
 
@@ -65,28 +67,28 @@ func TestDial_FailingStep(t *testing.T) {
 			failedDial("router", 2, at("08:00:31"), "ingress-router", "path no-path", "conn 5", "peer pc8"),
 		}, "controller", ""},
 		"it works again": {[]*event.Match{
-			newMatch("client", 1, at("07:00:00"), EffectName, "role client", "service billing", "self client", "client anna"),
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "role client", "service billing", "self client", "client anna"),
 			failedDial("client", 2, at("08:00:00"), "client", "host nobody-hosts", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client anna"),
 		}, stepNone, ""},
 		"others can dial it": {[]*event.Match{
-			newMatch("client", 1, at("07:00:00"), EffectName, "self client", "client anna"),
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
 			failedDial("client", 2, at("08:00:00"), "client", "ingress-router posture", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "ingress-router", ""},
 		"the client has no access": {[]*event.Match{
-			newMatch("client", 1, at("07:00:00"), EffectName, "starts yes"),
-			newMatch("client", 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki"),
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "starts yes"),
+			newMatch("client", 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service wiki"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "intercept", ""},
 		"the client is not logged in": {[]*event.Match{
-			newMatch("client", 1, at("07:00:00"), EffectName, "starts yes"),
-			newMatch("client", 2, at("07:00:01"), EffectName, "login refused"),
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "starts yes"),
+			newMatch("client", 2, at("07:00:01"), effect.DialName, "login refused"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "client-login", ""},
 		"the client never dials": {[]*event.Match{
-			newMatch("client", 1, at("07:00:00"), EffectName, "self client", "client anna"),
-			newMatch("client", 2, at("07:00:01"), EffectName, "role client", "sees yes", "service billing"),
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
+			newMatch("client", 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "intercept", ""},
 		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
@@ -102,17 +104,18 @@ func TestDial_FailingStep(t *testing.T) {
 
 // The host's clock is two hours ahead, and the client's log has no dates.
 func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
-	n := New()
+	store := record.New(nil, record.BatchBudget)
 	start := at("06:00:00")
 	for i := range 5 {
 		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
 		client := successfulDial("client", i, time.Unix(0, 0).Add(when.Sub(start)), "client", "service billing", circuit)
 		client.Clock = event.ClockStart
-		n.Add(client)
-		n.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
-		n.Add(successfulDial("host", i, when.Add(2*time.Hour), "host", "service billing", "client anna"))
+		store.Add(client)
+		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		store.Add(successfulDial("host", i, when.Add(2*time.Hour), "host", "service billing", "client anna"))
 	}
 	offsets := map[string]time.Duration{}
+	n := Trace(store)
 	n.SharedEvents(func(_, b streams.Key, ahead time.Duration, _ bool) { offsets[b.Source] = ahead })
 	n.UseClocks(func(source, _ string) time.Duration { return offsets[source] })
 	n.correlate()
@@ -124,12 +127,13 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 }
 
 func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
-	n := New()
+	store := record.New(nil, record.BatchBudget)
 	for i := range 5 {
 		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
-		n.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
-		n.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
+		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		store.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
 	}
+	n := Trace(store)
 	n.correlate()
 	for _, l := range n.orderedLogs {
 		if l.clockOffset != 0 || !l.aligned {
@@ -163,22 +167,23 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 		"once for half an hour": {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no 1 circuit was dropped."},
 		"once, still down":      {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes 1 circuit was dropped."},
 	} {
-		n := New()
+		store := record.New(nil, record.BatchBudget)
 		var last time.Time
 		for i := range c.times {
 			last = at("08:00:00").Add(time.Duration(i) * c.every)
 			for _, log := range []string{"router-a", "router-b", "ctrl1"} {
-				n.Add(newMatch(log, i, last.Add(-time.Minute), EffectChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
-				n.Add(newMatch(log, i, last, EffectChange, "touches path", reported, "state down", "instance l1"))
+				store.Add(newMatch(log, i, last.Add(-time.Minute), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+				store.Add(newMatch(log, i, last, effect.DialChange, "touches path", reported, "state down", "instance l1"))
 				if log == "ctrl1" {
-					n.Add(newMatch(log, i, last, EffectChange, reported, "state cut", "instance l1"))
+					store.Add(newMatch(log, i, last, effect.DialChange, reported, "state cut", "instance l1"))
 				}
 				if c.back > 0 {
-					n.Add(newMatch(log, i, last.Add(c.back), EffectChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+					store.Add(newMatch(log, i, last.Add(c.back), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
 				}
 			}
 		}
 		got := ""
+		n := Trace(store)
 		for _, f := range n.Facts(NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}, "") {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
@@ -219,7 +224,7 @@ func TestServiceNames_LearnedFromDials(t *testing.T) {
 
 func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
 	closed := func(source, peer string) *event.Match {
-		return newMatch(source, 1, at("08:00:00"), EffectName, "connection-type link", "state down", "instance l1", "remote "+peer)
+		return newMatch(source, 1, at("08:00:00"), effect.DialName, "connection-type link", "state down", "instance l1", "remote "+peer)
 	}
 	n := newNetwork(closed("a", "rb"), closed("b", "ra"))
 	if n.correlate(); n.orderedLogs[0].router != "ra" || n.orderedLogs[1].router != "rb" {
@@ -229,10 +234,10 @@ func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
 
 func TestDial_FailureBeforeTheCauseIsNotPartOfIt(t *testing.T) {
 	d := newNetwork(
-		newMatch("client", 1, at("07:00:00"), EffectName, "self client", "client anna"),
+		newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
 		failedDial("client", 2, at("07:30:00"), "client", "ingress-router no-router", "service billing"),
 		successfulDial("host", 1, at("07:40:00"), "host", "service billing", "client ben"),
-		newMatch("client", 3, at("08:00:00"), EffectName, "login refused"),
+		newMatch("client", 3, at("08:00:00"), effect.DialName, "login refused"),
 		failedDial("client", 4, at("08:01:00"), "client", "ingress-router no-router", "service billing"),
 	).AnalyzeService("billing")
 	if d.Why != "not-logged-in" || !d.Since().Equal(at("08:01:00")) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 func TestScope_NamesWhoIsAffected(t *testing.T) {
@@ -68,13 +69,13 @@ func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 }
 
 func changeMatch(source string, number int, t time.Time, captures ...string) *event.Match {
-	return newMatch(source, number, t, EffectChange, captures...)
+	return newMatch(source, number, t, effect.DialChange, captures...)
 }
 
 func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 	client := func(source string) []*event.Match {
-		return []*event.Match{newMatch(source, 1, at("07:00:00"), EffectName, "starts yes"),
-			newMatch(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
+		return []*event.Match{newMatch(source, 1, at("07:00:00"), effect.DialName, "starts yes"),
+			newMatch(source, 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
 	}
 	used := successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")
 	logs := NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}

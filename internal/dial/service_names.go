@@ -8,10 +8,10 @@ import (
 
 // nameServices learns the names of services from the dials that one line logs by ID and the same or another by name.
 func (n *Network) nameServices() {
-	byCircuit := map[string]string{}
+	byCircuit := map[uint64]string{}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			if k.circuit != "" && k.service != "" && k.service != k.serviceID {
+			if k.circuit != 0 && k.service != "" && k.service != k.serviceID {
 				byCircuit[k.circuit] = k.service
 			}
 		}

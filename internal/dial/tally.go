@@ -1,101 +1,156 @@
 package dial
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/health"
+	"zlog/internal/textutil"
 )
 
-// Tally counts the dials of a service that failed within a period, and all dials from the first of them to the last. A
-// dial that several nodes logged counts once. An empty service stands for all, including those that no line names.
-func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally {
+// outcomes returns the observations of a service that show how a dial ended, in order. An empty service stands for all,
+// including those that no line names.
+func (n *Network) outcomes(service string) []*observation {
 	n.correlate()
-	all := n.byService[n.names.Services.Name(service)]
-	if service == "" {
-		for _, l := range n.orderedLogs {
-			all = append(all, l.between(from, to)...)
-		}
+	service = n.names.Services.Name(service)
+	if known, ok := n.outcomesOf[service]; ok {
+		return known
 	}
-	all = slices.DeleteFunc(slices.Clone(all), func(o *observation) bool {
-		return o.lastTime().Before(from.Add(-routerWait)) || o.firstTime().After(to.Add(routerWait))
-	})
+	all := slices.Clone(n.byService[service])
+	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
+		all = append(all, n.orderedLogs[i].observations...)
+	}
 	superseded := supersededObservations(all)
-	tally := diagnosis.DialTally{Service: service}
-	var failures, successes []*observation
-	for _, o := range all {
-		if o.ok || superseded[o] || o.firstTime().Before(from) || o.firstTime().After(to) {
-			continue
-		}
-		if failures = append(failures, o); tally.First.IsZero() || o.firstTime().Before(tally.First.Time) {
+	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
+		// A router reports that it passed a dial on, whatever becomes of it.
+		return superseded[o] || o.firstTime().IsZero() || o.ok && o.loggedBy == "egress-router"
+	})
+	return n.outcomesOf[service]
+}
+
+// Tally counts the dials of a service that failed within a period, and all dials from the first of them to the last. A
+// dial that several nodes logged counts once. An empty service stands for all.
+func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally {
+	all := n.outcomes(service)
+	failures := selectDials(all, false, from, to)
+	tally := diagnosis.DialTally{Service: service, Failed: countDials(failures)}
+	for _, o := range failures {
+		if tally.First.IsZero() || o.firstTime().Before(tally.First.Time) {
 			tally.First.Time = o.firstTime()
 		}
 		tally.Last.Time = event.Later(tally.Last.Time, o.lastTime())
 	}
-	for _, o := range all {
-		if o.provesSuccess() && !superseded[o] && o.firstTime().After(tally.First.Time) &&
-			o.firstTime().Before(tally.Last.Time) {
-			successes = append(successes, o)
-		}
-	}
-	tally.Failed = countDials(failures)
-	// The total is unknown if no log would have shown a success, or if older lines were folded into intervals.
-	logged := slices.ContainsFunc(n.byService[n.names.Services.Name(service)], (*observation).provesSuccess)
-	if logged && !slices.ContainsFunc(all, func(o *observation) bool { return o.span > 0 }) {
-		tally.Dials = tally.Failed + countDials(successes)
+	// The total is unknown if no log would have shown a success, or if some successes were only counted.
+	logged := slices.ContainsFunc(all, func(o *observation) bool { return o.ok })
+	if logged && !slices.ContainsFunc(all, func(o *observation) bool {
+		return o.dials > len(o.repeats)+1 && o.firstTime().Before(to) && o.lastTime().After(from)
+	}) {
+		tally.Dials = tally.Failed + countDials(selectDials(all, true, tally.First.Add(1), tally.Last.Add(-1)))
 	}
 	return tally
 }
 
-// provesSuccess reports whether o shows that a dial worked. A router reports that it passed a dial on, whatever becomes
-// of it.
-func (o *observation) provesSuccess() bool { return o.ok && o.loggedBy != "egress-router" }
+func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*observation) {
+	for _, o := range all {
+		if o.ok == ok {
+			if part := o.between(from, to); part != nil {
+				selected = append(selected, part)
+			}
+		}
+	}
+	return selected
+}
 
-// between returns the observations of l in a period, and those within a timeout of it.
-func (l *processLog) between(from, to time.Time) []*observation {
-	compare := func(o *observation, t time.Time) int { return o.firstTime().Compare(t) }
-	first, _ := slices.BinarySearchFunc(l.observations, from.Add(-routerWait), compare)
-	count, _ := slices.BinarySearchFunc(l.observations[first:], to.Add(routerWait), compare)
-	return l.observations[first : first+count]
+// Successes returns the times, in order, at which dials of a service succeeded.
+func (n *Network) Successes(service string) []time.Time {
+	all := n.outcomes(service)
+	if _, known := n.successesOf[service]; !known {
+		n.successesOf[service] = timesOf(all, true, (*observation).firstTime)
+	}
+	return n.successesOf[service]
+}
+
+// timesOf returns the sorted times of the dials that succeeded, or of those that failed.
+func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) (times []time.Time) {
+	for _, o := range all {
+		if o.ok == ok {
+			times = o.appendTimes(times, timeOf(o))
+		}
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	return times
+}
+
+// AllSucceeded reports whether dials were made between two times, and none of them failed.
+func (n *Network) AllSucceeded(from, to time.Time) bool {
+	n.correlate()
+	from = from.Add(event.Nearby)
+	made := false
+	for _, l := range n.orderedLogs {
+		if len(selectDials(l.observations, false, from, to)) > 0 {
+			return false
+		}
+		made = made || len(selectDials(l.observations, true, from, to)) > 0
+	}
+	return made
 }
 
 // SustainedOutages returns the periods in which the dials of some service kept failing for minutes and none succeeded.
 // Each node may have seen too few of them to tell.
-func (n *Network) SustainedOutages() []Outage {
+func (n *Network) SustainedOutages() []health.Outage {
 	const minDials = 6
 	if !n.failed {
 		return nil
 	}
 	n.correlate()
-	var all []Outage
-	for _, observations := range n.byService {
-		var run []*observation
-		endRun := func() {
-			if len(run) >= minDials && countDials(run) >= minDials {
-				o := Outage{From: run[0].firstTime(), Last: run[len(run)-1].firstTime()}
-				if o.Last.Sub(o.From) > minIncidentDuration && !(&Dial{failing: run}).twoBriefBursts() {
-					all = append(all, o)
-				}
-			}
-			run = nil
+	var all []health.Outage
+	for _, service := range textutil.SortedKeys(n.byService) {
+		failures := health.FailuresAt(timesOf(n.outcomes(service), false, (*observation).firstTime))
+		track := health.Track{Gap: minIncidentDuration}
+		isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > minIncidentDuration }
+		if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
+			continue
 		}
-		superseded := supersededObservations(observations)
-		for _, o := range observations {
-			if superseded[o] || o.span > 0 || o.firstTime().IsZero() {
+		track.Successes = n.Successes(service)
+		for _, o := range track.Outages(failures) {
+			if !isLong(o) {
 				continue
 			}
-			paused := len(run) > 0 && o.firstTime().Sub(run[len(run)-1].firstTime()) > minIncidentDuration
-			if paused || o.provesSuccess() {
-				endRun()
-			}
-			if !o.ok {
-				run = append(run, o)
+			d := Dial{failing: selectDials(n.outcomes(service), false, o.From, o.Last)}
+			if countDials(d.failing) >= minDials && !d.twoBriefBursts() {
+				all = append(all, o)
 			}
 		}
-		endRun()
 	}
-	slices.SortFunc(all, func(a, b Outage) int { return cmp.Or(a.From.Compare(b.From), a.Last.Compare(b.Last)) })
+	slices.SortStableFunc(all, health.ByStart)
 	return all
 }
+
+// HostSuccesses returns the sorted times at which a hosting node, whose log ends at end, connected a dial to the
+// backend of a service. A host logs that a dial arrived, and nothing more unless it fails, so an arrival that no
+// failure follows is a success. logged is false if its log has no arrivals.
+func (n *Network) HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool) {
+	n.correlate()
+	var all []*observation
+	for _, l := range n.orderedLogs {
+		if !l.steps["host"] || n.nodeOf == nil || n.nodeOf(l.source, l.stream) != node {
+			continue
+		}
+		for _, o := range l.observations {
+			if o.loggedBy == "host" && o.loggedService == service && !o.time.IsZero() {
+				all = append(all, o)
+				logged = logged || o.ok
+			}
+		}
+	}
+	superseded := supersededObservations(all)
+	all = slices.DeleteFunc(all, func(o *observation) bool {
+		return superseded[o] || end.Sub(o.nodeTime()) < routerWait // it may still fail
+	})
+	return timesOf(all, true, (*observation).nodeTime), logged
+}
+
+// nodeTime returns the time of o on the clock of the findings, on which a log without dates is not placed.
+func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.nodeOffset) }

@@ -1,6 +1,7 @@
 package event
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -34,6 +35,55 @@ type Match struct {
 	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
 	Wording int32 `json:"-"`
 	Seq     int   // order of arrival within the analysis
+
+	// Repeats are the later occurrences whose text was dropped.
+	Repeats []Repeat `json:"-"`
+	// Like is set if the text of this line was dropped. Text is then that of Like, which is the line to quote.
+	Like *Match `json:"-"`
+}
+
+// A Repeat is a later occurrence of a match, or several within a minute.
+type Repeat struct {
+	After, Span time.Duration // from the match to the first of them, and from there to the last
+	Line, Count int32
+}
+
+// Quotable returns the line whose text m has.
+func (m *Match) Quotable() *Match { return cmp.Or(m.Like, m) }
+
+// CountWithin returns how many occurrences of m fall in a window that starts with the first. 0 means no limit.
+func (m *Match) CountWithin(window time.Duration) int {
+	count := m.Count
+	for i := len(m.Repeats) - 1; window > 0 && i >= 0 && m.Repeats[i].After > window; i-- {
+		count -= int(m.Repeats[i].Count)
+	}
+	return count
+}
+
+// Split returns m in parts, of which none spans one of some sorted times.
+func (m *Match) Split(times []time.Time) []*Match {
+	parts := []*Match{m}
+	last, left := m.At, m.Count // the end of the latest part so far, and the lines from its start on
+	later := 0                  // the lines of the remaining repeats
+	for _, r := range m.Repeats {
+		later += int(r.Count)
+	}
+	for _, r := range m.Repeats {
+		at := m.At.Add(r.After)
+		if i, _ := slices.BinarySearchFunc(times, last, time.Time.Compare); i < len(times) && times[i].Before(at) {
+			head, rest := *parts[len(parts)-1], *m
+			head.Last, head.LastAt = m.Time.Add(last.Sub(m.At)), last
+			head.Count, rest.Count = left-later, later
+			head.Repeats, rest.Repeats = nil, nil
+			rest.Time, rest.At = m.Time.Add(r.After), at
+			rest.Line, rest.Like = int(r.Line), m.Quotable()
+			parts = append(parts[:len(parts)-1], &head, &rest)
+			left = later
+		}
+		last = at.Add(r.Span)
+		later -= int(r.Count)
+	}
+	return parts
 }
 
 // Capture returns the captured value with the given name, or "" if there is none.

@@ -90,7 +90,9 @@ func (s *Session) restore() error {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
 	addYears(st.Sources, history.Streams, s.cfg.Analysis.Limits.Calendar)
-	s.reading.History.Restore(history)
+	if err := s.reading.History.Restore(history); err != nil {
+		return fmt.Errorf("%s is damaged: %w; remove it to start over", s.cfg.StateFile, err)
+	}
 	s.sources.restore(st.Sources)
 	return nil
 }

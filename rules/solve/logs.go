@@ -73,9 +73,6 @@ func (l *Logs) Peer(m *event.Match) string {
 	return cmp.Or(l.NodeName(m.Capture("address")), l.NodeName(m.Capture("peer")))
 }
 
-// maxUnfoldedSpan is the longest time that a match covers unless the size of the log forced more folding.
-const maxUnfoldedSpan = 5*time.Minute + 30*time.Second
-
 // Times returns the sorted times of the lines that match the signatures in ids, grouped by the SubjectKey of their
 // node and the captures named in same. An ID that starts with "effect:" stands for all signatures with that effect.
 func (l *Logs) Times(ids, same []string) map[string][]time.Time {
@@ -95,13 +92,8 @@ func (l *Logs) Times(ids, same []string) map[string][]time.Time {
 			if out[v] = append(out[v], m.At); !m.LastAt.Equal(m.At) {
 				out[v] = append(out[v], m.LastAt)
 			}
-			// In a very large log, one match stands for hours of lines about any subject. Assume an even spread.
-			if span := m.LastAt.Sub(m.At); span > maxUnfoldedSpan {
-				v = SubjectKey(&event.Match{Node: m.Node}, same)
-				step := max(time.Minute, span/time.Duration(max(1, m.Count)))
-				for at := m.At.Add(step); at.Before(m.LastAt); at = at.Add(step) {
-					out[v] = append(out[v], at)
-				}
+			for _, r := range m.Repeats {
+				out[v] = append(out[v], m.At.Add(r.After))
 			}
 		}
 	}

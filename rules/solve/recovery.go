@@ -59,15 +59,13 @@ func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*ev
 }
 
 // recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the
-// success signatures of a signature's operation.
+// success lines of a signature.
 func recoverySteps(s *rules.Set, id string) []rules.Step {
 	if dg := s.Diagnosis(id); dg != nil {
 		return dg.ResolvedBy
 	}
-	if sig := s.Signature(id); sig != nil {
-		if op := s.Operation(sig.Operation); op != nil && len(op.Success) > 0 {
-			return []rules.Step{{See: op.Success, At: "node"}}
-		}
+	if sig := s.Signature(id); sig != nil && len(s.Successes(sig)) > 0 {
+		return []rules.Step{{See: s.Successes(sig), At: "node"}}
 	}
 	return nil
 }

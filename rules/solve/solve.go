@@ -332,7 +332,7 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 	begin, until := 0, 0                        // bounds of the current run
 	for i, first := range ms {
 		for end < len(ms) && ms[end].At.Sub(first.At) <= st.In.Duration {
-			count += linesWithin(ms[end], st.In.Duration)
+			count += ms[end].CountWithin(st.In.Duration)
 			nodes[ms[end].Node]++
 			end++
 		}
@@ -345,7 +345,7 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 			}
 			until = end
 		}
-		count -= linesWithin(first, st.In.Duration)
+		count -= first.CountWithin(st.In.Duration)
 		if nodes[first.Node]--; nodes[first.Node] == 0 {
 			delete(nodes, first.Node)
 		}
@@ -354,15 +354,6 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 		out = append(out, ms[begin:until])
 	}
 	return out
-}
-
-// linesWithin returns how many of the lines that m stands for fall in one window. In a very large log, they may be
-// spread over hours.
-func linesWithin(m *event.Match, window time.Duration) int {
-	if span := m.LastAt.Sub(m.At); span > max(window, maxUnfoldedSpan) {
-		return max(1, int(float64(m.Count)*float64(window)/float64(span)))
-	}
-	return m.Count
 }
 
 // splitAtPauses splits the matches at long pauses. It returns nil unless they total at least st.Times lines from at

@@ -136,7 +136,11 @@ func TestCandidates_FoldedRunIsNotItsOwnRecurrence(t *testing.T) {
 func TestDenseRuns_LinesFoldedOverADayAreNotABurst(t *testing.T) {
 	st, start := &rules.Step{Times: 20, In: rules.Span{Duration: 10 * time.Minute}}, time.Unix(1e9, 0)
 	for span, want := range map[time.Duration]int{time.Minute: 1, 24 * time.Hour: 0} {
-		if got := len(denseRuns([]*event.Match{{At: start, LastAt: start.Add(span), Count: 100}}, st)); got != want {
+		m := &event.Match{At: start, LastAt: start.Add(span), Count: 100}
+		for i := range 99 {
+			m.Repeats = append(m.Repeats, event.Repeat{After: span * time.Duration(i+1) / 99, Count: 1})
+		}
+		if got := len(denseRuns([]*event.Match{m}, st)); got != want {
 			t.Errorf("100 lines in %v: %d runs, want %d", span, got, want)
 		}
 	}

@@ -65,7 +65,8 @@ func Reason(r *diagnosis.Result) diagnosis.Reason {
 		return diagnosis.OnlyEvents
 	case r.HasLimitation(diagnosis.WarningsOnly):
 		return diagnosis.OnlyWarnings
-	case r.HasLimitation(diagnosis.NotCollected), r.HasLimitation(diagnosis.LinesMixed):
+	case r.HasLimitation(diagnosis.NotCollected), r.HasLimitation(diagnosis.LinesMixed),
+		r.HasLimitation(diagnosis.Unobserved):
 		return diagnosis.Incomplete
 	case r.CountUnexplained() > 0:
 		return diagnosis.UnknownErrors

@@ -120,8 +120,9 @@ func lineKinds(s *finding.Scope, lines []*event.Match, compare bool) []lineKind 
 
 func newEvidence(s *finding.Scope, m *event.Match) diagnosis.Evidence {
 	e := diagnosis.Evidence{
-		Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last}, Untimed: m.Untimed,
+		Source: m.Source, Line: m.Quotable().Line,
+		Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last}, Untimed: m.Untimed,
 	}
 	text := s.Read(m)[0]
 	e.Phrase, e.Message = text.Phrase, text.Message

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 	"zlog/rules"
 )
 
@@ -84,24 +85,24 @@ func (l *lifecycle) idleBetween(from, to time.Time) time.Duration {
 
 // splitAtIdle returns the parts of an episode in which the program ran. The time in which a client logged nothing does
 // not count toward a problem, so it must not count toward an interruption either.
-func (l *lifecycle) splitAtIdle(e episode) []episode {
-	var parts []episode
-	i, _ := slices.BinarySearchFunc(l.idle, e.from, func(v interval, t time.Time) int { return v.from.Compare(t) })
+func (l *lifecycle) splitAtIdle(e health.Outage) []health.Outage {
+	var parts []health.Outage
+	i, _ := slices.BinarySearchFunc(l.idle, e.From, func(v interval, t time.Time) int { return v.from.Compare(t) })
 	for _, v := range l.idle[i:] {
-		if !v.from.Before(event.Later(e.last, e.until)) {
+		if !v.from.Before(event.Later(e.Last, e.Until)) {
 			break
 		}
-		part := episode{from: e.from, last: e.from, end: bySilence}
-		for len(e.lines) > 0 && e.lines[0].At.Before(v.to) {
-			if m := e.lines[0]; !m.LastAt.After(v.from) {
-				part.last = event.Later(part.last, m.LastAt)
+		part := health.Outage{From: e.From, Last: e.From, End: health.Silence}
+		for len(e.Lines) > 0 && e.Lines[0].At.Before(v.to) {
+			if m := e.Lines[0]; !m.LastAt.After(v.from) {
+				part.Last = event.Later(part.Last, m.LastAt)
 			}
-			part.lines, e.lines = append(part.lines, e.lines[0]), e.lines[1:]
+			part.Lines, e.Lines = append(part.Lines, e.Lines[0]), e.Lines[1:]
 		}
-		if parts = append(parts, part); len(e.lines) == 0 {
+		if parts = append(parts, part); len(e.Lines) == 0 {
 			return parts
 		}
-		e.from = e.lines[0].At
+		e.From = e.Lines[0].At
 	}
 	return append(parts, e)
 }
@@ -150,12 +151,12 @@ func (j *judge) isTolerable(from, to time.Time) bool {
 		return true
 	}
 	dials := j.Dials.Tally("", from, to)
-	return dials.Failed < minFailedDials || dials.Last.Sub(dials.First.Time) <= retryGap
+	return dials.Failed < minFailedDials || dials.Last.Sub(dials.First.Time) <= health.RetryGap
 }
 
 // explains reports whether e lies entirely within an expected event.
-func (w *expectedEventWindows) explains(e *episode) bool {
-	contains := func(v interval) bool { return !e.from.Before(v.from) && !event.Later(e.last, e.until).After(v.to) }
+func (w *expectedEventWindows) explains(e *health.Outage) bool {
+	contains := func(v interval) bool { return !e.From.Before(v.from) && !event.Later(e.Last, e.Until).After(v.to) }
 	if slices.ContainsFunc(w.events, contains) {
 		return true
 	}
@@ -163,7 +164,7 @@ func (w *expectedEventWindows) explains(e *episode) bool {
 		return false
 	}
 	peer := ""
-	for _, m := range event.Sample(e.lines) {
+	for _, m := range event.Sample(e.Lines) {
 		peer = cmp.Or(peer, w.sv.Peer(m))
 	}
 	return peer != "" && slices.ContainsFunc(w.restarts[peer], contains)

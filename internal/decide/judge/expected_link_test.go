@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/health"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -18,7 +19,7 @@ func TestExpectedEvents_DownLinkDoesNotExcuseItsCause(t *testing.T) {
 		c.Transient = true
 		c.Occurrences = []diagnosis.Occurrence{{From: diagnosis.Time{Time: from}, Last: until, Until: until}}
 		j := &judge{Scope: &finding.Scope{Logs: solve.NewLogs(&rules.Set{}, solve.Input{})}}
-		retries := &episode{from: from.Add(time.Minute), last: from.Add(19 * time.Minute)}
+		retries := &health.Outage{From: from.Add(time.Minute), Last: from.Add(19 * time.Minute)}
 		if got := newExpectedEventWindows(j, []*finding.Candidate{c}).explains(retries); got != want {
 			t.Errorf("a transient event at the %s layer explains the retries: %v", layer, got)
 		}

@@ -7,15 +7,16 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/health"
 )
 
 func TestInterruptions_IdleTimeDoesNotCount(t *testing.T) {
 	at := func(second int) time.Time {
 		return time.Date(2026, 6, 12, 21, 0, second, 0, time.UTC)
 	}
-	e := episode{from: at(0), last: at(12090), until: at(12090), end: bySilence}
+	e := health.Outage{From: at(0), Last: at(12090), Until: at(12090), End: health.Silence}
 	for _, second := range []int{0, 30, 12000, 12090} {
-		e.lines = append(e.lines, &event.Match{Signature: "timeout", At: at(second), LastAt: at(second)})
+		e.Lines = append(e.Lines, &event.Match{Signature: "timeout", At: at(second), LastAt: at(second)})
 	}
 	l := &lifecycle{idle: []interval{{at(30), at(12000)}}}
 	if got := BriefFailures(l.splitAtIdle(e)).Summarize(nil); got.Count != 2 || got.Longest() != 90*time.Second {
@@ -27,8 +28,8 @@ func TestInterruptions_LeaveOutPartsOfIncidents(t *testing.T) {
 	at := func(minute int) diagnosis.Time {
 		return diagnosis.Time{Time: time.Date(2026, 6, 12, 21, minute, 0, 0, time.UTC)}
 	}
-	burst := func(node string, from, last int) episode {
-		return episode{from: at(from).Time, last: at(last).Time, end: bySilence, lines: []*event.Match{{Node: node}}}
+	burst := func(node string, from, last int) health.Outage {
+		return health.Outage{From: at(from).Time, Last: at(last).Time, End: health.Silence, Lines: []*event.Match{{Node: node}}}
 	}
 	c := &finding.Candidate{Incident: &finding.Incident{}, Diagnosis: diagnosis.Diagnosis{Nodes: []string{"host"},
 		Occurrences: []diagnosis.Occurrence{{From: at(10), Last: at(30), Until: at(30), Status: diagnosis.Resolved}}}}
@@ -40,8 +41,8 @@ func TestInterruptions_LeaveOutPartsOfIncidents(t *testing.T) {
 
 func TestInterruptions_SuccessiveMessagesOfANodeAreOneBurst(t *testing.T) {
 	at := func(second int) time.Time { return time.Date(2026, 6, 12, 21, 0, second, 0, time.UTC) }
-	failed := func(node string, from, to int) episode {
-		return episode{from: at(from), last: at(to), end: bySilence, lines: []*event.Match{{Node: node}}}
+	failed := func(node string, from, to int) health.Outage {
+		return health.Outage{From: at(from), Last: at(to), End: health.Silence, Lines: []*event.Match{{Node: node}}}
 	}
 	got := BriefFailures{failed("a", 0, 20), failed("a", 25, 90), failed("b", 100, 110)}.Summarize(nil)
 	if got.Count != 2 || got.Longest() != 90*time.Second {

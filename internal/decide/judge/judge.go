@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"zlog/internal/decide/finding"
-	"zlog/internal/dial"
 	"zlog/internal/event"
+	"zlog/internal/health"
 	"zlog/internal/textutil"
 )
 
@@ -18,20 +18,19 @@ import (
 type judge struct {
 	*finding.Scope
 	expected *expectedEventWindows
-	brief    []episode // failures that recovered, and are not part of any finding
+	brief    []health.Outage // failures that recovered, and are not part of any finding
 
 	lifecycles map[string]*lifecycle         // cache for lifecycle
 	restarts   []time.Time                   // cache for restartTimes
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
 
-	outages   map[string]map[string][]dial.Outage // cache for hostOutages
-	sustained []dial.Outage
+	sustained []health.Outage
 }
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
 // failures that ended.
 func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, BriefFailures) {
-	j := &judge{Scope: s, outages: map[string]map[string][]dial.Outage{}}
+	j := &judge{Scope: s}
 	if s.Dials != nil {
 		j.sustained = s.Dials.SustainedOutages()
 	}
@@ -53,7 +52,7 @@ func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, Brie
 	for _, c := range out {
 		j.resolveByLaterRun(c)
 	}
-	j.brief = slices.DeleteFunc(j.brief, func(e episode) bool { return event.Later(e.last, e.until).Before(s.Since) })
+	j.brief = slices.DeleteFunc(j.brief, func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
 	return out, j.brief
 }
 

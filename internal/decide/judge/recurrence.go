@@ -3,12 +3,11 @@ package judge
 import (
 	"math"
 	"slices"
-	"sort"
 	"time"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/dial"
 	"zlog/internal/event"
+	"zlog/internal/health"
 )
 
 // Thresholds at which brief episodes add up to a problem.
@@ -35,14 +34,14 @@ const (
 
 // isFrequent reports whether a series has too many episodes in a short time. total is the number of the subject's
 // episodes in the whole log; those outside the series set the background rate.
-func (j *retryJudge) isFrequent(series []episode, total int) bool {
-	span := series[len(series)-1].last.Sub(series[0].from)
+func (j *retryJudge) isFrequent(series []health.Outage, total int) bool {
+	span := series[len(series)-1].Last.Sub(series[0].From)
 	if span <= j.limit {
 		return false
 	}
 	others := float64(total - len(series))
 	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
-	exceeds := func(episodes []episode, limit int, window time.Duration) bool {
+	exceeds := func(episodes []health.Outage, limit int, window time.Duration) bool {
 		n := maxEpisodesPerWindow(episodes, window)
 		// Any of the other episodes could have been the first of such a cluster by chance.
 		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
@@ -57,15 +56,15 @@ func (j *retryJudge) isFrequent(series []episode, total int) bool {
 }
 
 // withoutSuccess returns the episodes that no success line ended.
-func withoutSuccess(episodes []episode) []episode {
-	return slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
+func withoutSuccess(episodes []health.Outage) []health.Outage {
+	return slices.DeleteFunc(slices.Clone(episodes), func(e health.Outage) bool { return e.End == health.Success })
 }
 
 // maxEpisodesPerWindow returns the largest number of episodes that start within one window.
-func maxEpisodesPerWindow(episodes []episode, window time.Duration) int {
+func maxEpisodesPerWindow(episodes []health.Outage, window time.Duration) int {
 	largest, first := 0, 0
 	for i, e := range episodes {
-		for e.from.Sub(episodes[first].from) > window {
+		for e.From.Sub(episodes[first].From) > window {
 			first++
 		}
 		largest = max(largest, i-first+1)
@@ -83,62 +82,32 @@ func poissonTail(mean float64, n int) float64 {
 	return 1 - below
 }
 
-// A recoveryFunc returns the first success after a failure, or the zero time if there is none. ok is false if the log
-// would not show a success.
-type recoveryFunc func(failure time.Time) (success time.Time, ok bool)
-
-// recoveries returns the recoveryFunc for the failures of one subject, given its success lines.
-func (j *retryJudge) recoveries(ms []*event.Match, successes []time.Time) recoveryFunc {
+// requestSuccesses returns when the requests of one subject succeeded, given its success lines. logged is false if the
+// log would not show that.
+func (j *retryJudge) requestSuccesses(ms []*event.Match, lines []time.Time) (times []time.Time, logged bool) {
 	if j.provable && len(j.sv.Times(j.success, nil)[j.node]) > 0 {
-		return func(failure time.Time) (time.Time, bool) {
-			success, _ := firstBetween(successes, failure, time.Time{})
-			return success, true
-		}
+		return lines, true
 	}
-	var outages []dial.Outage
 	service := ms[0].Capture("service")
-	if j.atHost && !slices.ContainsFunc(ms, func(m *event.Match) bool { return m.Capture("service") != service }) {
-		outages = j.sv.hostOutages(j.node)[service]
+	isOther := func(m *event.Match) bool { return m.Capture("service") != service }
+	if !j.atHost || j.sv.Dials == nil || slices.ContainsFunc(ms, isOther) {
+		return nil, false
 	}
-	return func(failure time.Time) (time.Time, bool) {
-		i := sort.Search(len(outages), func(i int) bool { return !outages[i].Last.Before(failure) })
-		if i == len(outages) || outages[i].From.After(failure) {
-			return time.Time{}, false
-		}
-		return outages[i].Recovered, true
-	}
-}
-
-// hostOutages returns the periods in which every dial that reached a node failed there, by service.
-func (j *judge) hostOutages(node string) map[string][]dial.Outage {
-	if _, known := j.outages[node]; !known && j.Dials != nil {
-		_, end := j.Span(node)
-		j.outages[node] = j.Dials.HostOutages(node, end)
-	}
-	return j.outages[node]
+	return j.sv.Dials.HostSuccesses(j.node, service, j.end)
 }
 
 // findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
 // the log would show one. It returns those problems and the remaining episodes.
-func (j *retryJudge) findPersistent(episodes []episode, recovery recoveryFunc) (problems []problem, rest []episode) {
-	for len(episodes) > 0 {
-		success, ok := recovery(episodes[0].last)
-		if !ok {
-			rest, episodes = append(rest, episodes[0]), episodes[1:]
-			continue
-		}
-		n, recovered := len(episodes), !success.IsZero()
-		if recovered {
-			n, _ = slices.BinarySearchFunc(episodes, episode{from: success}, byStart)
-			n = max(n, 1)
-		}
-		if all := mergeEpisodes(episodes[:n]); n >= minPersistentEpisodes && all.last.Sub(all.from) > j.limit {
-			p := problem{episode: all, pattern: diagnosis.Persistent, count: n}
-			if recovered && !success.Before(p.last) {
-				p.until, p.end = success, bySuccess
-				if j.atHost && success.Sub(p.last) > event.Settled {
-					p.until, p.nextSuccess = p.last, success
-				}
+func (j *retryJudge) findPersistent(
+	episodes []health.Outage, successes []time.Time,
+) (problems []problem, rest []health.Outage) {
+	track := health.Track{Successes: successes}
+	for _, o := range track.Outages(episodes) {
+		n, _ := slices.BinarySearchFunc(episodes, health.Outage{From: o.Last.Add(1)}, health.ByStart)
+		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > j.limit {
+			p := problem{Outage: o, pattern: diagnosis.Persistent, count: n}
+			if j.atHost && o.Until.Sub(o.Last) > event.Settled {
+				p.Until, p.nextSuccess = o.Last, o.Until
 			}
 			problems = append(problems, p)
 		} else {
@@ -151,17 +120,17 @@ func (j *retryJudge) findPersistent(episodes []episode, recovery recoveryFunc) (
 
 // findWidespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the
 // rest of the log. It returns those and the remaining episodes.
-func (j *retryJudge) findWidespread(episodes []episode) (problems []problem, brief []episode) {
-	for _, run := range splitAtGaps(episodes, retryGap) {
-		all := mergeEpisodes(run)
-		span := all.last.Sub(all.from)
+func (j *retryJudge) findWidespread(episodes []health.Outage) (problems []problem, brief []health.Outage) {
+	for _, run := range health.SplitAtGaps(episodes, health.RetryGap) {
+		all := health.Merge(run)
+		span := all.Last.Sub(all.From)
 		rest := j.end.Sub(j.begin) - span
 		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.exceedsBackgroundNoise(&all) ||
 			float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours() {
 			brief = append(brief, run...)
 			continue
 		}
-		p := problem{episode: all, pattern: diagnosis.Widespread, count: len(run)}
+		p := problem{Outage: all, pattern: diagnosis.Widespread, count: len(run)}
 		j.setFinalStatus(&p)
 		problems = append(problems, p)
 	}
@@ -170,18 +139,18 @@ func (j *retryJudge) findWidespread(episodes []episode) (problems []problem, bri
 
 // findLongTerm finds a problem among the brief episodes of one subject that shows only over hours or days. It returns
 // that problem, if any, and the remaining episodes.
-func (j *retryJudge) findLongTerm(episodes []episode) ([]problem, []episode) {
+func (j *retryJudge) findLongTerm(episodes []health.Outage) ([]problem, []health.Outage) {
 	if chain, period := j.findPeriodic(episodes); chain != nil {
-		rest := slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool {
-			_, found := slices.BinarySearchFunc(chain, e, byStart)
+		rest := slices.DeleteFunc(slices.Clone(episodes), func(e health.Outage) bool {
+			_, found := slices.BinarySearchFunc(chain, e, health.ByStart)
 			return found
 		})
 		return []problem{
-			{episode: mergeEpisodes(chain), pattern: diagnosis.Periodic, count: len(chain), period: period},
+			{Outage: health.Merge(chain), pattern: diagnosis.Periodic, count: len(chain), period: period},
 		}, rest
 	}
 	if i := j.findRateIncrease(episodes); i >= 0 {
-		rise := problem{episode: mergeEpisodes(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
+		rise := problem{Outage: health.Merge(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
 		return []problem{rise}, episodes[:i]
 	}
 	return nil, episodes
@@ -191,14 +160,14 @@ func (j *retryJudge) findLongTerm(episodes []episode) ([]problem, []episode) {
 //
 // Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that it
 // has always been there and hits a varying number of requests.
-func (j *retryJudge) findPeriodic(episodes []episode) ([]episode, time.Duration) {
+func (j *retryJudge) findPeriodic(episodes []health.Outage) ([]health.Outage, time.Duration) {
 	episodes = withoutSuccess(episodes)
 	if !j.onDemand || len(episodes) < minPeriodicRuns {
 		return nil, 0
 	}
 	var intervals []time.Duration
 	for i := 1; i < len(episodes); i++ {
-		intervals = append(intervals, episodes[i].from.Sub(episodes[i-1].from))
+		intervals = append(intervals, episodes[i].From.Sub(episodes[i-1].From))
 	}
 	slices.Sort(intervals)
 	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
@@ -206,8 +175,8 @@ func (j *retryJudge) findPeriodic(episodes []episode) ([]episode, time.Duration)
 		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
 			continue
 		}
-		isNew := chain[0].from.Sub(j.begin) > 2*period
-		identical := !slices.ContainsFunc(chain, func(e episode) bool { return len(e.lines) != len(chain[0].lines) })
+		isNew := chain[0].From.Sub(j.begin) > 2*period
+		identical := !slices.ContainsFunc(chain, func(e health.Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
 		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
 		if isNew || identical && j.noise == nil {
 			return chain, period
@@ -218,7 +187,7 @@ func (j *retryJudge) findPeriodic(episodes []episode) ([]episode, time.Duration)
 
 // longestPeriodicRun returns the longest sequence of episodes that start one period apart, and the number of all
 // episodes from its first to its last.
-func longestPeriodicRun(episodes []episode, period time.Duration) (chain []episode, among int) {
+func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain []health.Outage, among int) {
 	if period < event.Settled {
 		return nil, 0
 	}
@@ -227,9 +196,9 @@ func longestPeriodicRun(episodes []episode, period time.Duration) (chain []episo
 	best := 0
 	for i, e := range episodes {
 		length[i], previous[i] = 1, -1
-		want := e.from.Add(-period)
-		k, _ := slices.BinarySearchFunc(episodes, episode{from: want.Add(-tolerance)}, byStart)
-		if k < i && episodes[k].from.Sub(want) <= tolerance {
+		want := e.From.Add(-period)
+		k, _ := slices.BinarySearchFunc(episodes, health.Outage{From: want.Add(-tolerance)}, health.ByStart)
+		if k < i && episodes[k].From.Sub(want) <= tolerance {
 			length[i], previous[i] = length[k]+1, k
 		}
 		if length[i] >= length[best] {
@@ -244,15 +213,15 @@ func longestPeriodicRun(episodes []episode, period time.Duration) (chain []episo
 }
 
 // findRateIncrease returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
-func (j *retryJudge) findRateIncrease(episodes []episode) int {
+func (j *retryJudge) findRateIncrease(episodes []health.Outage) int {
 	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
 	if j.onDemand { // each episode is a failed request, and there may be few requests
 		minEpisodes, minPerDay = minEpisodes*3/5, minPerDay/2
 	}
 	best, bestScore := -1, 0.0
 	for i := 0; i+minEpisodes <= len(episodes); i++ {
-		before := episodes[i].from.Sub(j.begin)
-		after := episodes[len(episodes)-1].last.Sub(episodes[i].from)
+		before := episodes[i].From.Sub(j.begin)
+		after := episodes[len(episodes)-1].Last.Sub(episodes[i].From)
 		if before <= 0 || after <= time.Hour || j.onDemand && before < demandBaseline {
 			continue
 		}

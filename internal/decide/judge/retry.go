@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/dial"
 	"zlog/internal/event"
+	"zlog/internal/health"
 	"zlog/internal/textutil"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -31,7 +31,7 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
-	outages  []dial.Outage            // those of the whole network in which it keeps failing dials
+	outages  []health.Outage          // those of the whole network in which it keeps failing dials
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
@@ -102,7 +102,7 @@ func (p *retryPolicy) harmlessUntimed(sv *judge, m *event.Match, n int) bool {
 
 // A problem is a run of episodes that deserves an alarm.
 type problem struct {
-	episode
+	health.Outage
 	pattern diagnosis.Pattern
 	count   int           // number of episodes
 	period  time.Duration // of a periodic problem
@@ -119,7 +119,7 @@ type retryJudge struct {
 	sv         *judge
 	node       string
 	begin, end time.Time // of the node's log
-	expected   func(*episode) bool
+	expected   func(*health.Outage) bool
 	excess     map[*event.Match]bool // lines above the noise rate, or in too short a log to tell
 	proven     map[*event.Match]bool // lines above the noise rate
 	familiar   bool                  // the failure has recovered several times before
@@ -128,7 +128,7 @@ type retryJudge struct {
 
 // judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the problems
 // of each subject and the brief episodes that recovered. It omits the episodes for which expected returns true.
-func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*episode) bool) ([][]problem, []episode) {
+func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*health.Outage) bool) ([][]problem, []health.Outage) {
 	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
 	j.begin, j.end = sv.Span(j.node)
 	// A log reduced to warnings and errors has no success lines, so silence has to do.
@@ -136,11 +136,11 @@ func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*episode)
 	if p.once && sv.WarningsOnly {
 		p.once, j.minSilence = false, event.Settled
 	}
-	j.familiar = len(splitAtGaps(episodePerMatch(ms), seriesGap)) > familiarAfter
+	j.familiar = len(health.SplitAtGaps(health.Failures(ms), seriesGap)) > familiarAfter
 	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
 
 	var problems [][]problem
-	var brief []episode
+	var brief []health.Outage
 	bySubject := groupBy(ms, p.subject)
 	for _, subject := range textutil.SortedKeys(bySubject) {
 		found, rest := j.judgeSubject(subject, bySubject[subject])
@@ -148,7 +148,7 @@ func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*episode)
 			problems = append(problems, found)
 		}
 	}
-	slices.SortStableFunc(brief, byStart)
+	slices.SortStableFunc(brief, health.ByStart)
 	if len(bySubject) > 1 && !p.once {
 		var found []problem
 		if found, brief = j.findWidespread(brief); len(found) > 0 {
@@ -159,31 +159,39 @@ func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*episode)
 }
 
 // judgeSubject returns the problems of one subject, in order, and its remaining episodes.
-func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []episode) {
-	tl := episodeBoundaries{successes: j.sv.successTimes(j.success, j.subject, ms[0]), end: j.end, limit: j.limit}
+func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []health.Outage) {
+	tl := health.Track{Successes: j.sv.successTimes(j.success, j.subject, ms[0]), End: j.end, Limit: j.limit}
 	if j.once {
-		tl.restarts = j.sv.lifecycle(j.node).starts
+		tl.Restarts = j.sv.lifecycle(j.node).starts
 	} else {
-		tl.gap = retryGap
+		tl.Gap = health.RetryGap
 	}
 	if !j.onDemand {
-		tl.asleep = j.sv.lifecycle(j.node).idleBetween
+		tl.Asleep = j.sv.lifecycle(j.node).idleBetween
 	}
-	episodes := slices.DeleteFunc(tl.groupIntoEpisodes(episodePerMatch(ms)),
-		func(e episode) bool { return j.expected(&e) })
+	var parts []*event.Match
+	for _, m := range ms {
+		parts = append(parts, m.Split(tl.Successes)...)
+	}
+	episodes := slices.DeleteFunc(tl.Outages(health.Failures(parts)),
+		func(e health.Outage) bool { return j.expected(&e) })
 	total := len(episodes)
-	problems, episodes = j.findPersistent(episodes, j.recoveries(ms, tl.successes))
+	if total >= minPersistentEpisodes {
+		if successes, logged := j.requestSuccesses(ms, tl.Successes); logged {
+			problems, episodes = j.findPersistent(episodes, successes)
+		}
+	}
 	gap := seriesGap
 	if j.onDemand {
 		gap = demandPatience
 	}
-	for _, series := range splitAtGaps(episodes, gap) {
+	for _, series := range health.SplitAtGaps(episodes, gap) {
 		found, rest := j.judgeSeries(series, total)
 		problems, brief = append(problems, found...), append(brief, rest...)
 	}
 	slow, brief := j.findLongTerm(brief)
 	problems = append(problems, slow...)
-	slices.SortStableFunc(problems, func(a, b problem) int { return byStart(a.episode, b.episode) })
+	slices.SortStableFunc(problems, func(a, b problem) int { return health.ByStart(a.Outage, b.Outage) })
 	for i := range problems {
 		problems[i].subject = subject
 		j.setFinalStatus(&problems[i])
@@ -192,19 +200,19 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 }
 
 // judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
-func (j *retryJudge) judgeSeries(series []episode, total int) (problems []problem, brief []episode) {
-	if all := mergeEpisodes(series); j.exceedsBackgroundNoise(&all) && j.isFrequent(series, total) {
-		return []problem{{episode: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
+func (j *retryJudge) judgeSeries(series []health.Outage, total int) (problems []problem, brief []health.Outage) {
+	if all := health.Merge(series); j.exceedsBackgroundNoise(&all) && j.isFrequent(series, total) {
+		return []problem{{Outage: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
 	}
 	// Without a success line between them, the neighbors of an alarming episode are part of the same outage.
 	for len(series) > 0 {
 		n := 1
-		for n < len(series) && series[n-1].end == bySilence {
+		for n < len(series) && series[n-1].End == health.Silence {
 			n++
 		}
 		if slices.ContainsFunc(series[:n], j.alarming) {
 			problems = append(problems, problem{
-				episode: mergeEpisodes(
+				Outage: health.Merge(
 					series[:n],
 				),
 				count:       n,
@@ -219,35 +227,35 @@ func (j *retryJudge) judgeSeries(series []episode, total int) (problems []proble
 }
 
 // alarming reports whether e is a problem on its own, because it is too long or has not ended.
-func (j *retryJudge) alarming(e episode) bool {
+func (j *retryJudge) alarming(e health.Outage) bool {
 	if !j.exceedsBackgroundNoise(&e) {
 		return false
 	}
 	if j.rateOnly || j.isLasting(&e) {
 		return true
 	}
-	if e.end != stillOpen || j.familiar {
+	if e.End != health.Open || j.familiar {
 		return false
 	}
-	return j.once || j.end.Sub(e.last) < min(event.Settled, max(j.minSilence, 3*e.last.Sub(e.from)))
+	return j.once || j.end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
 }
 
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.
-func (j *retryJudge) isConfirmedProblem(e episode) bool {
-	proven := j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.proven[m] })
+func (j *retryJudge) isConfirmedProblem(e health.Outage) bool {
+	proven := j.noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return j.proven[m] })
 	return proven && (j.rateOnly || j.isLasting(&e))
 }
 
 // isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
-func (j *retryJudge) isLasting(e *episode) bool {
-	return j.runningTime(e) > j.limit || slices.ContainsFunc(j.outages, func(o dial.Outage) bool {
-		return !e.last.Before(o.From) && !e.from.After(o.Last)
+func (j *retryJudge) isLasting(e *health.Outage) bool {
+	return j.runningTime(e) > j.limit || slices.ContainsFunc(j.outages, func(o health.Outage) bool {
+		return !e.Last.Before(o.From) && !e.From.After(o.Last)
 	})
 }
 
 // sustainedOutagesOf returns the sustained outages in which dials keep failing with sig, on any nodes. A single failure
 // may only coincide with the outage of another service.
-func (j *judge) sustainedOutagesOf(sig *rules.Signature) []dial.Outage {
+func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig) != rules.DialLayer {
 		return nil
 	}
@@ -256,28 +264,28 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []dial.Outage {
 		i, _ := slices.BinarySearchFunc(lines, t, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
 		return i
 	}
-	return slices.DeleteFunc(slices.Clone(j.sustained), func(o dial.Outage) bool {
+	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
 		during := lines[index(o.From.Add(-event.Simultaneous)):index(o.Last.Add(event.Simultaneous))]
-		return !slices.ContainsFunc(splitAtGaps(episodePerMatch(during), defaultLimit),
-			func(s []episode) bool { return s[len(s)-1].last.Sub(s[0].from) > retryGap })
+		return !slices.ContainsFunc(health.SplitAtGaps(health.Failures(during), defaultLimit),
+			func(s []health.Outage) bool { return s[len(s)-1].Last.Sub(s[0].From) > health.RetryGap })
 	})
 }
 
 // exceedsBackgroundNoise reports whether e exceeds the signature's background noise.
-func (j *retryJudge) exceedsBackgroundNoise(e *episode) bool {
-	return j.noise == nil || slices.ContainsFunc(e.lines, func(m *event.Match) bool { return j.excess[m] })
+func (j *retryJudge) exceedsBackgroundNoise(e *health.Outage) bool {
+	return j.noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return j.excess[m] })
 }
 
 // runningTime returns how long e lasted while the program was running.
-func (j *retryJudge) runningTime(e *episode) time.Duration {
-	to := e.last
+func (j *retryJudge) runningTime(e *health.Outage) time.Duration {
+	to := e.Last
 	if j.once {
-		to = cmp.Or(e.until, j.end)
+		to = cmp.Or(e.Until, j.end)
 	}
-	if j.once && j.granted && e.end == bySuccess { // a host that nobody can dial logs nothing either
-		return to.Sub(e.from)
+	if j.once && j.granted && e.End == health.Success { // a host that nobody can dial logs nothing either
+		return to.Sub(e.From)
 	}
-	return to.Sub(e.from) - j.sv.lifecycle(j.node).idleBetween(e.from, to)
+	return to.Sub(e.From) - j.sv.lifecycle(j.node).idleBetween(e.From, to)
 }
 
 // setFinalStatus decides whether p is over when the log ends. A problem that consists of several episodes remains open
@@ -285,24 +293,24 @@ func (j *retryJudge) runningTime(e *episode) time.Duration {
 func (j *retryJudge) setFinalStatus(p *problem) {
 	p.status = diagnosis.Ongoing
 	// The outcome is unknown if the log never records a success.
-	if j.once && j.end.Sub(p.last) > p.requiredSilence(event.Unrelated) &&
+	if j.once && j.end.Sub(p.Last) > p.RequiredSilence(event.Unrelated) &&
 		len(j.sv.Times(j.success, nil)[j.node]) == 0 {
 		p.status = diagnosis.UnknownStatus
 	}
-	if p.pattern == "" && (p.end != stillOpen || j.once) || p.pattern == diagnosis.Persistent && p.end == bySuccess {
+	if p.pattern == "" && (p.End != health.Open || j.once) || p.pattern == diagnosis.Persistent && p.End == health.Success {
 		return
 	}
 	floor := event.Settled
-	if j.onDemand && p.end != bySuccess {
+	if j.onDemand && p.End != health.Success {
 		floor = demandPatience
 	}
 	switch {
-	case j.end.Sub(p.last) <= p.requiredSilence(floor):
-		p.end = stillOpen
+	case j.end.Sub(p.Last) <= p.RequiredSilence(floor):
+		p.End = health.Open
 	case p.pattern == diagnosis.Persistent:
-		p.end, p.status = stillOpen, diagnosis.UnknownStatus
-	case p.end == stillOpen && !j.once:
-		p.until, p.end = p.last, bySilence
+		p.End, p.status = health.Open, diagnosis.UnknownStatus
+	case p.End == health.Open && !j.once:
+		p.Until, p.End = p.Last, health.Silence
 	}
 }
 
@@ -319,9 +327,9 @@ func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.M
 		tooShort := !assumeRare && (j.end.Sub(j.begin) < window || quiet < window/10)
 		first, marked, count := 0, 0, 0
 		for i, m := range group {
-			count += averageLinesPerWindow(m, window)
+			count += m.CountWithin(window)
 			for ; window > 0 && first < i && m.LastAt.Sub(group[first].At) > window; first++ {
-				count -= averageLinesPerWindow(group[first], window)
+				count -= group[first].CountWithin(window)
 			}
 			if count > j.noise.Times || tooShort {
 				for marked = max(marked, first); marked <= i; marked++ {
@@ -331,14 +339,6 @@ func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.M
 		}
 	}
 	return out
-}
-
-// averageLinesPerWindow returns how many of the lines folded into m fall into one window, on average.
-func averageLinesPerWindow(m *event.Match, window time.Duration) int {
-	if span := m.LastAt.Sub(m.At); window > 0 && span > window {
-		return max(1, int(float64(m.Count)*float64(window)/float64(span)))
-	}
-	return m.Count
 }
 
 // groupBy groups matches by the values of some captures.

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/health"
 	"zlog/internal/textutil"
 	"zlog/rules/solve"
 )
@@ -92,26 +93,26 @@ func solutions(c *finding.Candidate) []*solve.Solution {
 func ruleOccurrences(c *finding.Candidate) [][]diagnosis.Occurrence {
 	var out [][]diagnosis.Occurrence
 	for _, p := range c.Subjects {
-		failures := make([]episode, 0, len(p.Solutions))
+		failures := make([]health.Outage, 0, len(p.Solutions))
 		var previous []*event.Match
 		for _, a := range p.Solutions {
-			var e episode
-			if e.from, e.last = a.Span(); c.Rule.Retried != nil {
-				e.lines, previous = withoutPrefix(a.Required, previous), a.Required
+			var e health.Outage
+			if e.From, e.Last = a.Span(); c.Rule.Retried != nil {
+				e.Lines, previous = withoutPrefix(a.Required, previous), a.Required
 			}
-			if !e.from.IsZero() {
+			if !e.From.IsZero() {
 				failures = append(failures, e)
 			}
 		}
-		slices.SortStableFunc(failures, byStart)
+		slices.SortStableFunc(failures, health.ByStart)
 		successes := make([]time.Time, len(p.Recoveries))
 		for i, m := range p.Recoveries {
 			successes[i] = m.At
 		}
 		if c.Rule.Retried != nil && !c.Rule.Retried.Once {
-			out = append(out, recurringOccurrences(failures, successes, p.End))
+			out = append(out, health.RecurringOccurrences(failures, successes, p.End))
 		} else {
-			out = append(out, persistentOccurrences(failures, successes, p.Observable, p.End))
+			out = append(out, health.PersistentOccurrences(failures, successes, p.Observable, p.End))
 		}
 	}
 	return out

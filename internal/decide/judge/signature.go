@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 	"zlog/internal/textutil"
 	"zlog/rules"
 )
@@ -94,10 +95,10 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 	if !p.confirmed {
 		c.ProvisionalAt = p.provisionalAt
 	}
-	if l := p.latest; l != nil && !l.last.Before(c.From.Time) {
+	if l := p.latest; l != nil && !l.Last.Before(c.From.Time) {
 		c.Pattern = l.pattern
 		c.Recurrence = &finding.Recurrence{
-			Count: l.count, From: l.from, Last: l.last, Period: l.period, Subject: l.subject, Captures: policy.subject,
+			Count: l.count, From: l.From, Last: l.Last, Period: l.period, Subject: l.subject, Captures: policy.subject,
 			NextSuccess: l.nextSuccess,
 		}
 	}
@@ -117,7 +118,7 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	_, end := j.Span(ms[0].Node)
 	p.lines, p.confirmed = append(p.lines, ms...), true
 	p.occurrences = append(p.occurrences,
-		persistentOccurrences(episodePerMatch(ms), successes, len(successes) > 0, end))
+		health.PersistentOccurrences(health.Failures(ms), successes, len(successes) > 0, end))
 }
 
 // addRetried adds the problems among the retried failures on one node.
@@ -139,15 +140,15 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 		var place []diagnosis.Occurrence
 		for i := range list {
 			one := &list[i]
-			p.lines, place = append(p.lines, one.lines...), append(place, one.occurrence(one.status))
+			p.lines, place = append(p.lines, one.Lines...), append(place, one.Occurrence(one.status))
 			if one.provisional {
 				_, end := j.Span(ms[0].Node)
 				p.provisionalAt = event.Later(p.provisionalAt, end)
-			} else if one.end == stillOpen {
+			} else if one.End == health.Open {
 				p.confirmed = true
 			}
 			p.periodic = p.periodic || one.pattern == diagnosis.Periodic
-			if one.pattern != "" && (p.latest == nil || one.last.After(p.latest.last)) {
+			if one.pattern != "" && (p.latest == nil || one.Last.After(p.latest.Last)) {
 				p.latest = one
 			}
 		}

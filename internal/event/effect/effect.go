@@ -61,3 +61,15 @@ const (
 	Waiting          Effect = "waiting"
 	WriteFailed      Effect = "write-failed"
 )
+
+// The effects of the lines that dial tracing reads.
+const (
+	Dial       Effect = "dial"        // how far a dial got, and its outcome
+	DialChange Effect = "dial-change" // something on the path started, stopped or changed
+	DialName   Effect = "dial-name"   // names and IDs, and the services that a tunneler intercepts or hosts
+)
+
+// IsStartup reports whether an effect belongs to one of the first lines that a process logs.
+func IsStartup(e Effect) bool {
+	return e == Starting || e == Started || e == StartFailed || e == RouterStarting || e == Launched
+}

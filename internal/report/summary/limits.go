@@ -48,7 +48,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		switch u.ID {
 		case diagnosis.LogMissing, diagnosis.MemberUnreachable, diagnosis.WarningsOnly, diagnosis.ShortExcerpt,
 			diagnosis.MostlyUnparsed, diagnosis.NotChecked,
-			diagnosis.LinesUnattributed, diagnosis.ZoneUnknown: // reported elsewhere
+			diagnosis.LinesUnattributed, diagnosis.ZoneUnknown, diagnosis.Unobserved: // reported elsewhere
 		default:
 			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
@@ -72,7 +72,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 func arrivalNotes(r *diagnosis.Result) []string {
 	var out, shifted []string
 	for _, u := range r.NotAssessable {
-		if u.ID == diagnosis.LinesUnattributed || u.ID == diagnosis.ZoneUnknown {
+		if u.ID == diagnosis.LinesUnattributed || u.ID == diagnosis.ZoneUnknown || u.ID == diagnosis.Unobserved {
 			out = append(out, capitalizeUnlessName(r, EnsurePeriod(u.Reason)))
 		}
 	}

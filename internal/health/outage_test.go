@@ -1,4 +1,4 @@
-package judge
+package health
 
 import (
 	"slices"
@@ -11,7 +11,7 @@ import (
 func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 	at := func(h int) time.Time { return time.Date(2026, 11, 23, h, 0, 0, 0, time.UTC) }
 	const over, ongoing, unknown = diagnosis.Resolved, diagnosis.Ongoing, diagnosis.UnknownStatus
-	failures := []episode{{from: at(1), last: at(1)}, {from: at(10), last: at(10)}}
+	failures := []Outage{{From: at(1), Last: at(1)}, {From: at(10), Last: at(10)}}
 	for name, tc := range map[string]struct {
 		successes  []time.Time
 		observable bool
@@ -24,7 +24,7 @@ func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 		"the last one is recent": {nil, false, 11, []diagnosis.Status{unknown, ongoing}},
 	} {
 		var got []diagnosis.Status
-		for _, o := range persistentOccurrences(failures, tc.successes, tc.observable, at(tc.end)) {
+		for _, o := range PersistentOccurrences(failures, tc.successes, tc.observable, at(tc.end)) {
 			got = append(got, o.Status)
 		}
 		if !slices.Equal(got, tc.want) {

@@ -4,35 +4,40 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"zlog/internal/record"
 )
 
-func TestCompact_KeepsTotalsAndStartTime(t *testing.T) {
+func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 	const successes, failures = 20_000, 25_000
 	start := at("08:00:00")
 	timeOf := func(i int) time.Time { return start.Add(time.Duration(i) * 10 * time.Second) }
-	n, peak := New(), 0
+	store := record.New(nil, record.BatchBudget)
 	for _, source := range []string{"router", "ctrl"} { // logs are read one after the other
 		for i := range successes + failures {
 			circuit := fmt.Sprint("circuit c", i)
 			if source == "router" {
-				n.Add(successfulDial(source, i, timeOf(i), "egress-router", "service billing", circuit))
+				store.Add(successfulDial(source, i, timeOf(i), "egress-router", "service billing", circuit))
 			}
 			switch {
 			case i < successes:
 			case source == "router":
-				n.Add(failedDial(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
+				store.Add(failedDial(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
 			default: // a failed attempt, then the response to the client, which does not name the service
-				n.Add(failedDial(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
-				n.Add(failedDial(source, i, timeOf(i), "controller", "server refused", circuit))
+				store.Add(failedDial(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
+				store.Add(failedDial(source, i, timeOf(i), "controller", "server refused", circuit))
 			}
 			if i == 7 {
-				n.Add(failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
+				store.Add(failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
 			}
-			peak = max(peak, n.observationCount)
 		}
 	}
-	if peak > maxObservations {
-		t.Errorf("%d marks were kept, want at most %d", peak, maxObservations)
+	n := Trace(store)
+	if kept := len(n.orderedLogs[0].observations); kept > maxRecentLines {
+		t.Errorf("%d observations were kept", kept)
+	}
+	if got := n.Tally("billing", timeOf(successes+5000), timeOf(successes+5099)); got.Failed != 100 {
+		t.Errorf("a period has %d failed dials, want 100", got.Failed)
 	}
 	d := n.ServiceReport("billing")
 	if d.Dials != successes+failures || d.Failed != failures || d.IncidentFailures != failures {
