@@ -105,3 +105,57 @@ func TestImpact_MistypedPasswordDuringOutageIsNoFinding(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestImpact_LateMistypedPasswordIsNotTheCause(t *testing.T) {
+	logs := workingNetwork()
+	logs.continueWorking()
+	for second := 9030; second < 10200; second += 30 {
+		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+	}
+	logs["ctrl1.log"] += goLine("10:49:35", "error", "could not authenticate, password does not match", "username", "ops")
+	if got := describeDecision(diagnoseFiles(t, logs)); strings.Contains(got, "login-wrong-password") {
+		t.Error(got)
+	}
+}
+
+func TestImpact_GreenAnswerMentionsFailureWithoutRecovery(t *testing.T) {
+	logs := workingNetwork()
+	logs.continueWorking()
+	for i := range 300 {
+		logs["router-b.log"] += goLine("10:30:00", "info", fmt.Sprint("still running ", i))
+	}
+	logs.failDial(9030, "ctrl1.log", "router-a.log", "client.log")
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || len(r.Unrecovered) != 1 || r.Unrecovered[0].Failed != 1 {
+		t.Errorf("%sunrecovered: %+v", describeDecision(r), r.Unrecovered)
+	}
+}
+
+func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
+	for _, tc := range []struct {
+		retries int
+		want    string
+	}{{1, ""}, {40, "over"}, {300, "ongoing"}} {
+		logs := workingNetwork()
+		logs.continueWorking()
+		for i := range tc.retries {
+			logs["laptop.log"] += cLine(secondsAfterEight(30*i), "ERROR", "ch[0] failed to connect to ER[er-a] [-110/connection timed out]")
+		}
+		if got := describeIncidents(diagnoseFiles(t, logs), false); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
+			t.Errorf("%d retries: got %q, want %q", tc.retries, got, tc.want)
+		}
+	}
+}
+
+func TestOutage_RouterThatLogsNoRedials(t *testing.T) {
+	lost := goLine("07:00:00", "info", "starting ziti router", "routerId", "ra") + goLine("08:00:00", "info", "underlay closed",
+		"func", "ctrlchan.(*DialCtrlChannel).HandleUnderlayClose", "id", "ch{ctrl/ctrl1}->u{classic}->i{ctrl1/a}", "underlays", "{}")
+	for i := range 300 {
+		lost += goLine(secondsAfterEight(10*i), "info", "still running")
+	}
+	for reconnected, want := range map[string]diagnosis.Status{"ctrl1": diagnosis.Resolved, "ctrl2": diagnosis.Ongoing} {
+		r := diagnoseJSON(t, lost+goLine("09:00:00", "info", "resending link states after reconnect", "ctrlId", reconnected))
+		if len(r.Diagnoses) == 0 || r.Diagnoses[0].Status != want {
+			t.Errorf("reconnected to %s: %s", reconnected, describeDecision(r))
+		}
+	}
+}

@@ -96,6 +96,13 @@ func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 		return nil
 	}
 	r := s.InnermostReason(failure)
+	for i := range sig.When {
+		if slices.ContainsFunc(sig.When[i].Fields, func(f FieldCondition) bool {
+			return f.Field == "msg" && f.Op == OpIs && s.InnermostReason(f.Text) == r
+		}) {
+			return nil
+		}
+	}
 	for i := range sig.Texts {
 		own := Text{Text: strings.ToLower(sig.Texts[i].Text)}
 		if r == nil || s.InnermostReason(sig.Texts[i].Text) == r &&

@@ -16,7 +16,7 @@ type usage struct {
 // IsOnlyCounted reports whether no decision depends on when the lines of a signature were logged. A finding may still
 // quote them.
 func (s *Set) IsOnlyCounted(signature string) bool {
-	return s.IsOnlyTimed(signature) && !s.usages()[signature].timed
+	return s.IsOnlyTimed(signature) && !s.IsSuccess(signature)
 }
 
 // IsOnlyTimed reports whether decisions need no more than the times of a signature's lines: it is no finding, cannot
@@ -26,6 +26,9 @@ func (s *Set) IsOnlyTimed(signature string) bool {
 	return sig != nil && !sig.IsFinding() && (sig.Severity == diagnosis.Info || sig.Operation == "") &&
 		sig.Effect == "" && !s.usages()[signature].inStep
 }
+
+// IsSuccess reports whether the lines of a signature end or excuse the failures of another.
+func (s *Set) IsSuccess(signature string) bool { return s.usages()[signature].timed }
 
 // IsSubject reports whether a capture of a signature identifies what failed or recovered.
 func (s *Set) IsSubject(signature, capture string) bool {

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/streams"
 )
 
 const (
@@ -22,7 +23,7 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerp
 		s := &sources[i]
 		x.Lines += s.Lines - s.Blank
 		records += max(s.Events, int(s.Stored))
-		warnings += sess.warnings[s.Name]
+		warnings += sess.countWarnings(&sources[i])
 		sessions = sessions && s.Session
 		span = max(span, s.Last.Sub(s.First.Time))
 		if !s.First.IsZero() && (x.From.IsZero() || s.First.Before(x.From.Time)) {
@@ -46,7 +47,15 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerp
 func (sess *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
 	records, warnings := 0, 0
 	for i := range sources {
-		records, warnings = records+sources[i].Events, warnings+sess.warnings[sources[i].Name]
+		records += sources[i].Events
+		warnings += sess.countWarnings(&sources[i])
 	}
 	return records > 0 && warnings == records
+}
+
+func (sess *Session) countWarnings(src *diagnosis.Source) (n int) {
+	for _, s := range src.Streams {
+		n += sess.warnings[streams.Key{Source: src.Name, Stream: s.ID}]
+	}
+	return n
 }

@@ -49,6 +49,9 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)
+	if res.Verdict == diagnosis.Healthy && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
+		res.Unrecovered = sess.network.Unrecovered(history.End())
+	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out

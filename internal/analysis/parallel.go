@@ -128,7 +128,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	f := &sessionFork{parent: parent, Session: Session{
 		analyzer: parent.analyzer, settled: parent.settled,
 		History: parent.History.Fork(j.share),
-		unknown: rules.NewUnknowns(), warnings: map[string]int{},
+		unknown: rules.NewUnknowns(), warnings: map[streams.Key]int{},
 	}}
 	f.AddEvent = f.newEventHandler(w.matchers[set])
 	return f

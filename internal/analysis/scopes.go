@@ -18,7 +18,9 @@ func (sess *Session) buildScopes(
 	history *cluster.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := history.Parts()
-	dials := sess.network.Facts(dial.NodeResolver{Node: history.NodeOf, End: history.EndOf}, sess.analyzer.Service)
+	sess.quiet = sess.findQuietNodes(history)
+	dials := sess.network.Facts(dial.NodeResolver{Node: history.NodeOf, End: sess.observedUntil(history)},
+		sess.analyzer.Service)
 	if len(parts) == 1 {
 		whole = sess.newScope(history, all, history.View(), dials)
 		scopes = []*finding.Scope{whole}
@@ -61,10 +63,10 @@ func (sess *Session) newScope(
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
-			Missing: h.IncompleteLogReason, End: h.EndOf, NodeName: h.Inventory.ControllerName,
+			Missing: h.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
 		}),
 		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
-		Excerpt: sess.detectExcerpt(distinct), WarningsOnly: sess.hasOnlyWarnings(sources), Pasted: sess.pasted,
+		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted,
 		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
 	}
 }

@@ -32,8 +32,9 @@ type Session struct {
 	settled
 	edges    streams.Edges
 	unknown  *rules.Unknowns
-	network  *dial.Network  // set by buildHistory
-	warnings map[string]int // number of warning, error and crash records, by source
+	network  *dial.Network       // set by buildHistory
+	warnings map[streams.Key]int // number of warning, error and crash records
+	quiet    map[string]bool     // see findQuietNodes
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	following  bool                    // the lines that were given up had been diagnosed before
@@ -77,7 +78,7 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 		analyzer: a,
 		History:  cluster.NewBuilder(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
 		unknown:  rules.NewUnknowns(),
-		warnings: map[string]int{},
+		warnings: map[streams.Key]int{},
 		commands: map[string][]parser.Command{},
 		evidence: &evidence.Set{},
 	}
@@ -103,7 +104,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 	var traced, others []*event.Match
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
-			sess.warnings[e.Source]++
+			sess.warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
 		}
 		if !sess.to.IsZero() && sess.commonTime(e).After(sess.to) || sess.overlaps.IsRepeat(e) || isProse(e) {
 			return
@@ -120,8 +121,13 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 		traced, others = traced[:0], others[:0]
 		for _, m := range matcher.Match(e) {
 			if record.IsTraced(m) {
-				traced = append(traced, m)
+				if traced = append(traced, m); m.Effect != effect.Dial && set.IsSuccess(m.Signature) {
+					others = append(others, withEffect(m, ""))
+				}
 				continue
+			}
+			if m.Capture("connection-type") != "" {
+				traced = append(traced, withEffect(m, effect.DialName))
 			}
 			// The process exits after a fatal line, whatever a rule says about the same text at another level.
 			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
@@ -139,6 +145,13 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			sess.unknown.Add(e)
 		}
 	}
+}
+
+// withEffect returns a copy of a match that both findings and dial tracing need.
+func withEffect(m *event.Match, e effect.Effect) *event.Match {
+	c := *m
+	c.Effect = e
+	return &c
 }
 
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.

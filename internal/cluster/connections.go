@@ -34,7 +34,9 @@ func (hist *History) AttachConnections(eventsOf func(source, stream string) []co
 	for _, n := range hist.Nodes {
 		var events, reports []connection.Event
 		for _, p := range n.pieces() {
-			for _, e := range eventsOf(p.Source, p.ID) {
+			logged := eventsOf(p.Source, p.ID)
+			events = slices.Grow(events, len(logged))
+			for _, e := range logged {
 				if e.Peer == "" && (e.State == connection.Failed || e.Channel != "") {
 					continue
 				}
@@ -152,7 +154,7 @@ func resolveUnnamedControllers(events []connection.Event) []connection.Event {
 // replayConnections returns the events that changed a connection's state. A connection is up while any of its
 // instances is. A restart resets all connections, and those that close during a shutdown are not reported.
 func (n *Node) replayConnections(events []connection.Event) []connectionChange {
-	var changes []connectionChange
+	changes := make([]connectionChange, 0, len(events)/2)
 	latest := map[connection.Key]int{} // index into changes
 	open := map[connection.Key]map[string]bool{}
 	run := 0
@@ -337,4 +339,25 @@ func (hist *History) addConnectionMoments(l *momentList, n *Node) {
 		m := l.add(weight, c.Time, n.Name, what+c.attribution()+note, nil)
 		m.Source, m.Line = c.Source, c.Line
 	}
+}
+
+// NextConnect returns when two nodes were next connected after a time, according to either of them, or the zero time.
+// hist may be nil.
+func (hist *History) NextConnect(a, b string, after time.Time) (at time.Time) {
+	if hist == nil {
+		return at
+	}
+	for node, peer := range map[*Node]string{hist.node(a): b, hist.node(b): a} {
+		if node == nil {
+			continue
+		}
+		first := sort.Search(len(node.connections), func(i int) bool { return node.connections[i].Time.After(after) })
+		for i := first; i < len(node.connections); i++ {
+			if c := &node.connections[i]; c.State == connection.Up && c.Peer == peer {
+				at = minTime(cmp.Or(at, c.Time), c.Time)
+				break
+			}
+		}
+	}
+	return at
 }

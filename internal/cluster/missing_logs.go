@@ -316,9 +316,7 @@ func (hist *History) reportableGaps(n *Node) []gap {
 		if g.kind == gapStart && hist.hasStuckStart(n) { // the outcome of that startup is known
 			continue
 		}
-		// Logs that were exported one after the other, or are quiet, do not start and end at the same moment.
-		if length := g.to.Sub(g.from); (g.kind == gapLate || g.kind == gapEarly) && 100*length < n.Last.Sub(n.First) &&
-			(length <= event.Related || g.detectionClause() == "") {
+		if g.isQuietEnd() {
 			continue
 		}
 		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
@@ -330,6 +328,18 @@ func (hist *History) reportableGaps(n *Node) []gap {
 		out = append(out, g)
 	}
 	return out
+}
+
+// isQuietEnd reports whether a gap at one end of a log needs no explanation. Logs that were exported one after the
+// other, or are often silent for as long, do not start and end at the same moment.
+func (g *gap) isQuietEnd() bool {
+	length, n := g.to.Sub(g.from), g.node
+	if g.kind != gapLate && g.kind != gapEarly || length > event.Related && g.detectionClause() != "" {
+		return false
+	}
+	return 100*length < n.Last.Sub(n.First) || slices.ContainsFunc(n.matches, func(m *event.Match) bool {
+		return m.Silence > max(event.Settled, length/2)
+	})
 }
 
 func (hist *History) hasStuckStart(n *Node) bool {

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/panics"
 	"zlog/internal/streams"
 	"zlog/internal/textutil"
 )
@@ -37,11 +38,16 @@ func (b *Builder) placeStreams(plan *streams.Plan) []*stream {
 		st.supervisor = known && !records
 		st.pieces = []*streams.Piece{plan.Piece(st.key.source, st.key.name)}
 		b.extendToPiece(st)
-		if l := b.Record.Log(st.pieces[0].Key); l != nil {
-			st.matches = l.Matches()
-			st.first = event.Later(st.first, l.UnobservedUntil)
-		}
 	}
+	panics.Each(len(b.order), len(b.order), func() func(int) {
+		return func(i int) {
+			st := b.order[i]
+			if l := b.Record.Log(st.pieces[0].Key); l != nil {
+				st.matches = l.Matches()
+				st.first = event.Later(st.first, l.UnobservedUntil)
+			}
+		}
+	})
 	joined := map[streamKey]*stream{} // the copy that replaces each stream of a resumed log
 	for _, p := range plan.Pieces {
 		if p.Resumes {

@@ -5,6 +5,7 @@ package connection
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -112,6 +113,9 @@ func (l *Log) add(e Event, m *event.Match) {
 	}
 	if m != nil && (e.State == Down || e.State == Failed) {
 		e.Match = m
+	}
+	if len(l.events) == cap(l.events) {
+		l.events = slices.Grow(l.events, len(l.events))
 	}
 	l.events = append(l.events, e)
 }

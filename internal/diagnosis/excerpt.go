@@ -16,5 +16,5 @@ const (
 
 // SeenOnce reports whether the finding rests on a single log line, which cannot show that a problem is ongoing.
 func (d *Diagnosis) SeenOnce() bool {
-	return d.Count == 1 && len(d.Evidence) == 1 && d.Status != Resolved
+	return d.Count == 1 && len(d.Evidence) == 1 && d.Status != Resolved && !d.Lasting
 }

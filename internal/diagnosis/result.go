@@ -45,7 +45,9 @@ type Result struct {
 	Filters       Filters        `json:"asked"`
 	Timeline      Timeline       `json:"timeline"`
 	Interruptions *Interruptions `json:"interruptions,omitempty"` // nil if there were none
-	Redaction     *Redaction     `json:"redaction,omitempty"`     // nil if the report is not redacted
+	// Unrecovered lists the services whose last dials failed, too few of them to be a finding.
+	Unrecovered []DialTally `json:"unrecovered,omitempty"`
+	Redaction   *Redaction  `json:"redaction,omitempty"` // nil if the report is not redacted
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
 	CheckedAt Time `json:"checked_at,omitzero"`
@@ -280,6 +282,8 @@ type Diagnosis struct {
 	SharedTitle string `json:"-"`
 	// PlacesDiffer is set if Headline names a fault or a place that is not that of every occurrence.
 	PlacesDiffer bool `json:"-"`
+	// Lasting is set if the logs continue without the success line that would end it.
+	Lasting bool `json:"lasting,omitempty"`
 	// FromAtLeast is set if it was already under way when the logs begin, so that it may have started before From.
 	FromAtLeast bool `json:"from_at_least,omitempty"`
 	// LineIDs is set if earlier versions reported some of its lines under other IDs; see IDLists.

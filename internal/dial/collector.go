@@ -58,6 +58,7 @@ type processLog struct {
 	ingress        string          // the edge router that a tunneler last connected to
 	started        bool            // the log includes the startup, at which a tunneler lists all its services
 	intercepts     bool
+	verbose        bool   // it has lines below the warning level, as recoveries are
 	version        string // the version at the last startup
 
 	// These maps are keyed by service name.
@@ -230,6 +231,7 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 		n.orderedLogs = append(n.orderedLogs, l)
 	}
 	l.dated = l.dated || m.Clock >= event.ClockLocal || !m.Time.Before(datelessTimeCutoff)
+	l.verbose = l.verbose || m.Level < event.LevelWarning
 	n.last = l
 	return l
 }
@@ -305,7 +307,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	switch {
 	case get("login") != "":
-		if l.authFailure == nil {
+		if l.authFailure == nil || !l.verbose && m.Silence > event.Settled {
 			l.authFailure = m
 		}
 		l.client = cmp.Or(l.client, get("client"))

@@ -50,6 +50,7 @@ func (l *processLog) continueWith(next *processLog) {
 	l.observations = append(l.observations, next.observations...)
 	l.latest = next.latest
 	l.dated = l.dated || next.dated
+	l.verbose = l.verbose || next.verbose
 	l.started = l.started || next.started
 	l.intercepts = l.intercepts || next.intercepts
 	l.client = cmp.Or(l.client, next.client)

@@ -26,7 +26,7 @@ func (n *Network) traceRootCause(d *Dial) {
 	case "router-gone":
 		n.blameRouters(d, false)
 	case "no-router":
-		if l := d.decisive[0].log; l.authFailure != nil && l.steps["client"] {
+		if l := d.decisive[0].log; l.authFailure != nil && l.steps["client"] && n.stillApplies(d, l.authFailure) {
 			d.blame("client-login", "not-logged-in", l.authFailure)
 		}
 	case "no-answer", "no-controller":
@@ -45,12 +45,15 @@ func (d *Dial) blame(step, why string, proof ...*event.Match) {
 	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
 }
 
-// precedesLastFailure reports whether a line precedes the last failure. It assumes so if the two clocks cannot be
-// compared.
-func (n *Network) precedesLastFailure(d *Dial, m *event.Match) bool {
+// stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
+// clocks cannot be compared. In a log that would not show the recovery, the line must be recent.
+func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	last, l := d.lastFailure(), n.logOf(m)
 	if last.firstTime().IsZero() || l != last.log && !l.aligned {
 		return true
+	}
+	if !l.verbose && d.Since().Sub(n.timeOf(m)) > event.Settled {
+		return false
 	}
 	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
 }
@@ -61,7 +64,7 @@ func (n *Network) downDuring(d *Dial, l *processLog, c *connection.Outage) bool 
 		return false
 	}
 	if c.Restored.IsZero() {
-		return n.precedesLastFailure(d, c.Lost)
+		return n.stillApplies(d, c.Lost)
 	}
 	last := d.lastFailure().lastTime()
 	return !last.IsZero() && !n.commonTime(l, c.Lost.Time).After(last) && n.commonTime(l, c.Restored).After(last)
@@ -80,10 +83,10 @@ func (n *Network) blameHost(d *Dial) bool {
 		switch {
 		case host.router != "": // a router that hosts the service itself; see blameRouters
 			continue
-		case host.exit != nil && n.precedesLastFailure(d, host.exit):
+		case host.exit != nil && n.stillApplies(d, host.exit):
 			d.blame("host", "host-stopped", host.exit)
 			d.captures["stopped"] = n.timeOfDay(host.exit)
-		case host.authFailure != nil:
+		case host.authFailure != nil && n.stillApplies(d, host.authFailure):
 			d.blame("host", "host-not-logged-in", host.authFailure)
 		default:
 			continue
@@ -137,7 +140,7 @@ func (n *Network) blameBind(d *Dial) bool {
 			d.blame("host", "host-barred", l.bindRejected[d.Service])
 		case slices.Contains(hosts, l) && l.removed[d.Service] != nil && !l.hasAccess[d.Service]:
 			d.blame("host", "host-barred", l.removed[d.Service])
-		case l.authFailure != nil && !l.steps["client"] && len(hosts) == 0:
+		case l.authFailure != nil && !l.steps["client"] && len(hosts) == 0 && n.stillApplies(d, l.authFailure):
 			d.blame("host", "host-not-logged-in", l.authFailure)
 		default:
 			continue
@@ -229,7 +232,7 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 	}
 	if len(logs) > 0 {
 		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
-		if l.exit != nil && n.precedesLastFailure(d, l.exit) {
+		if l.exit != nil && n.stillApplies(d, l.exit) {
 			o.stopped = l.exit
 		} else if c := l.connections.Outages(diagnosis.ControlChannel)[""]; n.downDuring(d, l, c) {
 			o.lost, o.retry = c.Lost, c.Retry

@@ -60,9 +60,9 @@ func (m *Match) CountWithin(window time.Duration) int {
 	return count
 }
 
-// Split returns m in parts, of which none spans one of some sorted times.
-func (m *Match) Split(times []time.Time) []*Match {
-	parts := []*Match{m}
+// AppendSplit appends m in parts, of which none spans one of some sorted times.
+func (m *Match) AppendSplit(parts []*Match, times []time.Time) []*Match {
+	parts = append(parts, m)
 	last, left := m.At, m.Count // the end of the latest part so far, and the lines from its start on
 	later := 0                  // the lines of the remaining repeats
 	for _, r := range m.Repeats {

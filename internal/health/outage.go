@@ -50,7 +50,7 @@ type Track struct {
 // Outages groups failures, which must be in order of their start, into outages. The last outage is left
 // open unless a success line or a restart ends it; see retryJudge.setFinalStatus.
 func (b *Track) Outages(failures []Outage) []Outage {
-	var out []Outage
+	out := make([]Outage, 0, min(len(failures), 256))
 	var pause time.Duration // before the previous failure of the current outage
 	for _, f := range failures {
 		if n := len(out); n > 0 && !b.tryEnd(&out[n-1], f.From, pause) {

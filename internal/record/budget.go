@@ -114,6 +114,7 @@ func (s *Store) keepSamples(all []*sample, n int) {
 	if len(all) <= n {
 		return
 	}
+	all[0].of.message.frequent = true
 	older := all[1 : len(all)-n/2]
 	slices.SortFunc(older, func(a, b *sample) int {
 		return cmp.Or(*b.runLength*a.ordinal*a.ordinal-*a.runLength*b.ordinal*b.ordinal, cmp.Compare(a.seq, b.seq))

@@ -79,12 +79,15 @@ func changesState(m *event.Match) bool { return m.Effect != "" && m.Effect != ef
 
 // inKey reports whether a capture of m distinguishes series at a level of detail.
 func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
+	if IsTraced(m) {
+		return capture != "circuit" && capture != "conn" && (capture != "error" || level < subjectOnly)
+	}
 	switch capture {
 	case "error":
 		return level < subjectOnly
-	case "index", "elapsed", "previous", "next", "circuit", "conn", "terminatorId", "circuitId", "connId", "token",
+	case "index", "elapsed", "previous", "next", "terminatorId", "circuitId", "connId", "token",
 		"marker", "attempt", "attemptNumber": // new in every line
-		return !IsTraced(m) && s.traits.IsSubject(m.Signature, capture)
+		return s.traits.IsSubject(m.Signature, capture)
 	case "peer", "routerId", "ctrlId", "service", "serviceId", rules.HarmlessCapture:
 		return true
 	case "address", "id", "member", "leader", "servers":
@@ -92,7 +95,7 @@ func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
 			return true
 		}
 	}
-	return level == allCaptures || IsTraced(m) || s.traits.IsSubject(m.Signature, capture)
+	return level == allCaptures || s.traits.IsSubject(m.Signature, capture)
 }
 
 // stateKey returns the part of its node's present state that a series defines, or "" if it defines none.

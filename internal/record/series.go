@@ -11,7 +11,8 @@ import (
 
 // A message is a set of signatures that match one line together.
 type message struct {
-	series int
+	series   int
+	frequent bool // some of its text has been dropped
 }
 
 // A series holds the lines of a message that are about one subject.

@@ -169,7 +169,8 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	if t.startsRun {
 		of.runLength = new(int)
 	}
-	if *of.runLength++; line == nil {
+	isRoutine := of.message.frequent && of.role <= success
+	if *of.runLength++; line == nil || isRoutine {
 		return
 	}
 	x := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
@@ -177,6 +178,9 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	for i, m := range line {
 		x.line[i] = s.cloner.Clone(m)
 		x.line[i].Seq = l.seqBase + int(t.seq) + i
+	}
+	if len(l.samples) == cap(l.samples) {
+		l.samples = slices.Grow(l.samples, len(l.samples))
 	}
 	l.samples = append(l.samples, x)
 	s.used.Samples++

@@ -55,6 +55,9 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 			}
 		}
 	}
+	for _, tally := range res.Unrecovered {
+		declare(Service, []string{tally.Service})
+	}
 	for _, d := range slices.Concat(res.Diagnoses, res.Inconclusive) {
 		if d.Impact != nil {
 			declare(Client, d.Impact.Clients)

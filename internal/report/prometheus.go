@@ -31,6 +31,7 @@ const (
 	metricFindings     = "zlog_findings"
 	metricLastLog      = "zlog_node_last_log_timestamp_seconds"
 	metricNodes        = "zlog_nodes"
+	metricUnobserved   = "zlog_period_unobserved"
 	metricSourceErrors = "zlog_source_errors"
 	metricSilent       = "zlog_cluster_silent"
 )
@@ -43,6 +44,7 @@ var metricFamilies = []struct{ name, help string }{
 	{metricFindings, "Number of findings by rule ID, severity, status and role."},
 	{metricLastLog, "Time of the last log line from a node, in seconds since the Unix epoch."},
 	{metricNodes, "Number of nodes whose logs were analyzed."},
+	{metricUnobserved, "1 if the oldest lines were not analyzed, to limit memory."},
 	{metricSourceErrors, "Number of logs that could not be read completely."},
 	{metricSilent, "1 if the logs of a cluster have stopped arriving in the log store."},
 }
@@ -54,10 +56,11 @@ type Metrics struct {
 	SourceErrors int
 	Silent       bool
 
-	reason    diagnosis.Reason
-	incidents map[incidentLabels]int
-	findings  map[findingLabels]int
-	lastLog   map[string]time.Time // by node
+	unobserved bool
+	reason     diagnosis.Reason
+	incidents  map[incidentLabels]int
+	findings   map[findingLabels]int
+	lastLog    map[string]time.Time // by node
 }
 
 type findingLabels struct{ id, severity, status, role string }
@@ -78,6 +81,7 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 		m.findings[labelsOf(&r.Diagnoses[i])]++
 	}
 	sourceEnd := map[string]time.Time{}
+	m.unobserved = r.HasLimitation(diagnosis.Unobserved)
 	for i := range r.Sources {
 		sourceEnd[r.Sources[i].Name] = r.Sources[i].Last.Time
 		if r.Sources[i].Error != "" {
@@ -187,6 +191,9 @@ func (m *Metrics) collect(samples sampleSet) {
 		}
 	}
 	set(metricNodes, float64(len(nodes)))
+	if m.unobserved {
+		set(metricUnobserved, 1)
+	}
 	set(metricSourceErrors, float64(m.SourceErrors))
 	if m.Cluster != "" {
 		set(metricSilent, boolValue(m.Silent))

@@ -70,6 +70,10 @@ func (t *textReport) briefNotes(a *summary.Answer) []string {
 		limit = max(limit, min(len(a.Limitations), maxLimitations))
 	}
 	notes := slices.Concat(a.Limitations, a.Notes)
+	if a.Status == summary.StatusHealthy && t.r.Interruptions != nil { // what happened comes before what is missing
+		first := a.Notes[:min(len(a.Notes), maxNotes)]
+		notes, limit = slices.Concat(first, a.Limitations), len(first)+maxLimitations
+	}
 	return slices.Concat(a.Suppressed, notes[:min(len(notes), limit)])
 }
 
@@ -125,6 +129,8 @@ func (t *textReport) headlineOnly(a *summary.Answer) {
 	notes := slices.Concat(a.Alerts, a.Suppressed)
 	if a.Status == summary.StatusHealthy {
 		notes = append(notes, a.Limitations...)
+	} else if t.r.HasLimitation(diagnosis.Unobserved) {
+		notes = append(notes, "The oldest lines were not analyzed, because there are too many to keep.")
 	}
 	for _, n := range notes {
 		t.wrapped(indentBy(2), n, plain)

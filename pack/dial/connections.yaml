@@ -28,22 +28,6 @@ signatures:
         - '(9)[      900.100]    INFO ziti-sdk:channel.c:820 on_channel_data() ch[0] channel disconnected [-4095/end of file]'
       no-match: ['(9)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
-  - id: dial-edge-router-up
-    title: Tunneler connected to an edge router
-    category: dial
-    severity: info
-    effect: dial-change
-    when: [{msg: "connected. EdgeRouter version"}]
-    capture:
-      connection-type: {text: edge-router}
-      channel: {field: msg, regex: 'ch\[(\d+)\]'}
-      state: {text: up}
-    harmless-note: This is a routine message.
-    meaning: The tunneler can dial and host services through this router.
-    samples:
-      match: ['(9)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
-      no-match: ['(9)[      900.100]    WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[er-b] -4095(end of file)']
-
   - id: dial-control-channel-down
     title: Router is not connected to a controller
     layer: control
@@ -61,23 +45,6 @@ signatures:
         - '{"endpoint":"tls:ctrl1:6262","error":"error connecting ctrl (dial tcp 10.0.0.1:6262: i/o timeout)","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"error","msg":"no heartbeat response from controller in time, closing control channel","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}']
-
-  - id: dial-control-channel-up
-    title: Router connected to a controller
-    category: dial
-    severity: info
-    effect: dial-change
-    when:
-      - {msg: {prefix: control channel reconnected}}
-      - {msg: {is: reconnected}, func: '.(*reconnectingImpl).'}
-    capture: {connection-type: {text: control-channel}, state: {text: up}}
-    harmless-note: This is a routine message.
-    meaning: The router can create circuits.
-    samples:
-      match:
-        - '{"level":"info","msg":"control channel reconnected, re-establishing hosted services","time":"2026-04-02T08:00:00.000Z"}'
-        - '{"func":"github.com/openziti/channel/v4.(*reconnectingImpl).Rx","level":"info","msg":"reconnected","time":"2026-04-02T08:00:00.000Z"}'
-      no-match: ['{"error":"EOF","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-stopped
     title: Router is shutting down

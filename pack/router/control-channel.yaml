@@ -206,6 +206,44 @@ signatures:
       no-match:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
 
+  - id: router-control-channel-closed
+    title: Router lost its control channel
+    headline: Router lost its control channel to {peers}
+    resolved-headline: Router had no control channel to {peers} for {duration}
+    category: routers
+    severity: error
+    program: router
+    operation: maintain a control channel
+    finding: true
+    when: # common/ctrlchan/channel.go, from 2.0.0
+      - {msg: {is: underlay closed}, func: {contains: DialCtrlChannel}, underlays: {in: ["{}", "map[]"]}}
+    capture:
+      ctrlId: {field: id, regex: '->i\{([^/}]+)/'}
+      connection-type: {text: control-channel}
+      state: {text: down}
+      remote: {field: id, regex: '->i\{([^/}]+)/'}
+    retried: {subject: [ctrlId], once: true}
+    harmless: [{when: {channelClosed: {is: "true"}}}]
+    harmless-note: This is expected when the controller restarts or the router shuts down.
+    meaning: >-
+      The last connection to this controller closed, and no reconnect followed in time. The router redials, but OpenZiti
+      2.0 does not log why that fails.
+    causes:
+      - The controller is not running.
+      - The controller's host is down, or a firewall blocks its control port.
+    steps:
+      - do: Check whether the controller is running.
+        command: '@status ziti-controller'
+        run-on: the controller's host
+      - do: Check that its control port is reachable.
+        command: '@test-port {.host|the hostname of the controller} {.port|its control port}'
+        run-on: the router's host
+    samples:
+      match:
+        - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","id":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{}}'
+      no-match:
+        - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{"ctrl.high":1}}'
+
   - id: router-side-connection-lost
     title: Router lost its control channel and is reconnecting
     category: routers
@@ -265,11 +303,13 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-side-reconnected
+    aliases: [dial-control-channel-up]
     title: Router reconnected to a controller
     category: routers
     severity: info
     when:
       - {msg: {is: reconnected}, func: '.(*reconnectingImpl).'}
+    capture: {connection-type: {text: control-channel}, state: {text: up}}
     meaning: The control channel has been restored.
     samples:
       match:

@@ -1,8 +1,10 @@
-# Messages that show that an operation succeeded, and so end an incident.
+# Messages that show that an operation succeeded, and so end an incident. Those that capture `connection-type` also
+# set the state of a connection; see connection-state.yaml.
 version: 1
 
 signatures:
   - id: router-accepted
+    aliases: [connection-router-accepted, dial-router-online]
     title: Controller accepted a router connection
     category: circuits
     severity: info
@@ -11,11 +13,11 @@ signatures:
     texts:
       - {text: accepted new router connection, level: info} # controller/handler_ctrl/accept.go
       - {text: successfully connected to router ctrl channel, level: info} # controller/handler_ctrl/dial_events.go, from 2.0.0
-    capture: [routerId]
+    capture: {routerId: routerId, connection-type: {text: router}, state: {text: up}, remote: routerId}
     meaning: The control channel to this router is up.
 
   - id: router-reached-controller
-    aliases: [story-router-connected]
+    aliases: [story-router-connected, connection-control-channel-up]
     title: Router connected to a controller
     category: routers
     severity: info
@@ -28,7 +30,13 @@ signatures:
       - controller registered # router/env/ctrls.go, from 2.1.0-pre2
       - startup connection check passed # router/router.go, from 2.1.0-pre2
       - control channel reconnected, re-establishing hosted services # router/xgress_edge/factory.go
-    capture: [ctrlId, endpoint, address]
+    capture:
+      ctrlId: ctrlId
+      endpoint: endpoint
+      address: address
+      connection-type: {text: control-channel}
+      state: {text: up}
+      remote: ctrlId
     meaning: >-
       The control channel is up, which resolves any earlier `unable to connect controller` errors for that controller.
 
@@ -184,7 +192,7 @@ signatures:
     meaning: Events are being published to AMQP or Service Bus.
 
   - id: client-reached-controller
-    aliases: [story-logged-in]
+    aliases: [story-logged-in, connection-authenticated]
     title: Client authenticated with the controller
     category: clients
     severity: info
@@ -194,13 +202,13 @@ signatures:
       - {text: 'ziti_ctx[%s] connected to controller', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'ztx[%s/%s] authorization successful: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'api session set, setting api_session_timer to %ss', level: info} # ziti-sdk-c/library/ziti.c, until 1.0
-    capture: [identity]
+    capture: {identity: identity, connection-type: {text: authentication}, state: {text: up}}
     meaning: >-
       This resolves earlier controller and authentication errors, unless `partially authenticated` follows to request
       MFA or a browser login. With OIDC, `authorization successful` also appears at every token refresh.
 
   - id: client-reached-router
-    aliases: [story-edge-router-connected]
+    aliases: [story-edge-router-connected, dial-edge-router-up]
     title: Client connected to an edge router
     category: clients
     severity: info
@@ -209,7 +217,14 @@ signatures:
     texts:
       - {text: 'connected. EdgeRouter version: %s', level: info} # ziti-sdk-c/library/channel.c
       - ztx[%s] router %s connected # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
-    capture: [channel, router, ctx, identity]
+    capture:
+      channel: {field: msg, regex: '\bch\[(\d+)\]'}
+      router: router
+      ctx: ctx
+      identity: identity
+      connection-type: {text: edge-router}
+      state: {text: up}
+      remote: {field: msg, regex: '\] router (.+) connected$'}
     meaning: The connection to this edge router is up.
 
   - id: client-added-router

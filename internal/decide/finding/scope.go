@@ -29,8 +29,8 @@ type Scope struct {
 	Since     time.Time     // the start of the requested time range
 
 	// The quality of the input, which limits what can be concluded from it.
-	Excerpt      *diagnosis.Excerpt // set if it is only a fragment of a log
-	WarningsOnly bool               // it was reduced to warnings and errors, so it has no success lines
+	Excerpt *diagnosis.Excerpt // set if it is only a fragment of a log
+	Quiet   map[string]bool    // the nodes whose logs have only warnings and errors
 	// limitations that could hide a problem, such as the missing log of an unreachable member
 	Blind  []diagnosis.Unassessed
 	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
@@ -78,3 +78,6 @@ func Parse(text string) *event.Event {
 		}
 	})
 }
+
+// HidesSuccesses reports whether the log of a node would not show a recovery.
+func (s *Scope) HidesSuccesses(node string) bool { return s.Quiet[node] }

@@ -46,12 +46,13 @@ func (brief BriefFailures) Summarize(found []*finding.Candidate) *diagnosis.Inte
 // interruption do. The result is in order.
 func joinByNode(episodes []health.Outage) (joined []health.Outage) {
 	byNode := map[string][]health.Outage{}
-	for _, e := range slices.SortedStableFunc(slices.Values(episodes), health.ByStart) {
+	for _, e := range episodes {
 		if len(e.Lines) > 0 {
 			byNode[e.Lines[0].Node] = append(byNode[e.Lines[0].Node], e)
 		}
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
+		slices.SortStableFunc(byNode[node], health.ByStart)
 		for _, run := range health.SplitAtGaps(byNode[node], event.Nearby) {
 			joined = append(joined, health.Merge(run))
 		}

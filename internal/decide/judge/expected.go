@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/decide/finding"
@@ -53,7 +54,7 @@ func (j *judge) findLifecycles() map[string]*lifecycle {
 			l.addIdle(cmp.Or(stopped[m.Node], m.At.Add(-m.Silence)), m.At)
 			delete(stopped, m.Node)
 		default:
-			if m.Silence >= minSleep && j.Node(m.Node).Kind == diagnosis.Tunneler {
+			if m.Silence >= minSleep && j.Node(m.Node).Kind == diagnosis.Tunneler && !j.HidesSuccesses(m.Node) {
 				l.addIdle(m.At.Add(-m.Silence), m.At)
 			}
 		}
@@ -131,6 +132,7 @@ func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEve
 			}
 		}
 	}
+	slices.SortFunc(x.events, func(a, b interval) int { return a.from.Compare(b.from) })
 	for _, f := range sv.Of("fact:restart") {
 		if !sv.isTolerable(f.At, f.LastAt) {
 			continue
@@ -157,7 +159,10 @@ func (j *judge) isTolerable(from, to time.Time) bool {
 // explains reports whether e lies entirely within an expected event.
 func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	contains := func(v interval) bool { return !e.From.Before(v.from) && !event.Later(e.Last, e.Until).After(v.to) }
-	if slices.ContainsFunc(w.events, contains) {
+	after := func(t time.Time) int {
+		return sort.Search(len(w.events), func(i int) bool { return w.events[i].from.After(t) })
+	}
+	if slices.ContainsFunc(w.events[after(e.From.Add(-2*maxSideEffect)):after(e.From)], contains) {
 		return true
 	}
 	if len(w.restarts) == 0 {

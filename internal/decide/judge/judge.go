@@ -24,13 +24,17 @@ type judge struct {
 	restarts   []time.Time                   // cache for restartTimes
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
 
-	sustained []health.Outage
+	networkEnd time.Time // when most logs end; zero if there are too few
+	sustained  []health.Outage
 }
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
 // failures that ended.
 func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, BriefFailures) {
 	j := &judge{Scope: s}
+	if s.History != nil && s.Excerpt == nil {
+		_, j.networkEnd = s.History.Period()
+	}
 	if s.Dials != nil {
 		j.sustained = s.Dials.SustainedOutages()
 	}

@@ -133,8 +133,11 @@ func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*health.O
 	j.begin, j.end = sv.Span(j.node)
 	// A log reduced to warnings and errors has no success lines, so silence has to do.
 	j.minSilence = p.limit
-	if p.once && sv.WarningsOnly {
+	if p.once && sv.HidesSuccesses(j.node) {
 		p.once, j.minSilence = false, event.Settled
+	}
+	if sv.HidesSuccesses(j.node) && !sv.networkEnd.IsZero() && !p.onDemand { // it would have retried by then
+		j.minSilence = event.Nearby
 	}
 	j.familiar = len(health.SplitAtGaps(health.Failures(ms), seriesGap)) > familiarAfter
 	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
@@ -169,9 +172,9 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	if !j.onDemand {
 		tl.Asleep = j.sv.lifecycle(j.node).idleBetween
 	}
-	var parts []*event.Match
+	parts := make([]*event.Match, 0, len(ms))
 	for _, m := range ms {
-		parts = append(parts, m.Split(tl.Successes)...)
+		parts = m.AppendSplit(parts, tl.Successes)
 	}
 	episodes := slices.DeleteFunc(tl.Outages(health.Failures(parts)),
 		func(e health.Outage) bool { return j.expected(&e) })
@@ -237,7 +240,11 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 	if e.End != health.Open || j.familiar {
 		return false
 	}
-	return j.once || j.end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
+	end := j.end
+	if j.onDemand || j.sv.Node(j.node).Kind == diagnosis.Tunneler { // it logs nothing while all is well
+		end = event.Later(end, j.sv.networkEnd)
+	}
+	return j.once || end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
 }
 
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.

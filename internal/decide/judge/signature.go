@@ -92,6 +92,7 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, c.ReasonIn(c.LastLine())
 	c.SetOccurrences(p.occurrences...)
 	c.Stale, c.Periodic = j.isStale(c), p.periodic
+	c.Lasting = p.confirmed && p.retried && policy.once && c.Status == diagnosis.Ongoing && j.Excerpt == nil
 	if !p.confirmed {
 		c.ProvisionalAt = p.provisionalAt
 	}

@@ -83,7 +83,13 @@ func (n *network) failures(c *finding.Candidate) []*finding.Failure {
 		f := runs[len(runs)-1]
 		f.Occurrences, f.Last = append(f.Occurrences, o), event.Later(f.Last, o.Last.Time)
 	}
-	for _, m := range slices.Concat(c.Lines, c.Supporting) {
+	supporting := c.Supporting
+	if c.Kind == finding.Rule && c.Rule.Layer == rules.TrustLayer { // probes fail their handshakes all day
+		supporting = keep(supporting, func(m *event.Match) bool {
+			return !m.At.After(c.Last.Time) || n.readings[m] != nil && n.readings[m].class != ""
+		})
+	}
+	for _, m := range slices.Concat(c.Lines, supporting) {
 		i, _ := slices.BinarySearchFunc(runs, m.At,
 			func(f *finding.Failure, t time.Time) int { return f.Last.Add(lag).Compare(t) })
 		f := runs[min(i, len(runs)-1)]

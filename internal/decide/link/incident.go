@@ -8,6 +8,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/health"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -254,8 +255,8 @@ func follow(c *finding.Candidate, in []*group) {
 		for _, f := range g.Members {
 			for i := 0; f.Of == c && i < len(f.Occurrences); i++ {
 				o := f.Occurrences[i]
-				if g.Status == diagnosis.Resolved && o.Status != diagnosis.Resolved && !fromHistory(f) {
-					o.Status, o.Until.Time = diagnosis.Resolved, event.Later(o.Last.Time, g.Until.Time)
+				if !fromHistory(f) {
+					o = health.EndWith(o, g.Occurrence)
 				}
 				occurrences = append(occurrences, o)
 			}

@@ -7,14 +7,15 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/health"
 )
 
-// splitPeriodic splits a periodic failure into its turns if most of them coincide with separate runs of other failures,
+// splitPeriodic splits a retried failure into its turns if most of them coincide with separate runs of other failures,
 // as when an outage returns every night. Taken whole, it would join all those runs into one long incident.
 func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 	var out []*finding.Failure
 	for _, f := range all {
-		turns := turnsOf(f)
+		turns := n.turnsOf(f)
 		coincide := 0
 		for _, turn := range turns {
 			coincide += btoi(slices.ContainsFunc(all, func(o *finding.Failure) bool {
@@ -34,10 +35,10 @@ func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 	return out
 }
 
-// turnsOf splits a periodic failure where its lines pause. The last turn has the status of the whole. It returns nil
-// for any other failure.
-func turnsOf(f *finding.Failure) (turns []*finding.Failure) {
-	if !f.Of.Periodic {
+// turnsOf splits a retried failure where its lines pause. A recent last turn has the status of the whole.
+// It returns nil for any other failure.
+func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
+	if !f.Of.Retried {
 		return nil
 	}
 	for _, m := range f.Lines {
@@ -49,8 +50,10 @@ func turnsOf(f *finding.Failure) (turns []*finding.Failure) {
 	}
 	for i, turn := range turns {
 		o := final(f)
-		if o.From.Time, o.Last.Time = turn.Start, turn.Last; i < len(turns)-1 {
-			o.Status, o.Until = diagnosis.Resolved, o.Last
+		o.From.Time, o.Last.Time = turn.Start, turn.Last
+		if i < len(turns)-1 || f.Of.Periodic && n.End("").Sub(turn.Last) > 2*lag {
+			o = health.EndWith(diagnosis.Occurrence{From: o.From, Last: o.Last, Nodes: o.Nodes},
+				diagnosis.Occurrence{Status: diagnosis.Resolved})
 		}
 		turn.Occurrences = []diagnosis.Occurrence{o}
 	}

@@ -1,12 +1,14 @@
 package summary
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/textutil"
 )
 
@@ -27,7 +29,33 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 		a.Headline = "No problems found, but these controllers form separate clusters"
 		a.Finding, a.Explanation, a.Evidence = d, about.Explanation, about.Evidence
 	}
-	a.Notes = append(a.eventNotes(r), harmlessNotes(r, a.Unrecognized == nil)...)
+	a.Explanation = cmp.Or(a.Explanation, strings.Join(a.openFailureNotes(r), " "))
+	a.Notes = slices.Concat(a.eventNotes(r), harmlessNotes(r, a.Unrecognized == nil))
+}
+
+// openFailureNotes mentions what is no finding, and yet is not known to be over or harmless.
+func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
+	const minRepeats = 10
+	var services []string
+	var last diagnosis.Time
+	failed := 0
+	for _, tally := range r.Unrecovered {
+		services = append(services, tally.Service)
+		last.Time = event.Later(last.Time, tally.Last.Time)
+		failed += tally.Failed
+	}
+	if failed > 0 {
+		out = append(out, fmt.Sprintf("%s to %s failed (last at %s), and no later success is logged.",
+			textutil.Count(failed, "dial", "dials"), textutil.AndAtMost(services, 2, "other services"),
+			a.Clock.At(last)))
+	}
+	for _, u := range r.Unrecognized {
+		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
+			return append(out, fmt.Sprintf("A warning that matches no rule was logged %s times since %s: %s",
+				textutil.Thousands(u.Count), a.Clock.At(u.First), u.Template))
+		}
+	}
+	return out
 }
 
 // unjoinedClusters returns the diagnosis that concerns several clusters at once, or nil. Each of them is healthy, but
