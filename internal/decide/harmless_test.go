@@ -73,7 +73,7 @@ signatures:
 		for _, m := range x.minutes {
 			matches = append(matches, line("refused", m))
 		}
-		f := decideScope(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}}), WarningsOnly: x.loud})
+		f := decideScope(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}}), Quiet: map[string]bool{"r1": x.loud}})
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d findings, want %d", x.name, len(f.Diagnoses), x.want)
 		}

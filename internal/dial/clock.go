@@ -44,8 +44,12 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 		}
 	}
 	for _, l := range n.orderedLogs {
+		latest := map[uint64]time.Time{} // in a replayed log, an ID can recur
 		for _, o := range l.observations {
-			if o.circuit != 0 && !o.folded {
+			latest[o.circuit] = o.time
+		}
+		for _, o := range l.observations {
+			if o.circuit != 0 && latest[o.circuit].Sub(o.time) < time.Hour {
 				see(o.circuitName(), sighting{log: l, at: o.time, exact: o.ok})
 			}
 		}
