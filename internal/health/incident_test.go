@@ -27,7 +27,7 @@ func TestIncident_Outcome(t *testing.T) {
 	for _, tc := range []struct {
 		name     string
 		in       Incident
-		minutes  time.Duration
+		minutes  int
 		resolved bool
 	}{
 		{"retries pause", Incident{Symptoms: []Symptom{fast}}, 6, false},
@@ -45,7 +45,7 @@ func TestIncident_Outcome(t *testing.T) {
 		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},
 	} {
 		in := tc.in
-		in.Lead, in.Last, in.ObservedUntil = in.Symptoms[0], last, last.Add(tc.minutes*time.Minute)
+		in.Lead, in.Last, in.ObservedUntil = in.Symptoms[0], last, last.Add(time.Duration(tc.minutes)*time.Minute)
 		if status, until := in.Outcome(); (status == diagnosis.Resolved) != tc.resolved || until.IsZero() == tc.resolved {
 			t.Errorf("%s: %s until %v", tc.name, status, until)
 		}

@@ -22,7 +22,8 @@ func (idx *Index) Merge() {
 		start := 0
 		for _, stop := range slices.Concat(f.runStarts, []int{f.count}) {
 			if stop > start {
-				cursors = append(cursors, &cursor{f: f, key: noTime, next: start, stop: stop, latest: map[*chunk]int64{}})
+				cursors = append(cursors,
+					&cursor{f: f, key: noTime, next: start, stop: stop, latest: map[*chunk]int64{}})
 				start = stop
 			}
 		}

@@ -56,7 +56,8 @@ func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, Brie
 	for _, c := range out {
 		j.resolveByLaterRun(c)
 	}
-	j.brief = slices.DeleteFunc(j.brief, func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
+	j.brief = slices.DeleteFunc(j.brief,
+		func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
 	return out, j.brief
 }
 

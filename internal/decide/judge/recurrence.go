@@ -176,7 +176,8 @@ func (j *retryJudge) findPeriodic(episodes []health.Outage) ([]health.Outage, ti
 			continue
 		}
 		isNew := chain[0].From.Sub(j.begin) > 2*period
-		identical := !slices.ContainsFunc(chain, func(e health.Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
+		identical := !slices.ContainsFunc(chain,
+			func(e health.Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
 		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
 		if isNew || identical && j.noise == nil {
 			return chain, period

@@ -30,7 +30,8 @@ func (n *network) date(g *group) {
 // observe gathers what the logs show about the end of an incident.
 func (n *network) observe(g *group) *health.Incident {
 	in := &health.Incident{
-		Lead: n.symptomOf(g.Lead()), Last: g.last, ObservedUntil: n.witnessedUntil(g), Reconnected: n.reconnectedAtEnd(g),
+		Lead: n.symptomOf(g.Lead()), Last: g.last, ObservedUntil: n.witnessedUntil(g),
+		Reconnected: n.reconnectedAtEnd(g),
 	}
 	for _, f := range datedMembers(g.Members) {
 		s := n.symptomOf(f)
