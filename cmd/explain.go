@@ -141,7 +141,7 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 	var found []*diagnosis.Diagnosis
 	for _, list := range [][]diagnosis.Diagnosis{o.Result.Diagnoses, o.Result.Inconclusive} {
 		for i := range list {
-			if slices.Contains(set.AllIDs(list[i].ID), id) {
+			if slices.Contains(set.AllIDs(list[i].ID), id) || list[i].Fault == id {
 				found = append(found, &list[i])
 			}
 		}

@@ -35,11 +35,11 @@ and why it was rejected. For a signature, show the matching lines and the condit
 				e.exitCode = exitError
 			}
 			id := args[0]
-			if a.Rules.Diagnosis(id) == nil && a.Rules.Signature(id) == nil {
+			if a.Rules.Diagnosis(id) == nil && a.Rules.Signature(id) == nil && a.Rules.FaultText(id) == nil {
 				return unknownRuleError(a.Rules, id)
 			}
 			return e.writeText(func() error {
-				if a.Rules.Diagnosis(id) != nil {
+				if a.Rules.Diagnosis(id) != nil || a.Rules.Signature(id) == nil {
 					if err := e.traceDiagnosis(cc.Context(), a, id, sources, unreadable); err != nil {
 						return err
 					}
@@ -65,9 +65,10 @@ func (e *env) traceDiagnosis(
 	if o.ReadFailed {
 		e.exitCode = exitError
 	}
-	v := o.History.View()
-	input := &solve.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.History.IncompleteLogReason}
-	x := solve.Explain(a.Rules, input, id)
+	if a.Rules.Diagnosis(id) == nil {
+		return report.FaultTrace(e.out, a.Rules.FaultText(id).Label(), o.Result, e.textOptions())
+	}
+	x := solve.Explain(a.Rules, o.InputOf(id), id)
 	return report.DiagnosisTrace(e.out, a.Rules, x, o.Result, e.textOptions())
 }
 

@@ -101,6 +101,9 @@ func packStepLists(pack *rules.Set) []stepList {
 	}
 	for _, f := range pack.FaultTexts() {
 		out = append(out, stepList{id: f.ID, steps: f.Steps.Get(), fromSignature: true})
+		if steps := f.ResolvedSteps.Get(); len(steps) > 0 {
+			out = append(out, stepList{id: f.ID, steps: steps, fromSignature: true})
+		}
 	}
 	for _, r := range pack.Recipes() {
 		out = append(out, stepList{id: r.ID, steps: r.Steps.Get(), recipe: true})

@@ -89,13 +89,17 @@ type Mention struct {
 // A FaultText describes a fault that follows from which connections fail and how or, if it has the ID of a reason,
 // from that error. The summary and the steps then default to those of the reason.
 type FaultText struct {
-	ID string `yaml:"id"`
+	ID       string   `yaml:"id"`
+	Name     string   `yaml:"name"`     // what findings are labeled with; by default, the ID
+	Claim    string   `yaml:"claim"`    // the explanation as a clause, for the reasoning
+	Symptoms []string `yaml:"symptoms"` // the rules that it explains without a failing connection
 	// the errors that it causes, if they are needed to infer it
 	Reasons          []string                `yaml:"reasons"`
 	Headline         string                  `yaml:"headline"`
 	ResolvedHeadline string                  `yaml:"resolved-headline"`
 	Summary          string                  `yaml:"summary"`
 	ResolvedSummary  string                  `yaml:"resolved-summary"`
+	ResolvedSteps    Lazy[[]RemediationStep] `yaml:"resolved-steps"` // by default, Steps
 	Steps            Lazy[[]RemediationStep] `yaml:"steps"`
 }
 
@@ -154,13 +158,17 @@ func (s *Set) PortOf(layer Layer) string {
 // IsGenericName reports whether the name of a node says only what kind of node it is.
 func (s *Set) IsGenericName(name string) bool { return slices.Contains(s.network.GenericNames, name) }
 
-// FaultText returns the description of a fault, or nil.
+// FaultText returns the description of the fault with an ID or a name, or nil.
 func (s *Set) FaultText(id string) *FaultText {
-	if i := slices.IndexFunc(s.network.Faults, func(t FaultText) bool { return t.ID == id }); i >= 0 {
-		return &s.network.Faults[i]
+	i := slices.IndexFunc(s.network.Faults, func(t FaultText) bool { return t.ID == id || t.Label() == id })
+	if i < 0 {
+		return nil
 	}
-	return nil
+	return &s.network.Faults[i]
 }
+
+// Label returns the name by which users know the fault.
+func (t *FaultText) Label() string { return cmp.Or(t.Name, t.ID) }
 
 // FaultTexts returns the descriptions of all faults.
 func (s *Set) FaultTexts() []FaultText { return s.network.Faults }

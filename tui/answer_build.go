@@ -230,7 +230,7 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
 	}
 	add("prevent", "Prevention", d.Prevention)
 	role := strings.ReplaceAll(string(d.Role), "-", " ")
-	add("rated", "Rule", fmt.Sprintf("%s (%s, %s, %s)", d.ID, d.Severity, role, d.Confidence))
+	add("rated", "Rule", fmt.Sprintf("%s (%s, %s, %s)", d.Label(), d.Severity, role, d.Confidence))
 	for i, r := range d.References {
 		add(fmt.Sprint("see ", i), "See", r)
 	}

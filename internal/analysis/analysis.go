@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"zlog/internal/cluster"
+	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
 	"zlog/internal/evidence"
@@ -21,6 +22,7 @@ import (
 	"zlog/internal/record"
 	"zlog/parser"
 	"zlog/rules"
+	"zlog/rules/solve"
 )
 
 // Analyzer holds the rules, filters and options of an analysis.
@@ -66,6 +68,18 @@ type Outcome struct {
 	Rules    *rules.Set       // the rules that produced Result
 
 	commands map[string][]parser.Command // by source
+	scopes   []*finding.Scope
+}
+
+// InputOf returns the matches and facts of the cluster in which a diagnosis was found, or else of the first.
+func (o *Outcome) InputOf(id string) *solve.Input {
+	for _, s := range o.scopes {
+		isFound := func(d diagnosis.Diagnosis) bool { return d.ID == id && d.Cluster == s.Cluster }
+		if slices.ContainsFunc(o.Result.Diagnoses, isFound) {
+			return &s.Input
+		}
+	}
+	return &o.scopes[0].Input
 }
 
 // Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened.
@@ -95,7 +109,9 @@ func (a *Analyzer) analyze(
 		return nil, err
 	}
 	all := slices.Concat(unusable, p.sources)
-	return p.retryAsPastedText(&p.recorder, all, p.Diagnose(slices.Clone(all), false)), nil
+	out := p.retryAsPastedText(&p.recorder, all, p.Diagnose(slices.Clone(all), false))
+	a.addNewMessages(ctx, sources, out)
+	return out, ctx.Err()
 }
 
 // LatestStart returns the latest time at which logs that show no year can have begun: now, unless the time range has

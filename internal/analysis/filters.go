@@ -105,6 +105,9 @@ func (a *Analyzer) MatchesDiagnosis(pattern string) bool {
 	for _, sig := range a.Rules.Signatures {
 		ids = append(ids, a.Rules.AllIDs(sig.ID)...)
 	}
+	for _, fault := range a.Rules.FaultTexts() {
+		ids = append(ids, fault.Label())
+	}
 	defined := a.Rules.Diagnosis(pattern) != nil || a.Rules.Signature(pattern) != nil // it may be disabled
 	return defined || matchesAny([]string{pattern}, ids) ||
 		strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))

@@ -25,7 +25,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	}
 	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
 	clusters, whole := sess.buildScopes(history, all, unknown)
-	res.Excerpt = whole.Excerpt
+	res.Excerpt, out.scopes = whole.Excerpt, clusters
 
 	var missingLogs []diagnosis.Unassessed
 	var views panics.Group // the sections that need only the history are built concurrently with the findings

@@ -361,3 +361,15 @@ func (hist *History) NextConnect(a, b string, after time.Time) (at time.Time) {
 	}
 	return at
 }
+
+// StayedConnected reports whether a node's log shows a connection to a peer that was up within a period and until its
+// end. hist may be nil.
+func (hist *History) StayedConnected(node, peer string, from, to time.Time) bool {
+	if hist == nil || hist.node(node) == nil || hist.EndOf(node).Before(from) {
+		return false
+	}
+	return slices.ContainsFunc(hist.node(node).connections, func(c connectionChange) bool {
+		return c.Peer == peer && c.State == connection.Up && c.Time.Before(to) &&
+			(c.until.IsZero() || c.until.After(to))
+	})
+}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -149,11 +150,26 @@ func (hist *History) indexPeerMentions() {
 // nodesMentioning returns the nodes whose logs name n as their peer or leader, in the order of History.Nodes.
 func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentioners[n] }
 
-// RanThrough reports whether a node's log shows that one process ran from before one time until after another.
-func (hist *History) RanThrough(node string, from, to time.Time) bool {
-	n := hist.node(node)
-	start := hist.NextStart(node, from)
-	return n != nil && n.First.Before(from) && n.Last.After(to) && (start.IsZero() || start.Sub(to) >= 2*event.Related)
+// LastShutdown returns the first line of a node's last orderly shutdown before a time, or nil.
+func (hist *History) LastShutdown(node string, before time.Time) (stop *event.Match) {
+	for _, m := range cmp.Or(hist.node(node), &Node{}).significant {
+		stops := m.Effect == effect.Stopping || m.Effect == effect.RouterStopping
+		if stops && m.At.Before(before) && (stop == nil || m.At.Sub(stop.At) > event.Nearby) {
+			stop = m
+		}
+	}
+	return stop
+}
+
+// NextLine returns the first matched record that a node's own process logged after a time, or nil.
+func (hist *History) NextLine(node string, after time.Time) *event.Match {
+	all := cmp.Or(hist.node(node), &Node{}).matches
+	for _, m := range all[sort.Search(len(all), func(i int) bool { return all[i].At.After(after) }):] {
+		if m.Level != event.LevelUnknown {
+			return m
+		}
+	}
+	return nil
 }
 
 // NextStart returns when a node's log first shows a startup after a time. It is zero if there is none.

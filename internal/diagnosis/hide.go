@@ -274,10 +274,14 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 // IDLists returns, for each kind of line of d, the IDs under which it has been reported. To hide d, a user must name an
 // ID from every list. allIDs returns an ID and its aliases.
 func (d *Diagnosis) IDLists(allIDs func(id string) []string) [][]string {
-	if len(d.LineIDs) > 0 {
-		return d.LineIDs
+	lists := slices.Clone(d.LineIDs)
+	if len(lists) == 0 {
+		lists = [][]string{allIDs(d.ID)}
 	}
-	return [][]string{allIDs(d.ID)}
+	for i := 0; d.Fault != "" && i < len(lists); i++ {
+		lists[i] = append(slices.Clip(lists[i]), d.Fault)
+	}
+	return lists
 }
 
 // acceptingFile returns the file of the first list for which accepts is true, or "".

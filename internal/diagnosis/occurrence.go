@@ -81,7 +81,7 @@ func (d *Diagnosis) TitleOfAll() string { return cmp.Or(d.SharedTitle, d.Headlin
 
 // TitleOf returns the title of one occurrence of d, without its status. The headline describes only the reported one.
 func (d *Diagnosis) TitleOf(o *Occurrence) string {
-	if d.Headline != "" && (len(d.Occurrences) < 2 || o.From.Equal(d.From.Time)) {
+	if d.Headline != "" && (len(d.Occurrences) < 2 || o.From.Equal(d.From.Time) && !d.IsOnSchedule()) {
 		return strings.TrimPrefix(d.Headline, "Resolved: ")
 	}
 	return cmp.Or(o.Title, d.Title)
@@ -142,3 +142,6 @@ func worseStatus(a, b Status) Status {
 	}
 	return Resolved
 }
+
+// IsOnSchedule reports whether d keeps returning at a steady interval. From is then the start of its first occurrence.
+func (d *Diagnosis) IsOnSchedule() bool { return d.Pattern == Periodic && d.Status == Ongoing }

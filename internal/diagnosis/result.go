@@ -297,6 +297,14 @@ type Diagnosis struct {
 	ProvisionalAt time.Time `json:"-"`
 	// Impact says who and what the incident that this finding leads affects. It may be nil.
 	Impact *Impact `json:"impact,omitempty"`
+	// Fault names the kind of fault that Headline describes, if that is more than the rule with ID says.
+	Fault string `json:"fault,omitempty"`
+	// Reasoning lists what was observed, inferred, ruled out and not checked.
+	Reasoning []Argument `json:"reasoning,omitempty"`
+	// Changes are the restarts and edits shortly before the incident. Those that are related to it have Key set.
+	Changes []Evidence `json:"changes,omitempty"`
+	// NewMessages are the types of message that were first logged as it began.
+	NewMessages []Evidence `json:"new_messages,omitempty"`
 	// Layer is the part of the network in which that incident began, such as "raft" or "link".
 	Layer string `json:"layer,omitempty"`
 	// Place lists the nodes at fault, if they were inferred from the failures that Nodes logged.
@@ -535,8 +543,16 @@ func (r *Result) RestoreLineNumbers() {
 func (r *Result) VisitCitations(visit func(source *string, line *int)) {
 	for _, list := range [][]Diagnosis{r.Diagnoses, r.Inconclusive} {
 		for i := range list {
-			for j := range list[i].Evidence {
-				visit(&list[i].Evidence[j].Source, &list[i].Evidence[j].Line)
+			d := &list[i]
+			for _, lines := range [][]Evidence{d.Evidence, d.Changes, d.NewMessages} {
+				for j := range lines {
+					visit(&lines[j].Source, &lines[j].Line)
+				}
+			}
+			for j := range d.Reasoning {
+				if a := &d.Reasoning[j]; a.Source != "" {
+					visit(&a.Source, &a.Line)
+				}
 			}
 		}
 	}

@@ -320,6 +320,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
 	case get("hosts") != "":
+		n.addBackendChange(l, m, service)
 		l.hosts[service] = get("server")
 		delete(l.bindRejected, service)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"zlog/internal/textutil"
 )
@@ -104,4 +105,42 @@ func (n *Network) failingClient(d *Dial) string {
 		name = cmp.Or(name, k.client, k.peer)
 	}
 	return name
+}
+
+// CommonFactor returns a sentence on what the failed dials of some services have in common during a period in which
+// others succeeded, or "".
+func (n *Network) CommonFactor(services []string, from, to time.Time) string {
+	const minDials = 5
+	var failures []*observation
+	succeeded := 0
+	for _, service := range services {
+		tally := n.Tally(service, from, to)
+		succeeded += max(0, tally.Dials-tally.Failed)
+		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
+	}
+	total := countDials(failures)
+	if succeeded < minDials || total < minDials {
+		return ""
+	}
+	for _, factor := range []struct{ step, verb string }{
+		{"ingress-router", "entered through"}, {"controller", "were routed by"}, {"client", "came from"},
+	} {
+		byLog := map[*processLog][]*observation{}
+		for _, o := range failures {
+			if o.loggedBy == factor.step {
+				byLog[o.log] = append(byLog[o.log], o)
+			}
+		}
+		// With only one such log, all failures would seem to be its own.
+		logs := slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
+			return !l.steps[factor.step] && (factor.step != "ingress-router" || l.router == "")
+		})
+		for _, l := range logs {
+			if own := countDials(byLog[l]); len(logs) > 1 && 10*own >= 9*total && n.nameOf(l) != "" {
+				return fmt.Sprintf("%d of the %d failed dials %s %s, while %d other dials succeeded.",
+					own, total, factor.verb, n.nameOf(l), succeeded)
+			}
+		}
+	}
+	return ""
 }

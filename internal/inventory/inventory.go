@@ -176,7 +176,9 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 	if q > e.quality {
 		e.Name, e.quality = word, q
 	}
-	e.Kind = cmp.Or(e.Kind, known.kindOr(""))
+	if e.Kind = cmp.Or(e.Kind, known.kindOr("")); e.Kind == "" && q == byName { // another log says what it is
+		e.Kind = kind
+	}
 	return e
 }
 

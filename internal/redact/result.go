@@ -36,19 +36,19 @@ var treatments = func() map[string]fieldTreatment {
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
 			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
-			RuledOut.ID Interruptions.Signatures Impact.Operations`,
+			Diagnosis.Fault Argument.Kind RuledOut.ID Interruptions.Signatures Impact.Operations`,
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
 			Diagnosis.Place Hop.Node`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
-			RuledOut.Source`,
+			RuledOut.Source Argument.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Step.Purpose Step.Risk Confirm.Expect
 			AlternativeCause.Cause AlternativeCause.Check
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title
 			MapConnection.Error`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
-		asProse: `Diagnosis.Summary Diagnosis.Quotation
+		asProse: `Diagnosis.Summary Diagnosis.Quotation Argument.Text
 			Impact.Statement Evidence.Label Evidence.Note Moment.What Node.Clock Gap.Reason Span.Why
 			Unassessed.Reason Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
 		asCommand: `Step.Command Step.Script Confirm.Command Confirm.Script`,

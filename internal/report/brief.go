@@ -202,7 +202,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 		about, m := summary.ForFinding(r, d), &markdownBuilder{}
 		m.printf("**%s**\n%s · %s · confidence: %s · `%s`\n\n",
 			escapeMarkdown(elideMiddleBytes(about.Headline, 200)), escapeMarkdown(about.Subtitle), roleName(d.Role),
-			d.Confidence, d.ID)
+			d.Confidence, d.Label())
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(elideMiddleBytes(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
@@ -217,6 +217,8 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			if lines.Len() > 0 {
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
+			// New messages have a section of their own.
+			m.writeReasoning(reasoningSections(f.cite, &diagnosis.Diagnosis{Changes: d.Changes}))
 		} else if d.Role != diagnosis.Consequence {
 			m.writeParagraphs(failingDial(r, d).String())
 		}

@@ -139,6 +139,7 @@ type pageDiagnosis struct {
 	Number                                      int // among several findings, from 1
 	Shown, More                                 []pageEvidence
 
+	Why        []reasoningSection
 	ImpactText string
 	Picture    *pageMap
 	Path       *dialPath
@@ -250,7 +251,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
 		pd := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
-			RoleLabel: roleName(d.Role),
+			RoleLabel: roleName(d.Role), Why: reasoningSections(newCitationFormatter(r), d),
 		}
 		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
 			pd.ImpactText = d.Impact.Statement

@@ -125,7 +125,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	if a.Subtitle != "" {
 		m.printf("**%s**", escapeMarkdown(a.Subtitle+utcSuffix(a.Subtitle)))
 		if a.Finding != nil {
-			m.printf(" · `%s`", a.Finding.ID)
+			m.printf(" · `%s`", a.Finding.Label())
 		}
 		m.printf("\n\n")
 	}
@@ -234,7 +234,7 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	if when := m.cite.clock.When(d); when != "" {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
-	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
+	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.Label())
 	m.writeParagraphs(slices.Compact([]string{
 		summary.EnsurePeriod(m.cite.clock.RewriteTimestamps(d.Summary)), summary.EnsurePeriod(d.Cause),
 		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String(),
@@ -264,6 +264,7 @@ func (m *markdownBuilder) writeDetails(d *diagnosis.Diagnosis) {
 		}
 		m.printf("\n")
 	}
+	m.writeReasoning(reasoningSections(m.cite, d))
 	if d.Prevention != "" {
 		m.printf("**Prevention:** %s\n\n", escapeProse(d.Prevention))
 	}

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -28,7 +29,32 @@ func DiagnosisTrace(w io.Writer, set *rules.Set, x *solve.Trace, r *diagnosis.Re
 			p.tracedStep(&v.Steps[i])
 		}
 	}
+	p.tracedReasoning(r, x.Diagnosis.ID)
 	return p.flush(w, o)
+}
+
+// FaultTrace writes how the explanations of each incident in r were tested, after whether one has the named fault.
+func FaultTrace(w io.Writer, fault string, r *diagnosis.Result, o TextOptions) error {
+	p := newTermWriter(o)
+	if !p.tracedReasoning(r, fault) {
+		p.ruleText("Not reported: no incident has the fault " + fault + ".")
+		for _, d := range summary.Findings(r) {
+			p.tracedReasoning(r, d.ID)
+		}
+	}
+	return p.flush(w, o)
+}
+
+// tracedReasoning writes the reasoning of the findings with an ID or a fault, and reports whether there is any.
+func (tw *termWriter) tracedReasoning(r *diagnosis.Result, id string) (found bool) {
+	for i := range r.Diagnoses {
+		if d := &r.Diagnoses[i]; d.Fault != "" && (d.ID == id || d.Fault == id) {
+			tw.ruleText("Reported as " + d.Fault + ": " + summary.EnsurePeriod(d.Headline))
+			tw.reasoning(reasoningSections(newCitationFormatter(r), d))
+			found = true
+		}
+	}
+	return found
 }
 
 // traceOutcome returns a sentence that says whether the traced diagnosis was reported, and if not, why.

@@ -91,7 +91,7 @@ func (t *textReport) writeAlertsAndHeadline(a *summary.Answer) {
 		a = summary.ForFinding(t.r, a.Finding)
 	}
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
-		t.headline(a.Status, a.Headline, a.Subtitle+" · "+a.Finding.ID)
+		t.headline(a.Status, a.Headline, a.Subtitle+" · "+a.Finding.Label())
 		return
 	}
 	t.headline(a.Status, a.Headline, a.Subtitle)

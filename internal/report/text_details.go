@@ -23,7 +23,7 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 		if !shown[d] {
 			other := summary.ForFinding(t.r, d)
 			t.blank()
-			t.headline(other.Status, other.Headline, other.Subtitle+" · "+d.ID)
+			t.headline(other.Status, other.Headline, other.Subtitle+" · "+d.Label())
 			t.fullFinding(d, other.Explanation, shown)
 		}
 	}
@@ -54,6 +54,7 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 		t.heading("Evidence", "")
 		t.allEvidence(d.Evidence)
 	}
+	t.reasoning(reasoningSections(t.cite, d))
 	if causes := unconfirmedCauses(d); len(causes) > 0 {
 		t.causeList("Possible causes, most likely first", causes, true)
 	} else {

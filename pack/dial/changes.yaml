@@ -73,6 +73,8 @@ signatures:
       server: {field: msg, regex: 'server_address\[(?:\w+:)?(.*?)\]'}
     harmless-note: This is a routine message.
     meaning: The tunneler is binding the service so that clients can dial it.
+    steps:
+      - do: If the backend address is not the intended one, correct it in the service's host config.
     samples:
       match:
         - '(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]'
@@ -170,6 +172,7 @@ signatures:
       no-match: ['(9)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:446 load_id_cb() identity[/ids/db1.json] loaded']
 
   # Changes on the path. `touches` lists the stages that a change can break, or the failures that it can cause.
+  # `kind`, `name` and `did` describe an edit, and `local` what a node did to itself.
   - id: dial-link-forgotten
     title: Controller handled a stale disconnect for a reconnected router
     category: dial
@@ -223,6 +226,7 @@ signatures:
       - {msg: {prefix: Ziti C SDK version}}
     capture:
       touches: {text: intercept client-login client-session ingress-router controller path egress-router host}
+      local: {text: started}
       version: [version, {field: msg, regex: 'version (\S+)'}]
     harmless-note: This is a routine message.
     meaning: The controller, router or tunneler may now have a different version or config.
@@ -259,6 +263,7 @@ signatures:
     capture:
       touches: {text: client-login client-session key-unknown stale-session no-router no-controller no-answer no-path router-gone}
       kind: {text: The certificate of a controller or router}
+      local: {text: reloaded its certificates}
       did: {text: renewed}
     harmless-note: This is expected after a certificate renewal.
     meaning: The process now presents the new certificate. A controller also signs tokens with its key.
@@ -280,7 +285,7 @@ signatures:
       match: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2365 cert_verify_cb() ztx[0] successfully verified extended cert. good until 2027-04-02 08:00']
       no-match: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2449 ztx_check_cert_extension() ztx[0] renewing identity certificate exp[2026-04-20 08:00]']
 
-  # entityChange events, which are the controller's only record of a policy change.
+  # entityChange events, which name the entity and the author.
   - id: dial-policy-changed
     title: Service policy changed
     category: dial
@@ -374,6 +379,281 @@ signatures:
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"identities","finalState":{"id":"p1","name":"anna"}}'
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"deleted","entityType":"identities","initialState":{"id":"p1","name":"anna"}}'
       no-match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"created","entityType":"identities","finalState":{"id":"p1","name":"anna"}}']
+
+  - id: router-enrollment-reset
+    title: Router is being re-enrolled
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: "re-enrolling edge router, removing"}]
+    capture:
+      touches: {text: no-controller router-gone}
+      router: routerId
+      kind: {text: The enrollment of router}
+      name: routerId
+      did: {text: reset}
+    harmless-note: This is expected when an administrator re-enrolls a router.
+    meaning: The router cannot connect until it enrolls with the new token.
+    samples:
+      match:
+        - '{"level":"info","msg":"re-enrolling edge router, removing existing enrollments, creating a new one","routerId":"ra"}'
+      no-match: ['{"level":"info","msg":"enrolling edge router"}']
+
+  - id: identity-cut-off-by-router
+    title: Router closed the connections of a disabled or deleted identity
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: "identity deleted, closing connections"}, {msg: "identity disabled, closing connections"}]
+    capture:
+      touches: {text: client-login client-session host-not-logged-in}
+      kind: {text: An identity}
+      did: {field: msg, regex: '^identity (\w+),'}
+    harmless-note: This is expected when an administrator disables or deletes an identity.
+    meaning: The identity can no longer dial or host services.
+    samples:
+      match:
+        - '{"level":"info","msg":"identity disabled, closing connections"}'
+        - '{"level":"info","msg":"identity deleted, closing connections"}'
+      no-match: ['{"level":"info","msg":"identity updated"}']
+
+  - id: dial-access-lost-to-posture
+    title: Router closed a circuit after a posture update
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: "dial access lost on posture update, closing circuit"}]
+    capture:
+      touches: {text: posture mfa}
+      kind: {text: Dial access}
+      did: {text: withdrawn after a posture update}
+    harmless-note: This is expected when a device stops passing a posture check.
+    meaning: The identity no longer meets the posture checks of the service.
+    samples:
+      match:
+        - '{"level":"info","msg":"dial access lost on posture update, closing circuit"}'
+      no-match: ['{"level":"info","msg":"posture update received"}']
+
+  - id: service-updated-in-tunneler
+    title: Tunneler applied a change to a service
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: "updating service: adding new service"}]
+    capture:
+      touches: {text: server not-caught misconfigured}
+      kind: {text: The service}
+      service: service
+      did: {text: updated}
+    harmless-note: This is expected after a policy or service change.
+    meaning: The tunneler now intercepts or hosts the service with its new settings.
+    samples:
+      match:
+        - '{"level":"info","msg":"updating service: adding new service","service":"billing"}'
+      no-match: ['{"level":"info","msg":"adding service"}']
+
+  - id: link-address-changed
+    title: Link address of a peer changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: "link address changed, updating"}]
+    capture:
+      touches: {text: no-path}
+      kind: {text: The link address}
+      name: oldAddr
+      did: {text: replaced}
+    harmless-note: This is expected after a router is given another `advertise` address.
+    meaning: The router now dials its peer at `newAddr`.
+    samples:
+      match:
+        - '{"level":"info","msg":"link address changed, updating","newAddr":"tls:10.0.0.9:10080","oldAddr":"tls:10.0.0.8:10080"}'
+      no-match: ['{"level":"info","msg":"link registered"}']
+
+  - id: router-interfaces-changed
+    title: Network interfaces of a router changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: " interfaces because interfaces changed"}]
+    capture:
+      touches: {text: no-path no-controller}
+      local: {text: saw its network interfaces change}
+    harmless-note: This is expected at startup, and on hosts that run containers.
+    meaning: An interface or an address was added, removed or changed.
+    samples:
+      match:
+        - '{"level":"info","msg":"reporting 3 interfaces because interfaces changed"}'
+      no-match: ['{"level":"info","msg":"reporting 3 interfaces"}']
+
+  # Raft writes, which a clustered controller logs with their type, but without a name or an author.
+  - id: write-service-policy
+    title: Service policy was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.ServicePolicy]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.ServicePolicy]", hint: "/model.ServicePolicy]"}
+    capture:
+      touches: {text: intercept no-policy nobody-hosts host-barred host-may-not posture mfa}
+      kind: {text: A service policy}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the service policy that was changed last, and undo the change if it is the cause.
+        command: ziti edge list service-policies 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.ServicePolicy]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.ServicePolicy]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
+
+  - id: write-edge-router-policy
+    title: Edge router policy was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.EdgeRouterPolicy]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.EdgeRouterPolicy]", hint: "/model.EdgeRouterPolicy]"}
+    capture:
+      touches: {text: no-router router-not-allowed}
+      kind: {text: An edge router policy}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the edge router policy that was changed last, and undo the change if it is the cause.
+        command: ziti edge list edge-router-policies 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.EdgeRouterPolicy]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.EdgeRouterPolicy]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
+
+  - id: write-service-edge-router-policy
+    title: Service edge router policy was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.ServiceEdgeRouterPolicy]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.ServiceEdgeRouterPolicy]", hint: "/model.ServiceEdgeRouterPolicy]"}
+    capture:
+      touches: {text: router-not-allowed host-barred}
+      kind: {text: A service edge router policy}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the service edge router policy that was changed last, and undo the change if it is the cause.
+        command: ziti edge list service-edge-router-policies 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.ServiceEdgeRouterPolicy]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.ServiceEdgeRouterPolicy]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
+
+  - id: write-posture-check
+    title: Posture check was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.PostureCheck]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.PostureCheck]", hint: "/model.PostureCheck]"}
+    capture:
+      touches: {text: posture mfa no-policy}
+      kind: {text: A posture check}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the posture check that was changed last, and undo the change if it is the cause.
+        command: ziti edge list posture-checks 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.PostureCheck]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.PostureCheck]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
+
+  - id: write-service-config
+    title: Service config was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.Config]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.Config]", hint: "/model.Config]"}
+    capture:
+      touches: {text: server not-caught misconfigured}
+      kind: {text: A service config}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the service config that was changed last, and undo the change if it is the cause.
+        command: ziti edge list configs 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Config]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Config]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
+
+  - id: write-authentication-policy
+    title: Authentication policy was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.AuthPolicy]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.AuthPolicy]", hint: "/model.AuthPolicy]"}
+    capture:
+      touches: {text: client-login host-not-logged-in}
+      kind: {text: An authentication policy}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the authentication policy that was changed last, and undo the change if it is the cause.
+        command: ziti edge list auth-policies 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.AuthPolicy]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.AuthPolicy]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
+
+  - id: write-external-jwt-signer
+    title: External JWT signer was written
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "/model.ExternalJwtSigner]", level: info}
+      - {msg: {is: applying log}, cmdType: "/model.ExternalJwtSigner]", hint: "/model.ExternalJwtSigner]"}
+    capture:
+      touches: {text: client-login}
+      kind: {text: An external JWT signer}
+      did: [{field: text, regex: CreateEntity, text: created}, {text: edited}]
+      anonymous: {text: "yes"}
+    harmless-note: This is expected when an administrator makes a change.
+    meaning: The line does not say which one it is.
+    steps:
+      - do: Review the external JWT signer that was changed last, and undo the change if it is the cause.
+        command: ziti edge list ext-jwt-signers 'true sort by updatedAt desc limit 3'
+    samples:
+      match:
+        - '{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.ExternalJwtSigner]"}'
+        - '{"level":"info","cmdType":"*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.ExternalJwtSigner]","index":7,"msg":"applying log"}'
+      no-match: ['{"level":"info","index":7,"msg":"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]"}']
 
   # Policy changes as routers and clients log them.
   - id: dial-service-taken

@@ -73,9 +73,74 @@ network:
   # Faults that follow from which connections fail, and how. {place} is the nodes at fault, {subject} the same
   # with their kinds, {others} their peers, {other-nodes} the same with their kinds, {ports} the ports involved,
   # {numbered-ports} the same with a number, and {error} the most frequent error. {host} and {port} are an address
-  # that fails.
+  # that fails, and {time} is when the node logged the fault. internal/decide/link/explanations.go has what each one
+  # requires and what rules it out.
   faults:
+    - id: stopped
+      name: process-stopped
+      claim: '{place} was stopped'
+      symptoms: [dial-service-no-terminators, client-dial-no-terminators, dial-nobody-hosts, dial-host-left, dial-host-silent, host-does-not-answer]
+      headline: '{subject} shut down at {time} and did not restart'
+      resolved-headline: '{subject} shut down at {time}, and the failures lasted {duration}'
+      summary: The log of {place} ends with an orderly shutdown, not a crash.
+      resolved-summary: The log of {place} shows an orderly shutdown, not a crash.
+      steps:
+        - do: Unless the shutdown is intended, start the process.
+          command: '@start {unit}'
+          run-on: '{place}'
+        - do: Find out who or what stopped it at {time|that time}.
+      resolved-steps:
+        - do: Find out who or what stopped {place} at {time|that time}, and why it was not started again sooner.
+    - id: host-silent
+      name: hosting-tunneler-silent
+      claim: 'the hosting tunneler {place} was down'
+      symptoms: [dial-service-no-terminators, client-dial-no-terminators, dial-nobody-hosts, dial-host-left, dial-host-silent, host-does-not-answer]
+      headline: '{subject} stopped logging as dials to its services began to fail'
+      resolved-headline: '{subject} stopped logging, and dials to its services failed for {duration}'
+      summary: >-
+        {place} provides the terminators for {services|these services}, and logged neither a shutdown nor an error. It
+        was probably killed, or its host went down.
+      steps:
+        - do: Check that the host is up and that the tunneler is running.
+          command: '@status {unit}'
+          run-on: '{place}'
+        - do: If it is stopped, start it.
+          command: '@start {unit}'
+          run-on: '{place}'
+      resolved-steps:
+        - do: Check the system log of {place} for a power loss, a reboot or an OOM kill.
+    - id: not-listening
+      name: address-refuses-connections
+      claim: 'nothing listened at the address that {place} advertises'
+      headline: '{subject} kept running, but connections to the {ports} are refused'
+      resolved-headline: '{subject} kept running, but connections to the {ports} were refused for {duration}'
+      summary: >-
+        {others} dialed {address|its address}, where nothing accepted connections. Either {place} advertises an address
+        other than the one on which it listens, or a firewall rejects that port.
+      steps:
+        - do: Compare {address|the advertised address} with the addresses on which the process listens.
+          command: '@show-ports'
+          run-on: '{place}'
+        - do: If they differ, correct `advertise` in the configuration of {place}. Otherwise, open the port in the firewall.
+          warning: a new name must be in the SANs of its certificate.
+    - id: unreachable
+      name: node-unreachable
+      claim: 'the network path to {place} was down'
+      headline: '{subject} kept running, but became unreachable over the network'
+      resolved-headline: '{subject} kept running, but became unreachable over the network for {duration}'
+      summary: >-
+        Connections from {others} to the {ports} of {place} got no response ({error}), while its own log continued. This
+        points to its uplink or to a firewall in front of it.
+      steps:
+        - do: Check the default route, the gateway and any recent change to the firewall or security group.
+          command: '@show-routes'
+          run-on: '{place}'
+        - do: Confirm that the path is back. The nodes reconnect automatically.
+          command: '@test-port {host|the hostname of the peer} {port|its port}'
+          run-on: '{others}'
     - id: refusing
+      name: connections-refused
+      claim: '{place} was not running'
       headline: '{subject} refused all connections from {others}'
       resolved-headline: '{subject} refused connections for {duration}'
       summary: >-
@@ -92,6 +157,8 @@ network:
           command: '@show-ports'
           run-on: '{place}'
     - id: down
+      name: node-down
+      claim: 'the host of {place} was down'
       headline: '{subject} went down or lost the network connection'
       resolved-headline: '{subject} went down or lost the network connection for {duration}'
       summary: >-
@@ -104,6 +171,8 @@ network:
           run-on: '{place}'
         - do: If both were up all along, restore the route to {place}, and allow its ports in the firewall.
     - id: cut-off
+      name: uplink-down
+      claim: 'the uplink of {place} was down'
       headline: '{subject} lost the network connection to {others}'
       resolved-headline: '{subject} had no network connection for {duration}'
       summary: >-
@@ -117,6 +186,8 @@ network:
           command: '@test-port {host|the hostname of a controller} {port|its port}'
           run-on: '{place}'
     - id: outbound-blocked
+      name: outbound-port-blocked
+      claim: 'a firewall blocked outbound traffic from {place}'
       headline: '{subject} cannot reach the {ports} of {others}: {error}'
       resolved-headline: '{subject} could not reach the {ports} of {others} for {duration}'
       summary: >-
@@ -133,6 +204,7 @@ network:
           command: '@test-port {host|the hostname of the peer} {port|its port}'
           run-on: '{place}'
     - id: port-blocked
+      claim: 'one port of {place} was blocked'
       headline: 'The {ports} of {subject} is unreachable, probably blocked by a firewall'
       resolved-headline: 'The {ports} of {subject} was unreachable for {duration}, probably blocked by a firewall'
       summary: Connections from {others} to that port failed ({error}), although {place} kept running.
@@ -145,6 +217,8 @@ network:
           run-on: '{others}'
         - do: If it is not, check that {place} advertises its current address.
     - id: dns-local
+      name: dns-resolver-failing
+      claim: 'the DNS server of {place} was failing'
       headline: DNS resolution fails on {subject}
       resolved-headline: 'DNS resolution failed on {subject} for {duration}'
       summary: >-
@@ -156,6 +230,8 @@ network:
           run-on: '{place}'
         - do: Restore those servers or the route to them, or configure others. The nodes reconnect automatically.
     - id: dns-name
+      name: hostname-not-resolving
+      claim: 'the hostname of {place} did not resolve'
       headline: 'The hostname of {subject} does not resolve'
       resolved-headline: 'The hostname of {subject} did not resolve for {duration}'
       summary: DNS lookups of {host|that name} failed on {others}.
@@ -166,6 +242,8 @@ network:
           command: '@resolve {host|the hostname}'
           run-on: '{others}'
     - id: tls-inbound
+      name: server-certificate-rejected
+      claim: '{place} presented a bad certificate'
       headline: 'TLS connections to {subject} fail: {error}'
       resolved-headline: 'TLS connections to {subject} failed for {duration}: {error}'
       summary: >-
@@ -180,6 +258,8 @@ network:
           warning: keep all existing SANs, and back up the old files. Restarting drops its connections.
         - do: If the issuer is not your CA, restore the original certificate, or make the proxy pass TLS through.
     - id: tls-inbound-unexplained
+      name: server-tls-failing
+      claim: 'TLS was broken at the address of {place}'
       reasons: [tls-failed-in-c-client]
       headline: 'TLS connections to {subject} fail'
       resolved-headline: 'TLS connections to {subject} failed for {duration}'
@@ -194,6 +274,8 @@ network:
             from TLS inspection.
           warning: keep all existing SANs, and back up the old files. Restarting drops its connections.
     - id: tls-outbound
+      name: client-tls-failing
+      claim: 'the TLS fault was on the side of {place}'
       headline: 'TLS connections from {subject} fail: {error}'
       resolved-headline: 'TLS connections from {subject} failed for {duration}: {error}'
       summary: >-
@@ -209,6 +291,7 @@ network:
         - do: If both are right, the client certificate or CA bundle is outdated, so re-enroll {place}.
           warning: re-enrolling invalidates the current certificate.
     - id: clock
+      name: node-clock-wrong
       reasons: [certificate-expired, certificate-not-yet-valid, token-expired]
       headline: 'The clock of {subject} is wrong, so it rejects valid certificates or tokens'
       resolved-headline: 'The clock of {subject} was wrong, so it rejected valid certificates or tokens'
@@ -226,6 +309,39 @@ network:
         - do: Confirm that the clock is synchronized.
           command: '@show-clock'
           run-on: '{place}'
+
+    # Observations, for an incident that no explanation fits.
+    - id: cannot-connect
+      name: connections-time-out
+      headline: '{subject} cannot reach the {ports} of {others}: {error}'
+      resolved-headline: '{subject} could not reach the {ports} of {others} for {duration}'
+      summary: >-
+        The connections got no response. The logs do not show whether a firewall or a network fault is on the side of
+        {place} or on that of {others}.
+      steps:
+        - do: Test the port from another network. If that works, check the firewall and uplink of {place}.
+          command: '@test-port {host|the hostname of the peer} {port|its port}'
+        - do: If it fails there too, check the host and the firewall or security group of {others}.
+    - id: lost-routers
+      name: routers-lost-together
+      headline: '{subject} lost the control channels of several routers at once'
+      resolved-headline: '{subject} lost the control channels of several routers at once, for {duration}'
+      summary: >-
+        {others} disconnected together. What they have in common is the network path to {place} and its control port.
+      steps:
+        - do: Test the control port from one of the routers.
+          command: '@test-port {host|the hostname of the controller} {port|its control port}'
+        - do: If it is unreachable, check the firewall, load balancer and uplink of {place}.
+    - id: unstable
+      name: connections-unstable
+      headline: 'The connections of {subject} keep timing out and recovering'
+      resolved-headline: 'The connections of {subject} kept timing out and recovering for {duration}'
+      summary: >-
+        {place} repeatedly lost contact with {others} and reconnected, so it was neither down nor blocked. The logs do
+        not show whether the network path or the host stalled.
+      steps:
+        - do: Check the uplink of {place} for packet loss and saturation while the failures occur.
+        - do: If the uplink is fine, check the CPU load and memory pressure of {place} at those times.
 
     # Faults that an error states. Each has the ID of its reason.
     - id: too-many-open-files

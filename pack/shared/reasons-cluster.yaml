@@ -188,14 +188,14 @@ reasons:
           preserve quorum. Do not downgrade; older versions may be unable to read the data.
 
   - id: controller-too-busy
-    summary: controller is overloaded
+    summary: controller cannot keep up
     owner: target
     texts:
       - Too many requests to alter state have been issued
       - The requested operation took too much time to reply
       - timed out enqueuing operation
       - '429 Too Many Requests'
-    meaning: The controller is rate limiting requests or timing out because too many arrived at once.
+    meaning: The controller cannot commit writes as fast as they arrive. Either there are too many, or its disk is slow.
     causes:
       - cause: All clients or routers are reconnecting at once, typically after a restart.
         check: the errors stop within minutes.

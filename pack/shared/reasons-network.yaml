@@ -55,6 +55,7 @@ reasons:
       - i/o timeout
       - connection timed out
       - operation timed out
+      - '] connect timeout' # ziti-sdk-c/library/channel.c
       - A connection attempt failed because the connected party did not properly respond after a period of time, or established connection failed because connected host has failed to respond.
       - The semaphore timeout period has expired.
       - operation did not complete in time

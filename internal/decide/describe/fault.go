@@ -21,6 +21,9 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	fault := c.Incident.Fault
 	text := c.Scope.Rules.FaultText(fault.ID)
 	summary, steps := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary), text.Steps.Get()
+	if after := text.ResolvedSteps.Get(); c.Status == diagnosis.Resolved && len(after) > 0 {
+		steps = after
+	}
 	if d.Headline = headline; fault.Reason != nil && summary == "" {
 		if summary, steps = fault.Reason.Meaning.Get(), fault.Reason.Steps.Get(); c.Kind == finding.Signature {
 			summary = d.Summary
@@ -41,6 +44,9 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
 		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
 	})
+	if d.Fault = text.Label(); fault.Observation {
+		d.Place = nil
+	}
 	return true
 }
 
@@ -88,6 +94,9 @@ func faultValues(c *finding.Candidate) map[string]string {
 		place[0].Host != place[0].Name { // without its log, the reader may not know where it runs
 		values["subject"] += " (" + place[0].Host + ")"
 	}
+	if fault.Trigger != nil {
+		values["time"] = fault.Trigger.At.UTC().Format("15:04")
+	}
 	values[".at"] = values["place"]
 	for _, e := range fault.Edges {
 		if e.Class != "" || len(ports) == 0 {
@@ -99,12 +108,8 @@ func faultValues(c *finding.Candidate) map[string]string {
 				errors[e.Reason.Summary] += math.MaxInt32
 			}
 		}
-		if values["host"] == "" && e.Port != "" {
-			values["host"], values["port"] = e.Host, e.Port
-		} else if values["host"] == "" && e.Class != "" {
-			values["host"], values["port"] = c.Scope.Rules.AddressIn(e.Line.Text)
-		}
 	}
+	values["host"], values["port"] = failingAddress(c.Scope.Rules, fault.Edges)
 	for _, summary := range textutil.SortedKeys(errors) {
 		if errors[summary] > errors[values["error"]] {
 			values["error"] = summary
@@ -112,6 +117,9 @@ func faultValues(c *finding.Candidate) map[string]string {
 	}
 	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
 		values["error"] = lead.Reason.Summary
+	}
+	if values["port"] != "" {
+		values["address"] = values["host"] + ":" + values["port"]
 	}
 	values["error"] = cmp.Or(values["error"], "no response")
 	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
@@ -124,4 +132,22 @@ func faultValues(c *finding.Candidate) map[string]string {
 	}
 	values[".unit"] = values["unit"]
 	return values
+}
+
+// failingAddress returns the address that most of some failing connections have. It may have changed as they began.
+func failingAddress(set *rules.Set, edges []finding.Edge) (host, port string) {
+	const maxRead = 100
+	counts := map[[2]string]int{}
+	for i := 0; i < len(edges); i += 1 + len(edges)/maxRead {
+		e := edges[i]
+		if e.Port == "" && e.Class != "" {
+			e.Host, e.Port = set.AddressIn(e.Line.Text)
+		}
+		address := [2]string{e.Host, e.Port}
+		counts[address] += e.Line.Count
+		if e.Host != "" && (host == "" || counts[address] > 2*counts[[2]string{host, port}]) {
+			host, port = e.Host, e.Port
+		}
+	}
+	return host, port
 }

@@ -45,6 +45,9 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diag
 	}
 	titleOccurrencesByIncident(d, c)
 	addIncidentEvidence(d, c)
+	describeShape(d, c)
+	describeChanges(d, c)
+	describeReasoning(d, c)
 	narrowFault(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact

@@ -44,9 +44,12 @@ type Incident struct {
 	Members []*Failure // the most fundamental first; the first is the lead
 	diagnosis.Occurrence
 
-	Fault    *Fault        // set if the cause follows from the failing connections
-	Services inventory.Set // the services whose dials or binds fail
-	Dialers  inventory.Set // the clients that are known to fail to dial them
+	Fault     *Fault        // set if the cause follows from the failing connections
+	Changes   []Change      // shortly before it, in order
+	Schedule  *Schedule     // set if it is one of several at a steady interval
+	Arguments []Argument    // the explanations that were tested
+	Services  inventory.Set // the services whose dials or binds fail
+	Dialers   inventory.Set // the clients that are known to fail to dial them
 	// Working means that dials succeeded during the incident, and none failed.
 	Working bool
 	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.
@@ -63,6 +66,22 @@ type Fault struct {
 	Reason        *rules.Reason // the error that states it; nil if it follows from the edges
 	Place, Others inventory.Set // the nodes at fault, and their peers
 	Edges         []Edge        // the connections that show it, the most telling first
+	Trigger       *event.Match  // the node's own line about it, if any
+	Observation   bool          // it says only what failed, and Place is not known to be at fault
+}
+
+// An Argument is the result of testing one explanation against the logs.
+type Argument struct {
+	Fault     *Fault
+	Result    diagnosis.ArgumentKind
+	Facts     []Fact // that decide it
+	Unchecked []Fact // what could have ruled it out
+}
+
+// A Fact is a clause about the logs, and the line that shows it, if one does.
+type Fact struct {
+	Text string
+	Line *event.Match
 }
 
 // Equal reports whether two faults are of one kind and in one place. Either may be nil.
@@ -82,4 +101,18 @@ func (inc *Incident) Observers(layer rules.Layer) inventory.Set {
 		}
 	}
 	return all
+}
+
+// A Change is a restart or an edit.
+type Change struct {
+	Line        *event.Match
+	Description string // a sentence without its period
+	Related     bool   // it is on the node at fault, or of a kind that can cause the failure
+}
+
+// A Schedule is the rhythm of an incident that returns.
+type Schedule struct {
+	Since        time.Time
+	Count        int
+	Every, Lasts time.Duration
 }

@@ -128,7 +128,9 @@ type retryJudge struct {
 
 // judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the problems
 // of each subject and the brief episodes that recovered. It omits the episodes for which expected returns true.
-func (p retryPolicy) judge(sv *judge, ms []*event.Match, expected func(*health.Outage) bool) ([][]problem, []health.Outage) {
+func (p retryPolicy) judge(
+	sv *judge, ms []*event.Match, expected func(*health.Outage) bool,
+) ([][]problem, []health.Outage) {
 	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
 	j.begin, j.end = sv.Span(j.node)
 	// A log reduced to warnings and errors has no success lines, so silence has to do.
@@ -256,6 +258,10 @@ func (j *retryJudge) isConfirmedProblem(e health.Outage) bool {
 // isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
 func (j *retryJudge) isLasting(e *health.Outage) bool {
 	return j.runningTime(e) > j.limit || slices.ContainsFunc(j.outages, func(o health.Outage) bool {
+		if !j.onDemand { // a connection that was down throughout
+			return e.From.Sub(o.From) < event.Nearby && o.Last.Sub(event.Later(e.Last, e.Until)) < event.Nearby &&
+				j.runningTime(e) > o.Last.Sub(o.From)/2
+		}
 		return !e.Last.Before(o.From) && !e.From.After(o.Last)
 	})
 }
@@ -263,6 +269,9 @@ func (j *retryJudge) isLasting(e *health.Outage) bool {
 // sustainedOutagesOf returns the sustained outages in which dials keep failing with sig, on any nodes. A single failure
 // may only coincide with the outage of another service.
 func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
+	if !j.Rules.IsOnDemand(sig.Operation) && j.Rules.LayerOf(sig).IsConnection() {
+		return j.sustained
+	}
 	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig) != rules.DialLayer {
 		return nil
 	}
@@ -304,7 +313,8 @@ func (j *retryJudge) setFinalStatus(p *problem) {
 		len(j.sv.Times(j.success, nil)[j.node]) == 0 {
 		p.status = diagnosis.UnknownStatus
 	}
-	if p.pattern == "" && (p.End != health.Open || j.once) || p.pattern == diagnosis.Persistent && p.End == health.Success {
+	if p.pattern == "" && (p.End != health.Open || j.once) ||
+		p.pattern == diagnosis.Persistent && p.End == health.Success {
 		return
 	}
 	floor := event.Settled

@@ -2,64 +2,139 @@ package link
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	"zlog/internal/decide/finding"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/inventory"
 	"zlog/rules"
 )
 
-// The faults that pack/shared/network.yaml describes.
-const (
-	refusing        = "refusing"
-	down            = "down"
-	cutOff          = "cut-off"
-	outboundBlocked = "outbound-blocked"
-	portBlocked     = "port-blocked"
-	localDNS        = "dns-local"
-	missingName     = "dns-name"
-	inboundTLS      = "tls-inbound"
-	unexplainedTLS  = "tls-inbound-unexplained"
-	outboundTLS     = "tls-outbound"
-	wrongClock      = "clock"
-)
-
-// blame finds the fault behind an incident, or returns nil if its lead says all that is known.
+// blame finds the fault behind an incident, or returns nil if its lead says all that is known. It records in g the
+// explanations that it has tested.
 func (n *network) blame(g *group) *finding.Fault {
-	if lead := g.Lead(); fromHistory(lead) || lead.Of.IsConclusiveBug() {
+	switch lead := g.Lead(); {
+	case isClusterRule(lead.Of) || lead.Of.IsConclusiveBug():
 		return nil
+	case fromHistory(lead): // a rule about one node's view may miss that all nodes have it
+		fault := n.explain(g)
+		if fault == nil || fault.Place.Meets(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0 {
+			g.Arguments = nil
+			return nil
+		}
+		return fault
 	}
-	return cmp.Or(n.statedFault(g), n.clockFault(g), n.connectionFault(g))
+	if fault := cmp.Or(n.statedFault(g), n.clockFault(g)); fault != nil {
+		return fault
+	}
+	return n.explain(g)
 }
 
-// connectionFault finds the fault that best explains the failing connections of an incident, or returns nil. Many
-// observers failing toward one target blame the target. One node failing toward everything blames that node.
-func (n *network) connectionFault(g *group) *finding.Fault {
+// suspects says where an explanation places the fault.
+type suspects int
+
+const (
+	targets   suspects = iota // the nodes to which connections fail
+	observers                 // the nodes whose own connections fail
+	hosts                     // the tunneler that hosts the failing services
+)
+
+// explain returns the first explanation that survives the logs or, failing that, an observation.
+func (n *network) explain(g *group) *finding.Fault {
 	lead := g.Lead()
-	edges, class := edgesOf(g)
-	if len(edges) == 0 || !lead.Layer.IsConnection() {
-		return nil
+	base := hypothesis{n: n, g: g}
+	base.edges, base.class = edgesOf(g)
+	places := map[suspects]*finding.Fault{hosts: {Place: commonHost(g)}}
+	located, side := n.locate(base.edges, base.class)
+	if lead.Layer.IsConnection() && (!lead.Own || side == observers) {
+		places[side] = located
 	}
-	fault, outbound := n.locate(edges, class)
+	g.Arguments = nil
+	var found *finding.Fault
+	for _, x := range explanations {
+		place := places[x.at]
+		if place == nil || len(place.Place.Names()) == 0 || n.Rules.FaultText(x.fault) == nil || !n.canPlace(x, place) {
+			continue
+		}
+		h, fault := base, *place
+		h.Fault, fault.ID = &fault, x.fault
+		argument := x.test(&h)
+		if argument == nil || found != nil && argument.Result != diagnosis.Refuted {
+			continue
+		}
+		if g.Arguments = append(g.Arguments, *argument); argument.Result == diagnosis.Supported {
+			found = &fault
+		}
+	}
+	if base.Fault = places[side]; found != nil || base.Fault == nil || len(n.Nodes) < 2 {
+		return found
+	}
+	return base.observation(side)
+}
+
+// canPlace reports whether there are enough logs for an explanation. One log shows that its node cannot reach anything,
+// but not why it cannot reach one peer.
+func (n *network) canPlace(x explanation, place *finding.Fault) bool {
+	return len(n.Nodes) > 1 || x.at == observers && len(place.Others) > 1 && len(x.requires) == 1
+}
+
+// observation describes failing connections that no explanation fits. It returns nil if the lead says as much.
+func (h *hypothesis) observation(side suspects) *finding.Fault {
+	fault := *h.Fault
+	if lost := routersLostTogether(h.g); lost != nil {
+		return lost
+	}
 	switch {
-	case len(fault.Place.Names()) == 0, lead.Own && !outbound:
+	case len(fault.Place.Names()) == 0 || len(fault.Others.Names()) == 0 || h.class != rules.Silence:
 		return nil
-	case outbound:
-		fault.ID = outboundFault(fault, class, edges)
+	case reconnected(h).is == yes:
+		fault.ID = unstable
+	case side == targets:
+		fault.Place, fault.Others = fault.Others, fault.Place
+		fallthrough
 	default:
-		fault.ID = n.inboundFault(g, fault, class, edges)
+		fault.ID = cannotConnect
 	}
-	// One log shows only that a node cannot reach anything, and not why it cannot reach one peer.
-	alone := len(n.Nodes) < 2 && (fault.ID != cutOff && fault.ID != localDNS || len(fault.Others) < 2)
-	if fault.ID == "" || alone {
+	fault.Observation = true
+	return &fault
+}
+
+// routersLostTogether returns the observation that one controller lost several routers at once, or nil. The routers
+// can take a quarter of an hour to notice.
+func routersLostTogether(g *group) *finding.Fault {
+	const minRouters = 3
+	fault := &finding.Fault{ID: lostRouters, Place: inventory.Set{}, Others: inventory.Set{}, Observation: true}
+	for _, e := range g.Lead().Edges {
+		if e.Observer.Kind == inventory.Controller && e.Layer == rules.ControlLayer && e.Reason == nil &&
+			e.Line.At.Sub(g.start) < together {
+			fault.Place.Add(e.Observer)
+			fault.Others.Add(e.Target)
+			fault.Edges = append(fault.Edges, e)
+		}
+	}
+	if len(fault.Place) != 1 || len(fault.Others) < minRouters {
 		return nil
 	}
 	return fault
 }
 
-// edgesOf returns the failing connections that belong to the core of an incident, and their prevailing class of error.
+// commonHost returns the tunneler that hosts all failing services of an incident, if they have no other.
+func commonHost(g *group) inventory.Set {
+	found := inventory.Set{}
+	for service := range g.Lead().Targets.OfKind(inventory.Service) {
+		maps.Copy(found, service.Providers().OfKind(inventory.Tunneler))
+	}
+	if len(found) > 1 {
+		return nil
+	}
+	return found
+}
+
+// edgesOf returns the failing connections that account for an incident, and their prevailing class of error: that
+// with which most connections failed for longest.
 func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 	var edges []finding.Edge
 	for _, f := range g.Members {
@@ -67,25 +142,59 @@ func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 			edges = append(edges, f.Edges...)
 		}
 	}
+	edges = withoutBystanders(g, edges)
 	if g.Lead().Class == rules.Trust {
 		return edges, rules.Trust
 	}
-	votes := map[errorKind]int{}
+	type moment struct {
+		pair
+		minute time.Time
+	}
+	votes, seen := map[errorKind]int{}, map[moment]bool{}
 	for _, e := range edges {
-		votes[errorKind{class: e.Class}] += max(e.Line.Count, 1)
+		if m := (moment{pair{e.Observer, e.Target, e.Class}, e.Line.At.Truncate(time.Minute)}); !seen[m] {
+			seen[m] = true
+			votes[errorKind{class: e.Class}] += 1 + int(e.Line.LastAt.Sub(e.Line.At).Minutes())
+		}
 	}
 	return edges, mostTelling(votes).class
 }
 
-// locate returns a fault with its place, and whether it is the connections from there that fail.
-func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *finding.Fault, outbound bool) {
+// withoutBystanders drops the connections to nodes that became unreachable only in the middle of an incident, briefly
+// or by a restart. They did not cause it.
+func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
+	first, last := map[*inventory.Entity]time.Time{}, map[*inventory.Entity]time.Time{}
+	closed := inventory.Set{} // its first failure is no timeout, which can take many minutes to be noticed
+	for _, e := range edges {
+		if at := first[e.Target]; at.IsZero() || e.Line.At.Before(at) {
+			first[e.Target], closed[e.Target] = e.Line.At, e.Class == "" || e.Class == rules.Refused
+		}
+		last[e.Target] = event.Later(last[e.Target], e.Line.LastAt)
+	}
+	isEarly := func(e *inventory.Entity) bool { return !first[e].IsZero() && first[e].Sub(g.start) <= together/2 }
+	kept := keep(edges, func(e finding.Edge) bool {
+		brief := last[e.Target].Sub(first[e.Target]) < g.last.Sub(g.start)/10
+		isOwnView := isEarly(e.Observer) && !brief
+		isTimeout := !closed[e.Target] && (!brief || g.core[e.Observer])
+		return isEarly(e.Target) || isOwnView || isTimeout
+	})
+	if len(kept) == 0 {
+		return edges
+	}
+	return kept
+}
+
+// locate returns the place of a fault, and on which side of the failing connections that is. Many observers failing
+// toward one target blame the target. One node failing toward everything blames that node.
+func (n *network) locate(edges []finding.Edge, class rules.Class) (*finding.Fault, suspects) {
 	shows := func(e finding.Edge) bool { return e.Class == class || class == rules.Trust && e.Class == rules.TLS }
 	// A controller that loses a router logs no error, but it is a witness all the same.
 	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == rules.ControlLayer && e.Class == "" }
-	place := n.culprits(keep(edges, witnessed))
-	fault = &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
+	place, side := n.culprits(keep(edges, witnessed)), observers
+	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
 	fault.Edges = keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Observer] && !place[e.Target] })
-	if outbound = len(fault.Edges) > 0 && class != "" && class != rules.Refused; !outbound {
+	if len(fault.Edges) == 0 || class == "" || class == rules.Refused {
+		side = targets
 		fault.Edges = slices.Concat(
 			keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Target] }),
 			keep(edges, func(e finding.Edge) bool {
@@ -94,13 +203,13 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *findin
 	}
 	for _, e := range fault.Edges {
 		at, other := e.Target, e.Observer
-		if outbound {
+		if side == observers {
 			at, other = other, at
 		}
 		fault.Place.Add(at)
 		fault.Others.Add(other)
 	}
-	return fault, outbound
+	return fault, side
 }
 
 // statedFault returns the fault that an error at the lead's layer states, such as a full disk, or nil. It is on the
@@ -145,93 +254,6 @@ func (n *network) clockFault(g *group) *finding.Fault {
 		return nil
 	}
 	return fault
-}
-
-// outboundFault names the fault of nodes whose own connections fail.
-func outboundFault(fault *finding.Fault, class rules.Class, edges []finding.Edge) string {
-	switch class {
-	case rules.Trust, rules.TLS:
-		return outboundTLS
-	case rules.DNS:
-		return localDNS
-	case rules.Silence:
-		if len(layersAt(fault.Place, edges)) == 1 {
-			return outboundBlocked
-		}
-		return cutOff
-	}
-	return ""
-}
-
-// inboundFault names the fault of nodes to which connections fail.
-func (n *network) inboundFault(g *group, fault *finding.Fault, class rules.Class, edges []finding.Edge) string {
-	layers := layersAt(fault.Place, edges)
-	switch class {
-	case rules.Trust, rules.TLS:
-		if len(fault.Others) < 2 { // with one client, the fault may as well be there
-			return ""
-		}
-		if text := n.Rules.FaultText(unexplainedTLS); text != nil && class == rules.TLS && every(fault.Edges,
-			func(e finding.Edge) bool { return e.Reason != nil && slices.Contains(text.Reasons, e.Reason.ID) }) {
-			return unexplainedTLS
-		}
-		return inboundTLS
-	case rules.DNS:
-		return missingName
-	case rules.Refused:
-		return refusing
-	case rules.Silence:
-		if n.restarted(fault.Place, g) && !reconnects(fault.Place, edges) {
-			return down
-		}
-		// A controller would have noticed if the node itself were gone.
-		watched := !layers[rules.RaftLayer] && !layers[rules.ControlLayer] &&
-			len(n.Inventory.Nodes().OfKind(inventory.Controller)) > 0
-		running := watched || slices.ContainsFunc(edges, func(e finding.Edge) bool { return fault.Place[e.Observer] })
-		if len(layers) == 1 && running || n.keptRunning(fault.Place, g) {
-			return portBlocked
-		}
-		if (len(layers) > 1 || len(fault.Others) > 1) && !reconnects(fault.Place, edges) {
-			return down
-		}
-	case "":
-		if layers[rules.ControlLayer] && g.Lead().Layer == rules.ControlLayer && len(fault.Others) > 1 &&
-			!reconnects(fault.Place, edges) && !n.keptRunning(fault.Place, g) {
-			return down
-		}
-	}
-	return ""
-}
-
-// restarted reports whether the logs of some nodes show that they started as an incident ended.
-func (n *network) restarted(place inventory.Set, g *group) bool {
-	return n.History != nil && every(place.Sorted(), func(e *inventory.Entity) bool {
-		start := n.History.NextStart(e.Name, g.last.Add(-lag))
-		return e.Logged && !start.IsZero() && start.Sub(g.last) < lag
-	})
-}
-
-// keptRunning reports whether the logs of some nodes show that they ran during an incident.
-func (n *network) keptRunning(place inventory.Set, g *group) bool {
-	return n.History != nil && g.last.Sub(g.start) > lag && every(place.Sorted(), func(e *inventory.Entity) bool {
-		return e.Logged && n.History.RanThrough(e.Name, g.start, g.last.Add(-lag/2))
-	})
-}
-
-// reconnects reports whether a controller loses one of some routers again and again, which shows that it is running.
-func reconnects(place inventory.Set, edges []finding.Edge) bool {
-	const minLosses = 3
-	losses, last := map[pair]int{}, map[pair]time.Time{}
-	for _, e := range edges {
-		p := pair{from: e.Observer, to: e.Target}
-		if e.Observer.Kind == inventory.Controller && e.Layer == rules.ControlLayer && place[e.Target] &&
-			e.Line.At.Sub(last[p]) > event.Nearby {
-			if losses[p], last[p] = losses[p]+1, e.Line.At; losses[p] == minLosses {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // layersAt returns the layers at which connections to or from some nodes fail.

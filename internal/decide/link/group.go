@@ -17,6 +17,7 @@ import (
 type group struct {
 	finding.Incident
 	start, last time.Time
+	lastTurn    *group        // of its schedule, if it has one
 	core        inventory.Set // what its most fundamental failures are about
 	reach       inventory.Set // core, and what that depends on
 }
@@ -73,6 +74,8 @@ func involvedObservers(f *finding.Failure) inventory.Set {
 	switch {
 	case f.Layer.Depth() <= rules.RaftLayer.Depth():
 		return f.Observers
+	case f.Of.Kind == finding.Rule && f.Layer == rules.EdgeLayer: // the client itself has no router
+		return f.Observers.OfKind(inventory.Tunneler)
 	case len(f.Targets.OfKind(inventory.Service)) > 0 && (f.Layer == rules.DialLayer || f.Of.Kind == finding.Rule):
 		return nil
 	case len(f.Targets) == 0:
@@ -128,7 +131,7 @@ func (g *group) dependence(effect *group, shared bool) int {
 	if sig := cause.Of.Signature; sig != nil && sig.Category == "commands" && !lead.Vague {
 		return 0
 	}
-	onset := g.startsWith(effect)
+	onset := g.startsWith(effect) || g.endsWith(effect)
 	sameOutage := lead.Class == cause.Class && (lead.Class == rules.DNS || lead.Class == rules.Silence)
 	if lead.Layer == rules.BackendLayer && isIndependent(cause.Layer, lead.Layer) {
 		return byEntity * btoi(sameOutage && g.core.Meets(lead.Observers))
@@ -178,6 +181,15 @@ func (g *group) startsWith(effect *group) bool {
 				return b.Start.Sub(effect.start) <= lag && a.Start.Sub(b.Start).Abs() <= together
 			})
 	})
+}
+
+// endsWith reports whether a lasting group began during g and ended with it, as when sessions expire during an outage.
+func (g *group) endsWith(effect *group) bool {
+	if effect.Lead().Layer == rules.LinkLayer { // links need no session
+		return false
+	}
+	return effect.last.Sub(effect.start) > together && effect.start.After(g.start) &&
+		g.last.Sub(effect.last).Abs() <= event.Nearby && final(g.Lead()).Status == diagnosis.Resolved
 }
 
 // isIndependent reports whether a layer works regardless of an earlier one. The API does not carry links, links do not

@@ -50,6 +50,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	}
 	slices.SortStableFunc(incidents, func(a, b *group) int { return a.start.Compare(b.start) })
 	separateFaults(incidents)
+	findSchedules(incidents)
 	for _, g := range incidents {
 		for _, f := range g.Members {
 			if mine := in[f.Of]; len(mine) == 0 || mine[len(mine)-1] != g {
@@ -63,10 +64,11 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 		severities[c] = c.Severity
 	}
 	for _, c := range problems {
-		if led := keep(in[c], func(g *group) bool { return g.Lead().Of == c }); len(led) > 0 {
+		if led := keep(incidents, func(g *group) bool { return g.finding() == c }); len(led) > 0 {
 			lead(c, led, severities)
 			c.AlsoFollows = len(led) < len(in[c])
 			g := reported(led)
+			n.findChanges(g)
 			c.Map, g.Dialers = n.mapOf(g)
 			c.Impact = n.impactOf(&g.Incident)
 		}
@@ -95,7 +97,7 @@ func foldLinkOutage(c *finding.Candidate, incidents []*group) {
 	for _, g := range incidents {
 		beganDuring := func(o diagnosis.Occurrence) bool { return g.Overlaps(o.From.Time, o.From.Add(together)) }
 		if len(c.Occurrences) > 0 && every(c.Occurrences, beganDuring) && slices.ContainsFunc(g.Members, onSameRouter) {
-			c.Transient, c.Origin = false, g.Lead().Of
+			c.Transient, c.Origin = false, g.finding()
 			c.Origin.Explains = append(c.Origin.Explains, c.ID)
 			return
 		}
@@ -196,6 +198,9 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 		narrow(c, lines)
 	}
 	c.Occurrences, c.Status, c.From, c.Until = occurrences, main.Status, main.From, main.Until
+	if main.Schedule != nil && c.Status == diagnosis.Ongoing {
+		c.Pattern, c.From.Time, c.Recurrence = diagnosis.Periodic, main.Schedule.Since, nil
+	}
 	c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
 	if c.Origin != nil && !c.Origin.Transient && c.Origin.Kind != finding.Check && c.Origin.Kind != finding.Unknown &&
 		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }) {
@@ -243,11 +248,11 @@ func follow(c *finding.Candidate, in []*group) {
 	main := reported(in)
 	direct := c.Origin != nil && (c.Origin.Kind == finding.Check || c.Origin.Kind == finding.Unknown ||
 		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }))
-	for o := main.Lead().Of; o != nil && !direct; o = o.Origin {
+	for o := main.finding(); o != nil && !direct; o = o.Origin {
 		direct = o == c // the lead is a consequence of c in another incident
 	}
 	if !direct {
-		c.Origin = main.Lead().Of
+		c.Origin = main.finding()
 		c.Origin.Explains = append(c.Origin.Explains, c.ID)
 	}
 	var occurrences []diagnosis.Occurrence

@@ -224,6 +224,7 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 		reason = lead.Reason
 	}
 	switch {
+	case g.Fault != nil && g.Fault.Observation:
 	case g.Fault != nil && slices.Contains([]string{portBlocked, outboundBlocked}, g.Fault.ID):
 		for _, e := range g.Fault.Edges {
 			m.add(e.Observer, diagnosis.MapAffected)
@@ -238,7 +239,10 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 	case len(dialed) > 0:
 		place = dialed
 	case fromHistory(lead) && lead.Layer == rules.TrustLayer:
-		place = lead.Observers.Sorted()
+		// When a node rejects a controller, either may be at fault.
+		if len(lead.Targets.OfKind(inventory.Controller)) == 0 || isClusterRule(lead.Of) {
+			place = lead.Observers.Sorted()
+		}
 	case fromHistory(lead):
 		place, reason = n.mapCluster(m, g), nil
 	}

@@ -20,11 +20,17 @@ func precedence(a, b *finding.Failure) int {
 			btoi(!f.Own), // a node's error about itself
 			-c.Severity.Rank() * btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
 			btoi(!givesReasonForRejection(f)),
-			btoi(c.Kind != finding.Rule),               // a rule has combined several lines
-			btoi(len(f.Targets) == 0 || f.Class == ""), // it names both a target and an error
+			btoi(c.Kind != finding.Rule), // a rule has combined several lines
+			btoi(!namesTargetAndError(f)),
 		}
 	}
 	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
+}
+
+// namesTargetAndError reports whether f says both what fails and how. That a dial timed out says neither, because any
+// node on its path may be the one that did not answer.
+func namesTargetAndError(f *finding.Failure) bool {
+	return len(f.Targets) > 0 && f.Class != "" && (f.Layer != rules.DialLayer || f.Class != rules.Silence)
 }
 
 // standing places a failure among the layers, which have the even numbers.

@@ -47,6 +47,12 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	for i := range rows[:min(len(rows), 2)] { // the first lines show how it started
 		rows[i].Weight++
 	}
+	if added := newMessages(r, d); len(added) > 0 {
+		if i := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Key }); i >= 0 {
+			rows[i].Weight = max(rows[i].Weight, fileWeight) // a hint must not displace the proof
+		}
+		rows = append(rows, added...)
+	}
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
 	for i := range rows { // like the times in the status line
@@ -59,6 +65,27 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 		return a.Time.Compare(b.Time.Time)
 	})
 	return rows
+}
+
+// newMessages returns the first messages that were new at the start of d and that no finding quotes, if its cause is
+// still open.
+func newMessages(r *diagnosis.Result, d *diagnosis.Diagnosis) (added []EvidenceLine) {
+	const maxNew = 3
+	isTrigger := func(e diagnosis.Evidence) bool { return e.Key }
+	if len(d.Place) > 0 || d.EstablishedCause() != "" || d.Defect != nil || slices.ContainsFunc(d.Changes, isTrigger) {
+		return nil
+	}
+	for _, e := range d.NewMessages {
+		isSame := func(o diagnosis.Evidence) bool { return o.Source == e.Source && o.Line == e.Line }
+		quotes := func(o diagnosis.Diagnosis) bool {
+			return o.Severity != diagnosis.Info && slices.ContainsFunc(o.Evidence, isSame)
+		}
+		if len(added) < maxNew && !slices.ContainsFunc(r.Diagnoses, quotes) {
+			e.Note = "first logged now"
+			added = append(added, EvidenceLine{Evidence: e, Weight: silentWeight - len(added)})
+		}
+	}
+	return added
 }
 
 // mergeRepeats returns one row for each message, node and error in the occurrence that d reports.
@@ -162,6 +189,10 @@ func newEvidenceRanker(r *diagnosis.Result, d *diagnosis.Diagnosis) *evidenceRan
 func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 	l := EvidenceLine{Evidence: *e, Weight: r.severity[e.Signature]}
 	l.Count = max(e.Count, 1)
+	isSame := func(c diagnosis.Evidence) bool { return c.Key && c.Source == e.Source && c.Line == e.Line }
+	if slices.ContainsFunc(r.d.Changes, isSame) {
+		l.Weight += fileWeight
+	}
 	if e.Note != "" {
 		l.Weight += 2 * keyWeight
 	} else if e.Key {
@@ -214,7 +245,7 @@ func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
 func InOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 	end := d.Last
 	for _, o := range d.Occurrences {
-		if o.From.Equal(d.From.Time) && o.Status == diagnosis.Ongoing {
+		if o.From.Equal(d.From.Time) && (o.Status == diagnosis.Ongoing || d.IsOnSchedule()) {
 			return at.IsZero() || !at.Before(o.From.Add(-incidentSlack))
 		} else if o.From.Equal(d.From.Time) {
 			end = o.Last

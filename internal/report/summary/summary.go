@@ -161,9 +161,10 @@ func ImpactStatement(d *diagnosis.Diagnosis) string {
 	if d.Impact == nil {
 		return ""
 	}
+	isPartial := func(t diagnosis.DialTally) bool { return t.Dials > t.Failed }
 	unnamed := func(service string) bool { return !strings.Contains(d.Headline, service) }
 	if s := d.Impact; len(s.Services) == 0 || slices.ContainsFunc(s.Services, unnamed) ||
-		strings.Contains(s.Statement, ". ") {
+		strings.Contains(s.Statement, ". ") || slices.ContainsFunc(s.Dials, isPartial) {
 		return s.Statement
 	}
 	return ""
