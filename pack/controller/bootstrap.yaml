@@ -39,12 +39,11 @@ diagnoses:
           initialize it after the reset; that would bootstrap a second cluster again.
         with: {node: '{refusal.address.name,refusal.address|the controller to reset}', address: '{refusal.address}', other: '{node}'}
         if: {known: refusal.address, unknown: refusal.address.listed}
-      - recipe: recipe-fresh-data
-        do: Reset each controller of the other cluster, and add it to the one that you keep.
-        warning: >-
-          anything that exists only on {refusal.address.name,refusal.address|the other controller} will be lost. Do not
-          initialize it after the reset; that would bootstrap a second cluster again.
-        with: {node: the controller to reset, other: the controller to keep}
+      - do: >-
+          Reset no controller until you know which cluster has the data to keep. Analyze the logs of all
+          controllers together, or get the procedure for the one that you choose.
+        command: zlog rules show recipe-fresh-data
+        warning: a reset discards anything that exists only on that controller.
         if: {unknown: refusal.address}
       - recipe: recipe-confirm-repair
     default-installation: package
@@ -67,6 +66,47 @@ diagnoses:
         steps:
           - {see: peer-of-another-cluster, at: node, as: refusal}
 
+  - id: member-bootstrapped-again
+    title: A cluster member bootstrapped a new cluster
+    headline: '{node} bootstrapped a new, empty cluster, so its cluster ID no longer matches'
+    resolved-headline: '{node} bootstrapped a new, empty cluster, so its cluster ID did not match'
+    kind: fault
+    severity: critical
+    summary: '{node} was initialized again. It now rejects the other controllers, and routers that it does not know.'
+    resolved-summary: '{node} was initialized again, and rejected the other controllers until it rejoined them.'
+    cause: Its data directory was empty or replaced. No data was mixed.
+    remedy:
+      - do: Confirm that the other controllers have a leader. Leave their data unchanged.
+        command: '@cluster list'
+        run-on: any other member, as root
+      - recipe: recipe-rejoin-node
+        do: Reset {node} and add it to the original cluster.
+        warning: >-
+          anything that exists only on {node} will be lost. Do not initialize it after the reset; that would bootstrap a
+          second cluster again.
+        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+    default-installation: package
+    prevention: Keep the data directory on a persistent volume, and disable bootstrapping once the cluster exists.
+    confirm:
+      - command: '@cluster list'
+        expect: this controller lists only itself, and the others still list it
+    alternatives:
+      - cause: A new network reuses the address of a former member.
+        check: the rejected routers and controllers belong to the network that you are replacing.
+    references: ["https://github.com/openziti/ziti/issues/4104"]
+    explains: [cluster-id-mismatch]
+    suppresses: [router-unknown]
+    evidence: [bootstrap-complete, peer-of-another-cluster, router-unknown-to-controller]
+    resolved-by:
+      - {see: peer-connected, at: node}
+    when:
+      - confidence: certain
+        steps:
+          - {see: bootstrap-complete, at: node, as: bootstrap}
+          - {see: router-unknown-to-controller, at: node, within: {of: bootstrap, from: 0s, to: 10m}}
+          # Only a controller that tries to add a peer logs its address.
+          - {see: peer-of-another-cluster, at: node, where: {address: "!~:"}, within: {of: bootstrap, from: 0s, to: 10m}}
+
   - id: clusters-never-joined
     title: Controllers bootstrapped separate clusters and never joined
     kind: fault
@@ -83,10 +123,9 @@ diagnoses:
           unchanged.
       - recipe: recipe-compare-clusters
         with: {keep: the controller to keep, node: the joining controller}
-      - do: Continue only if you discard the other cluster's data. Reset its controllers one at a time.
-      - recipe: recipe-fresh-data
-        do: Reset each controller of the other cluster, and add it to the one that you keep.
-        with: {node: the joining controller, other: the controller to keep}
+      - do: Choose the controllers whose data you discard, and get the procedure that resets each and adds it.
+        command: zlog rules show recipe-fresh-data
+        warning: a reset discards anything that exists only on that controller.
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: '@cluster list'

@@ -186,10 +186,11 @@ diagnoses:
         warning: do not make changes until all members are consistent. They could be lost.
       - recipe: recipe-copy-model
         with: {node: each member}
-      - do: "Reset the diverged member's data directory and rejoin it:"
-        warning: anything that exists only on that member will be lost, except in its backup.
-      - recipe: recipe-rejoin-node
-        with: {node: the affected member}
+      - do: >-
+          The logs do not show whether {node} or {conflict.other} has the data to keep. Once you know, get the
+          procedure that resets the other and rejoins it.
+        command: zlog rules show recipe-rejoin-node
+        warning: a reset discards anything that exists only on that controller.
     confirm:
       - command: ziti edge list identities 'true limit none'
         expect: different identities, services, routers or policies on each member

@@ -389,6 +389,7 @@ signatures:
       - {error: {contains: 'raft.db: operation not permitted'}}
       - {error: {regex: 'unable to open controller database \[.*(permission denied|operation not permitted)'}, hint: 'unable to open controller database ['}
       - {error: {regex: '^mkdir \S+: (permission denied|operation not permitted)'}, msg: failed to initialize data directory}
+    capture: {why: {field: text, regex: '(permission denied|operation not permitted)'}}
     meaning: The service user lacks permission to write the controller's database files.
     causes:
       - Another user owns the files, often root after a manual start, as shown by `ls -l <dataDir>`.

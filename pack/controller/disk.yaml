@@ -59,6 +59,7 @@ signatures:
       - {msg: failed to snapshot db}
       - {msg: error performing db.snapshot}
       - {msg: failed to output event}
+    capture: {why: {field: text, regex: '(read-only file system|input/output error)'}}
     meaning: >-
       A file operation failed because the disk is faulty or mounted read-only. Volumes are often remounted read-only
       after an I/O error.
@@ -158,9 +159,9 @@ diagnoses:
     resolved-headline: '{node} could not write to its data directory'
     kind: fault
     severity: critical
-    summary: '{node} cannot save its data.'
+    summary: '{node} cannot save its data: {write.why|writes fail}.'
     cause: It cannot work until its data directory is writable again.
-    resolved-summary: '{node} could not save its data. It has since started normally.'
+    resolved-summary: '{node} could not save its data: {write.why|writes failed}. It has since started normally.'
     remedy:
       - do: Keep the controller running until it loads the leader's snapshot.
         run-on: '{node}'
@@ -208,5 +209,5 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
-      - {confidence: certain, steps: [{see: disk-io-error, at: node}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}
-      - {confidence: certain, steps: [{see: storage-denied, at: node}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}
+      - {confidence: certain, steps: [{see: disk-io-error, at: node, as: write}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}
+      - {confidence: certain, steps: [{see: storage-denied, at: node, as: write}, {maybe: [snapshot-swap-failed, raft-restore-snapshot-failed], at: node}]}

@@ -77,9 +77,10 @@ signatures:
       - do: Back up the other controller's database and review it for anything you need.
         command: '@controller snapshot-db'
         run-on: the controller whose data can be discarded, as root
-        warning: anything that exists only on this controller will be lost in the next steps.
-      - do: 'If you need none of its data, reset that controller and add it to the surviving cluster:'
-      - recipe: recipe-rejoin-node
+        warning: anything that exists only on this controller will be lost when you reset it.
+      - do: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
+        command: zlog rules show recipe-rejoin-node
+        warning: a reset discards anything that exists only on that controller.
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their

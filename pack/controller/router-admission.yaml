@@ -178,6 +178,7 @@ signatures:
     capture:
       routerId: routerId
       routerName: routerName
+      host: [{field: msg, regex: 'error for \[\w+:(.+):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
       router: [routerId, {field: msg, regex: 'already connected id: ([^,)\s]+)'}, {field: error, regex: 'already connected id: ([^,)\s]+)'}]
     harmless-note: This is expected for a minute after a dropped connection or a quick router restart.
     retried: {subject: [routerId], once: true}

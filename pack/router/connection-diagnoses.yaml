@@ -98,7 +98,9 @@ diagnoses:
     evidence: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
-      - {confidence: likely, steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]}
+      - confidence: likely
+        headline: '{node} rejected a router whose certificate had expired'
+        steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]
       - {confidence: certain, summary: 'Router {node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}]}
 
   - id: link-dialled-at-old-address
@@ -143,6 +145,44 @@ diagnoses:
           - {see: link-address-told, at: node, as: told, before: dial, where: {key: $key, ip: "!$dial.dialled"}, bind: {ip: address}} # a hostname has no ip
           - {absent: link-address-told, at: node, where: {key: $key, ip: $dial.dialled}}
 
+  - id: router-identity-shared
+    title: Two router processes use the same identity
+    layer: control
+    program: any
+    kind: fault
+    severity: error
+    retried: {}
+    headline: 'Two hosts use the identity of router {named.routerName,one.router}'
+    resolved-headline: 'Two hosts used the identity of router {named.routerName,one.router}'
+    summary: >-
+      The same router ID connects from {one.host} and {two.host} in turn, and each replaces the other's control channel.
+    cause: The router's host or its identity files were probably cloned.
+    remedy:
+      - do: Find out which of {one.host} and {two.host} is the copy.
+      - do: Stop the router, and keep it from starting again.
+        command: '@disable ziti-router'
+        run-on: the host with the copy
+        warning: this drops the connections through that process.
+      - do: If you need both, create and enroll a separate router for the copy.
+        warning: do not re-enroll the existing router for this; that would lock out the original.
+    confirm:
+      - command: ziti fabric list routers 'limit none'
+        expect: the router stays online while one of the two is stopped
+    alternatives:
+      - cause: One router reconnects all the time through two NAT addresses.
+        check: both addresses belong to the gateway of its site.
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
+    suppresses: [router-reconnect-storm]
+    explains: [router-connection-unsteady]
+    evidence: [router-connects-a-second-time, router-replaced]
+    when:
+      - confidence: likely
+        steps:
+          - {see: router-connects-a-second-time, at: node, as: one, where: {host: "!"}}
+          - {see: router-connects-a-second-time, at: node, as: two, where: {router: $one.router, host: "!$one.host", routerId: ""}, within: {of: one, from: 0s, to: 2m}}
+          - {see: router-connects-a-second-time, at: node, where: {router: $one.router, host: $one.host}, within: {of: two, from: 1s, to: 2m}}
+          - {maybe: router-connects-a-second-time, at: node, as: named, where: {routerId: $one.router}, within: {of: one, from: -2s, to: 2s}}
+
   - id: router-connection-unsteady
     title: Router's control channel is flapping
     layer: control
@@ -151,12 +191,10 @@ diagnoses:
     severity: warning
     retried: {}
     summary: '{node} disconnects from a controller and reconnects every few minutes.'
-    resolved-summary: >-
-      {node} disconnected from a controller and reconnected every few minutes. Likely causes are a firewall, load
-      balancer or VPN timeout, packet loss, or a second host using the same identity.
+    resolved-summary: '{node} disconnected from a controller and reconnected every few minutes.'
     cause: >-
-      Likely causes are a firewall, load balancer or VPN timeout, packet loss, or a second host using the same
-      identity.
+      These lines do not distinguish a firewall, load balancer or VPN timeout from packet loss or a second host using
+      the same identity.
     remedy:
       - do: >-
           Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is

@@ -56,7 +56,7 @@ func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 		case first == nil:
 			first = st
 			er.addStep(set, st)
-		case er.followedBy == nil && isSimpleSequence(first, st):
+		case er.followedBy == nil && isSimpleSequence(first, st) && !slices.Equal(first.See, st.See):
 			er.followedBy = &exportedRule{
 				kind:     er.kind,
 				id:       er.id,

@@ -1,0 +1,222 @@
+package e2e
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// loseRouter makes both tunnelers fail to connect to er-b for 20 minutes, from some second on.
+func (logs dialLogs) loseRouter(from int, reason string) {
+	for _, name := range []string{"client.log", "host.log"} {
+		for second := from; second < from+1200; second += 30 {
+			logs[name] += cLine(secondsAfterEight(second), "ERROR", "ch[1] failed to connect to ER[er-b] "+reason)
+		}
+		logs[name] += cLine(secondsAfterEight(from+1200), "INFO", "ch[1] connected. EdgeRouter version: v1.6.8")
+	}
+}
+
+const (
+	refusedInC  = "[-111/connection refused]"
+	timedOutInC = "[-110/connection timed out]"
+)
+
+func modelWrite(clock, entity string) string {
+	return goLine(clock, "info",
+		"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model."+entity+"]", "index", "90")
+}
+
+func firstFinding(t *testing.T, logs dialLogs) *diagnosis.Diagnosis {
+	t.Helper()
+	r := diagnoseFiles(t, logs)
+	if r.Verdict != diagnosis.Problem {
+		t.Fatal(describeDecision(r))
+	}
+	return &r.Diagnoses[0]
+}
+
+func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
+	shutdown := goLine("07:59:59", "info", "shutting down ziti router")
+	start := goLine("08:19:58", "info", "starting ziti router", "routerId", "rb")
+	running := goLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
+	for _, tc := range []struct {
+		name, reason, own, fault string
+		kind                     diagnosis.ArgumentKind
+		because                  string
+	}{
+		{"shut down", refusedInC, shutdown + start, "process-stopped", diagnosis.Supported, "logged its shutdown"},
+		{"killed", refusedInC, start, "connections-refused", diagnosis.Refuted, "logged no shutdown"},
+		{"running and refusing", refusedInC, running, "address-refuses-connections", diagnosis.Refuted, "had not restarted"},
+		{"running and timing out", timedOutInC, running, "port-blocked", diagnosis.Supported, "had not restarted"},
+		{"powered off", timedOutInC, start, "node-down", diagnosis.Refuted, "logged nothing until it started"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			logs := workingNetwork()
+			logs.loseRouter(0, tc.reason)
+			logs["router-b.log"] += tc.own
+			for second := 10; second < 1200; second += 30 {
+				logs.failDial(second, "ctrl1.log", "router-a.log", "laptop.log")
+			}
+			logs.continueWorking()
+			d := firstFinding(t, logs)
+			says := func(a diagnosis.Argument) bool { return a.Kind == tc.kind && strings.Contains(a.Text, tc.because) }
+			if d.Fault != tc.fault || !slices.ContainsFunc(d.Reasoning, says) {
+				t.Errorf("%s: %s\n%+v", d.Fault, d.Headline, d.Reasoning)
+			}
+		})
+	}
+}
+
+func TestReasoning_MissingLogIsNotChecked(t *testing.T) {
+	logs := workingNetwork()
+	logs.loseRouter(0, refusedInC)
+	logs.continueWorking()
+	delete(logs, "router-b.log")
+	d := firstFinding(t, logs)
+	isKind := func(k diagnosis.ArgumentKind) bool {
+		return slices.ContainsFunc(d.Reasoning, func(a diagnosis.Argument) bool { return a.Kind == k })
+	}
+	if !isKind(diagnosis.Unchecked) || isKind(diagnosis.Refuted) {
+		t.Errorf("%+v", d.Reasoning)
+	}
+}
+
+func relatedChanges(d *diagnosis.Diagnosis) (labels []string) {
+	for _, c := range d.Changes {
+		if c.Key {
+			labels = append(labels, c.Label)
+		}
+	}
+	return labels
+}
+
+func TestReasoning_UnrelatedChangesAreOnlyListed(t *testing.T) {
+	for _, reason := range []string{refusedInC, timedOutInC} {
+		logs := workingNetwork()
+		logs["ctrl1.log"] += modelWrite("07:59:50", "EdgeRouterPolicy")
+		logs["router-a.log"] += goLine("07:59:40", "info", "shutting down ziti router") +
+			goLine("07:59:45", "info", "starting ziti router", "routerId", "ra")
+		logs.loseRouter(0, reason)
+		logs.continueWorking()
+		if d := firstFinding(t, logs); len(d.Changes) != 2 || len(relatedChanges(d)) > 0 {
+			t.Errorf("%s: %+v", reason, d.Changes)
+		}
+	}
+}
+
+func TestReasoning_ChangeMustBeAbleToCauseTheFailure(t *testing.T) {
+	for entity, want := range map[string]int{"ServicePolicy": 1, "AuthPolicy": 0} {
+		logs := workingNetwork()
+		logs["ctrl1.log"] += modelWrite("07:59:50", entity)
+		for second := 0; second < 1200; second += 30 {
+			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+		}
+		logs.continueWorking()
+		d := firstFinding(t, logs)
+		if len(relatedChanges(d)) != want || strings.Count(d.Summary, "10s before the first failure") != want {
+			t.Errorf("%s: %q, %s", entity, relatedChanges(d), d.Summary)
+		}
+	}
+}
+
+func TestReasoning_RestartOfTheFailingNode(t *testing.T) {
+	for hasEarlierLines, want := range map[bool]int{true: 1, false: 0} {
+		logs := workingNetwork()
+		if !hasEarlierLines {
+			logs["router-b.log"] = ""
+		}
+		logs["router-b.log"] += goLine("07:59:50", "info", "starting ziti router", "routerId", "rb")
+		logs.loseRouter(0, refusedInC)
+		logs.continueWorking()
+		if got := relatedChanges(firstFinding(t, logs)); len(got) != want {
+			t.Errorf("earlier lines %v: %q", hasEarlierLines, got)
+		}
+	}
+}
+
+func TestReasoning_BackendAddressChanged(t *testing.T) {
+	for address, want := range map[string]int{"10.1.1.5:5432": 0, "10.1.1.5:543": 1} {
+		logs := workingNetwork()
+		logs["host.log"] += cLine("07:59:30", "INFO", "hosting server_address[tcp:"+address+"] service[billing]")
+		for second := 0; second < 1200; second += 30 {
+			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+				"hosted_service[billing] client[anna]: connect to tcp:"+address+" failed: connection refused")
+		}
+		if d := firstFinding(t, logs); strings.Count(d.Summary, "changed from 10.1.1.5:5432 to") != want {
+			t.Errorf("%s: %s", address, d.Summary)
+		}
+	}
+}
+
+func TestReasoning_NewMessageNeedsNoRule(t *testing.T) {
+	logs := workingNetwork()
+	say := func(clock, text string) {
+		logs["router-b.log"] += goLine(clock, "info", text, "func", "github.com/openziti/ziti/router.run",
+			"file", "github.com/openziti/ziti/router/router.go:1")
+	}
+	say("07:31:00", "swept the cache")
+	logs["router-a.log"] += goLine("07:55:00", "error", "lost one payload", "func", "github.com/openziti/ziti/router.send",
+		"file", "github.com/openziti/ziti/router/router.go:2")
+	say("07:59:50", "swept the cache")
+	say("07:59:55", "draining for maintenance")
+	for second := 0; second < 1200; second += 30 {
+		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+	}
+	logs.continueWorking()
+	if got := firstFinding(t, logs).NewMessages; len(got) == 0 || !strings.Contains(got[0].Text, "draining for maintenance") {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestReasoning_Schedule(t *testing.T) {
+	for third, want := range map[int]bool{8: true, 11: false} {
+		logs := workingNetwork()
+		for _, hour := range []int{0, 4, third} {
+			logs.loseRouter(hour*3600, timedOutInC)
+		}
+		if d := firstFinding(t, logs); strings.Contains(d.Summary, "on a schedule: every 4h") != want || len(d.Occurrences) != 3 {
+			t.Errorf("third after %d hours: %d occurrences: %s", third, len(d.Occurrences), d.Summary)
+		}
+	}
+}
+
+func TestReasoning_SharedIdentityNeedsTwoHosts(t *testing.T) {
+	for hosts, want := range map[int]bool{1: false, 2: true} {
+		logs := workingNetwork()
+		for i := range 30 {
+			logs["ctrl1.log"] += goLine(secondsAfterEight(i*40), "error", fmt.Sprintf(
+				"connection handler error for [tls:192.0.2.%d:%d] (router already connected id: rb, name: er-b)", 1+i%hosts, 40000+i))
+		}
+		if got := describeDecision(diagnoseFiles(t, logs)); strings.Contains(got, "router-identity-shared") != want {
+			t.Errorf("%d hosts: %s", hosts, got)
+		}
+	}
+}
+
+func TestReasoning_ResetNamesItsTargetOrIsWithheld(t *testing.T) {
+	for mismatchAt, want := range map[string]bool{"08:00:09": true, "15:00:00": false} {
+		d := firstFinding(t, dialLogs{"ctrl2.log": goLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
+			goLine("08:00:03", "info", "raft cluster bootstrap complete") +
+			goLine("08:00:08", "error", "connection handler error for [tls:192.0.2.7:40001] (unknown/unenrolled router, routerId: ra)") +
+			goLine(mismatchAt, "error", "error handling incoming connection, closing connection",
+				"error", "local cluster id 1a-1 doesn't match peer cluster id 2b-2")})
+		steps := fmt.Sprint(d.Remediation)
+		if strings.Contains(steps, "Reset ctrl2") != want || strings.Contains(steps, "Reset no controller") == want {
+			t.Errorf("mismatch at %s: %s: %s", mismatchAt, d.ID, steps)
+		}
+	}
+}
+
+func TestReasoning_FaultNameSelectsItsFinding(t *testing.T) {
+	const network = "testdata/networks/router-machine-dead"
+	for flag, want := range map[string]bool{"--only": true, "--skip": false} {
+		found := slices.ContainsFunc(diagnoseJSON(t, "", flag, "node-down", network).Diagnoses,
+			func(d diagnosis.Diagnosis) bool { return d.Fault == "node-down" })
+		if found != want {
+			t.Errorf("%s: found = %v", flag, found)
+		}
+	}
+}
