@@ -69,6 +69,19 @@ func TestImpact_OutageSpreadOverNodes(t *testing.T) {
 	}
 }
 
+func TestImpact_OutageSeenByOneHopAfterAnother(t *testing.T) {
+	logs := workingNetwork()
+	for i := range 4 {
+		logs.failDial(i*50, "unused", "router-a.log", "unused")
+		logs.failDial(280+i*50, "unused", "unused", "client.log")
+	}
+	delete(logs, "unused")
+	logs.continueWorking()
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Problem {
+		t.Errorf("dials failed for seven minutes: %s", describeDecision(r))
+	}
+}
+
 func TestImpact_UnrelatedFailureDuringOutageIsNoFinding(t *testing.T) {
 	logs := workingNetwork()
 	for second := 0; second < 1200; second += 30 {
@@ -84,7 +97,7 @@ func TestImpact_UnrelatedFailureDuringOutageIsNoFinding(t *testing.T) {
 func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
 	logs := workingNetwork()
 	logs.continueWorking()
-	for _, at := range []string{"10:30:01", "10:30:09"} {
+	for _, at := range []string{"10:30:01", "10:30:09", "10:55:00"} {
 		logs["ctrl1.log"] += goLine(at, "error", "could not authenticate, password does not match", "username", "ops")
 	}
 	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {

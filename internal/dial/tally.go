@@ -119,13 +119,27 @@ func (n *Network) SustainedOutages() []health.Outage {
 				continue
 			}
 			d := Dial{failing: selectDials(n.outcomes(service), false, o.From, o.Last)}
-			if countDials(d.failing) >= minDials && !d.twoBriefBursts() {
+			if hasDials(d.failing, minDials) && !d.twoBriefBursts() {
 				all = append(all, o)
 			}
 		}
 	}
 	slices.SortStableFunc(all, health.ByStart)
 	return all
+}
+
+// hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart
+// are about different dials, even if different hops logged them.
+func hasDials(failures []*observation, atLeast int) bool {
+	if countDials(failures) >= atLeast {
+		return true
+	}
+	count := 0
+	track := health.Track{Gap: event.Nearby}
+	for _, run := range track.Outages(health.FailuresAt(timesOf(failures, false, (*observation).firstTime))) {
+		count += countDials(selectDials(failures, false, run.From, run.Last))
+	}
+	return count >= atLeast
 }
 
 // HostSuccesses returns the sorted times at which a hosting node, whose log ends at end, connected a dial to the

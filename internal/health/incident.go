@@ -105,8 +105,10 @@ func (in *Incident) isLooping(s Symptom) bool {
 		return false
 	}
 	turns := SplitAtGaps(Failures(s.Lines), event.Nearby)
-	if len(turns) < minTurns {
-		return false
+	if len(turns) < minTurns { // or they follow each other more closely
+		p := paceOf(s.Lines)
+		isSteady := p.attempts >= minTurns && p.span > RetryGap && p.longest <= event.Nearby
+		return isSteady && in.ObservedUntil.Sub(p.last) < p.longest
 	}
 	period := s.Last.Sub(turns[0][0].From) / time.Duration(len(turns)-1)
 	return float64(in.ObservedUntil.Sub(s.Last.Time)) < missedTurns*float64(period)

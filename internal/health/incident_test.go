@@ -24,6 +24,8 @@ func TestIncident_Outcome(t *testing.T) {
 	dials.OnDemand, awaiting.AwaitsSuccess = true, true
 	loop.Own, loop.Status, loop.Until = true, diagnosis.Resolved, loop.Last
 	soon := last.Add(10 * time.Second)
+	fastLoop := loop
+	fastLoop.Lines = failing(7, 30*time.Second).Lines
 	for _, tc := range []struct {
 		name     string
 		in       Incident
@@ -42,6 +44,8 @@ func TestIncident_Outcome(t *testing.T) {
 		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsDial: true}, 12, false},
 		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
 		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
+		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{fastLoop}}, 0, false},
+		{"a fast crash loop stopped", Incident{Symptoms: []Symptom{fastLoop}}, 2, true},
 		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},
 	} {
 		in := tc.in

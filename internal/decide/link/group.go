@@ -29,6 +29,9 @@ func newGroup(members ...*finding.Failure) *group {
 	onset := earliest(dated, func(f *finding.Failure) bool { return !f.Vague })
 	// An effect never precedes its cause, unless the cause shows only on demand or takes time to be noticed.
 	i := slices.IndexFunc(members, func(f *finding.Failure) bool {
+		if f.Own && f.Of.Symptom && f.Start.Sub(onset) > together && !f.Displaced { // it was restarted into the outage
+			return false
+		}
 		return f.Start.Sub(onset) <= lag || f.Own || f.OnDemand || f.Displaced ||
 			f.Layer.Depth() <= rules.RaftLayer.Depth()
 	})
@@ -99,7 +102,7 @@ func (g *group) explains(effect *group) int {
 	if cause.Displaced || lead.Displaced {
 		return byEntity * btoi(shared)
 	}
-	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together {
+	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together && !timesOutLater(cause, lead) {
 		return 0
 	}
 	if g.hasOriginOf(effect) {
@@ -114,10 +117,20 @@ func (g *group) explains(effect *group) int {
 		return 0
 	}
 	// An effect never precedes its cause, unless the cause shows only on demand or the effect was noticed first.
-	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !lead.Vague && !(shared && lead.Own) {
+	noticedFirst := lead.Vague || shared && (lead.Own || timesOutLater(cause, lead))
+	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !noticedFirst {
 		return 0
 	}
 	return g.dependence(effect, shared)
+}
+
+// timesOutLater reports whether cause is a control channel timing out while an earlier sign of its loss persists. If
+// packets are dropped, a router notices only when TCP gives up, after a quarter of an hour.
+func timesOutLater(cause, sign *finding.Failure) bool {
+	const retransmissions = 20 * time.Minute
+	persists := final(sign).Status == diagnosis.Ongoing || final(sign).Until.After(cause.Start)
+	return cause.Layer == rules.ControlLayer && sign.Layer == rules.ControlLayer && cause.Class == rules.Silence &&
+		persists && cause.Start.Sub(sign.Start) <= retransmissions
 }
 
 // dependence returns how strongly the layers, entities and onsets of two groups that overlap in time suggest that g
@@ -217,7 +230,11 @@ func (g *group) fits(effect *finding.Failure) bool {
 		return cause.Layer == rules.TrustLayer && !effect.Own && len(effect.Targets) == 0
 	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer: // these need a working controller
 		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
-		return (effect.OnDemand || unexplained) && cause.Layer.Depth() <= rules.RaftLayer.Depth() &&
+		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
+		// Sessions expire while the controller cannot be reached, and routers then reject their clients.
+		expired := unexplained && cause.Class != "" && cause.Layer.Depth() <= rules.APILayer.Depth() &&
+			len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
+		return ((effect.OnDemand || unexplained) && isDown || expired) &&
 			len(g.core.OfKind(inventory.Controller)) > 0
 	}
 	return false

@@ -14,14 +14,16 @@ import (
 func precedence(a, b *finding.Failure) int {
 	key := func(f *finding.Failure) []int {
 		c := f.Of
+		isIndirect := f.OnDemand && f.Layer == rules.ControlLayer // dials only suggest that a channel is lost
 		return []int{
 			standing(f),
 			btoi(c.Unconfirmed && c.Symptom),
 			btoi(!f.Own), // a node's error about itself
 			-c.Severity.Rank() * btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
 			btoi(!givesReasonForRejection(f)),
-			btoi(c.Kind != finding.Rule), // a rule has combined several lines
+			btoi(c.Kind != finding.Rule || isIndirect), // a rule has combined several lines
 			btoi(!namesTargetAndError(f)),
+			btoi(isIndirect),
 		}
 	}
 	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))

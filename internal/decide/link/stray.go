@@ -42,8 +42,10 @@ func isRequest(f *finding.Failure) bool { return f.OnDemand || f.Vague || isInco
 
 func isFewRequests(f *finding.Failure) bool {
 	const maxRequests = 3
+	// Dials that fail far apart can be an outage of a rarely used service. Rejected logins cannot.
+	areLogins := f.Layer == rules.APILayer && len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
 	return f.Of.Retried && isRequest(f) && !f.Own && !f.Of.Periodic && f.Of.Pattern == "" &&
-		f.Last.Sub(f.Start) <= event.Nearby && len(health.Attempts(f.Lines)) <= maxRequests
+		(areLogins || f.Last.Sub(f.Start) <= event.Nearby) && len(health.Attempts(f.Lines)) <= maxRequests
 }
 
 // isStray reports whether f is a few requests at the end of a long log, such as a mistyped password. They can be part
