@@ -14,19 +14,32 @@ import (
 func precedence(a, b *finding.Failure) int {
 	key := func(f *finding.Failure) []int {
 		c := f.Of
-		isIndirect := f.OnDemand && f.Layer == rules.ControlLayer // dials only suggest that a channel is lost
 		return []int{
 			standing(f),
 			btoi(c.Unconfirmed && c.Symptom),
 			btoi(!f.Own), // a node's error about itself
 			-c.Severity.Rank() * btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
 			btoi(!givesReasonForRejection(f)),
-			btoi(c.Kind != finding.Rule || isIndirect), // a rule has combined several lines
+			-breadth(f),
 			btoi(!namesTargetAndError(f)),
-			btoi(isIndirect),
 		}
 	}
 	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
+}
+
+// breadth ranks a failure by how much it rests on. A rule has combined several lines, but one that infers a lost
+// control channel from dials says less than the channels of several routers do themselves.
+func breadth(f *finding.Failure) int {
+	isControl := f.Layer == rules.ControlLayer
+	switch {
+	case f.Of.Kind == finding.Rule && isControl && f.OnDemand:
+		return 1
+	case f.Of.Kind == finding.Rule:
+		return 3
+	case isControl && max(len(f.Observers.OfKind(inventory.Router)), len(f.Targets.OfKind(inventory.Router))) > 1:
+		return 2
+	}
+	return 0
 }
 
 // namesTargetAndError reports whether f says both what fails and how. That a dial timed out says neither, because any
