@@ -151,6 +151,19 @@ func TestReasoning_BackendAddressChanged(t *testing.T) {
 	}
 }
 
+func TestReasoning_OnlyATimeoutIsCalledOne(t *testing.T) {
+	for reason, want := range map[string]bool{"connection timed out": true, "address not available": false, "no buffer space available": false} {
+		logs := workingNetwork()
+		for second := 0; second < 1200; second += 30 {
+			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+				"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: "+reason)
+		}
+		if d := firstFinding(t, logs); (d.ID == "dial-server-silent") != want {
+			t.Errorf("%s: %s", reason, d.Headline)
+		}
+	}
+}
+
 func TestReasoning_NewMessageNeedsNoRule(t *testing.T) {
 	logs := workingNetwork()
 	say := func(clock, text string) {
