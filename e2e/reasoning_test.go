@@ -184,6 +184,23 @@ func TestReasoning_NewMessageNeedsNoRule(t *testing.T) {
 	}
 }
 
+func TestReasoning_CommonFactorNeedsSuccesses(t *testing.T) {
+	for _, othersSucceed := range []bool{true, false} {
+		logs := workingNetwork()
+		for second := 0; second < 1200; second += 30 {
+			logs["router-a.log"] += goLine(secondsAfterEight(second), "warning", "failed to dial fabric",
+				"connId", fmt.Sprint(second), "error", "service sv1 has no terminators")
+			if othersSucceed && second%120 == 0 {
+				logs["host.log"] += cLine(secondsAfterEight(second+15), "INFO",
+					"hosted_service[billing] client[ben] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
+			}
+		}
+		if d := firstFinding(t, logs); strings.Contains(d.Summary, "entered through") != othersSucceed {
+			t.Errorf("others succeed: %v: %s", othersSucceed, d.Summary)
+		}
+	}
+}
+
 func TestReasoning_Schedule(t *testing.T) {
 	for third, want := range map[int]bool{8: true, 11: false} {
 		logs := workingNetwork()
