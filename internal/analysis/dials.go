@@ -20,7 +20,7 @@ func (sess *Session) buildHistory() *cluster.History {
 	history := sess.History.BuildWith(sess.network, sess.overlaps)
 	sess.network.SetNodeNameLookup(history.NodeOf)
 	sess.network.UseClocks(history.OffsetOf)
-	history.AttachConnections(sess.network.Connections)
+	sess.network.UseConnections(history.AttachConnections(sess.network.Connections))
 	sess.completeInventory(history)
 	if parts := history.Parts(); len(parts) > 1 {
 		for _, p := range parts {

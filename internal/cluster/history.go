@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 	"zlog/internal/inventory"
 	"zlog/internal/streams"
 )
@@ -73,7 +74,8 @@ type Node struct {
 	jumpLine      int            // line number of the jump
 	beforeJump    *event.Match   // the last match before the jump
 
-	connections []connectionChange // in time order; see History.AttachConnections
+	connections health.Spans // see History.AttachConnections
+	raftPeers   health.Spans // cache for History.raftSpans
 }
 
 // ProcessLifetime is the period from one start of a node's process to its exit.

@@ -133,13 +133,13 @@ func (hist *History) downLinks(n *Node) []laneLink {
 	}
 	for _, o := range hist.outages(n) {
 		if end := hist.outageEnd(o); end.at.After(o.from) {
-			add(n.Name, o.peerName(), o.cause(), o.firstLine().At, end)
+			add(n.Name, o.Peer, o.cause(), o.firstLine().At, end)
 			out[len(out)-1].Errors = o.describeErrors()
 		}
 	}
-	for i := range n.connections {
-		if c := &n.connections[i]; c.State == connection.Down {
-			l := n.lossAfter(c)
+	for _, c := range n.connections {
+		if c.State == connection.Down {
+			l := loss{c, n}
 			switch end := hist.endOf(l); hist.sideAtFault(l, end) {
 			case ownSide:
 				add(n.Name, cmp.Or(c.Peer, "the controller"), "closed", c.Time, end)
@@ -162,15 +162,15 @@ const (
 
 // sideAtFault returns the end of a router's or tunneler's connection that the loss cut off. A router or controller that
 // only lost a failing peer has its other connections, but a tunneler may have no other.
-func (hist *History) sideAtFault(l *loss, end lossEnd) side {
+func (hist *History) sideAtFault(l loss, end lossEnd) side {
 	in, kind := end.incident, hist.kind(l.node)
 	switch {
 	case l.isRoutine(end):
 		return noSide
-	case l.kind != diagnosis.RouterLink && l.kind != diagnosis.ControlChannel,
+	case l.Kind != diagnosis.RouterLink && l.Kind != diagnosis.ControlChannel,
 		in != nil && in.Listed && in.Parts[l.node.Name] != "" && kind != diagnosis.Controller:
 		return ownSide
-	case in != nil && in.Listed && in.Parts[l.peer] == diagnosis.AtFault:
+	case in != nil && in.Listed && in.Parts[l.Peer] == diagnosis.AtFault:
 		return peerSide
 	case kind == diagnosis.Controller, hist.peerExit(l) >= 0, in != nil && in.Parts[l.node.Name] == "":
 		return noSide

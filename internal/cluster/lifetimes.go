@@ -149,13 +149,10 @@ func (n *Node) extendLifetimesToEntries() {
 
 // lifetimeAt returns the last process that started at or before t, or nil.
 func (n *Node) lifetimeAt(t time.Time) *ProcessLifetime {
-	var at *ProcessLifetime
-	for _, r := range n.Lifetimes {
-		if !r.From.After(t) {
-			at = r
-		}
+	if i := sort.Search(len(n.Lifetimes), func(i int) bool { return n.Lifetimes[i].From.After(t) }); i > 0 {
+		return n.Lifetimes[i-1]
 	}
-	return at
+	return nil
 }
 
 // isFirstLine reports whether m is the first line of one of the node's processes.

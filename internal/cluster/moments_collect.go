@@ -153,13 +153,13 @@ func (hist *History) addOutageMoments(l *momentList) {
 			if o.to.Sub(o.from) < minOutage {
 				continue
 			}
-			end, what := hist.outageEnd(o), "lost contact with "+o.peerName()
+			end, what := hist.outageEnd(o), "lost contact with "+o.Peer
 			switch d := end.at.Sub(o.firstLine().At); {
 			case d < time.Second:
 			case end.unknown:
 				what += " for at least " + formatParsableDuration(d)
 			case end.at.Before(o.to): // the peer was back by then, but followers reconnect only on demand
-				what = "could not reach " + o.peerName() + " for " + formatParsableDuration(d)
+				what = "could not reach " + o.Peer + " for " + formatParsableDuration(d)
 			default:
 				what += " for " + formatParsableDuration(d)
 			}

@@ -6,26 +6,25 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 	"zlog/internal/textutil"
 )
 
-// outage is a period in which one node could not reach another.
+// An outage summarizes the failed attempts in a span in which one member could not reach another.
 type outage struct {
-	node          *Node
-	peer          *Node // nil if its log was not provided
-	id, addr      string
-	from, to      time.Time
-	lastFailure   time.Time
-	timeouts      int
-	refused       int
-	errors        map[string]int // the number of lines, by the name of their error
-	evidence      []*event.Match
-	disconnect    *event.Match // the loss of the connection shortly before the first failure, or nil
-	recovery      *event.Match // the line that shows recovery, or nil
-	endsInTimeout bool         // the last failure was a dial timeout
+	loss
+	peer     *Node // nil if its log was not provided
+	id, addr string
+	from, to time.Time
+	timeouts int
+	refused  int
+	errors   map[string]int // the number of lines, by the name of their error
+	evidence []*event.Match
+	recovery *event.Match // the line that shows recovery, or nil
 }
 
 // minOutage is how long two members must be out of contact for a fact and for a timeline event.
@@ -77,40 +76,25 @@ func (hist *History) addLinkFacts() {
 }
 
 // firstLine returns the line at which the views start o. A node dials a lost peer only when it next needs it.
-func (o *outage) firstLine() *event.Match { return cmp.Or(o.disconnect, o.evidence[0]) }
+func (o *outage) firstLine() *event.Match {
+	if o.from.Sub(o.Time) <= event.Nearby {
+		return o.Match
+	}
+	return o.evidence[0]
+}
 
 // outageEnd returns how an outage ended. It is never later than the outage's own end, because a follower stops
 // dialing when it no longer needs the peer.
 func (hist *History) outageEnd(o *outage) lossEnd {
-	l := &loss{
-		node: o.node, kind: diagnosis.RaftPeer, peer: o.peerName(), from: o.from,
-		lastFailure: minTime(o.lastFailure, o.to), timedOut: o.endsInTimeout, restored: o.recovery != nil,
-	}
-	if l.until = o.node.exitAfter(o.from); l.restored {
-		l.until = o.to
-	}
-	end := hist.endOf(l)
+	end := hist.endOf(o.loss)
 	if end.at.IsZero() || end.at.After(o.to) {
 		end.at = o.to
 	}
 	return end
 }
 
-// exitAfter returns when the process that ran at a time exited, or the zero time if the log ends before it did.
-func (n *Node) exitAfter(at time.Time) time.Time {
-	for i, r := range n.Lifetimes {
-		if last := i == len(n.Lifetimes)-1; !r.To.Before(at) && (!last || r.End != nil) {
-			return r.To
-		}
-	}
-	return time.Time{}
-}
-
-func (o *outage) peerName() string {
-	if o.peer != nil {
-		return o.peer.Name
-	}
-	return o.id
+func endsInTimeout(s *health.Span) bool {
+	return len(s.Attempts) > 0 && s.Attempts[len(s.Attempts)-1].Capture("why") == "timeout"
 }
 
 // minDialTimeout is the shortest time that a dial takes to time out.
@@ -119,7 +103,7 @@ const minDialTimeout = 5 * time.Second
 // confirmedUntil returns the latest time at which the outage is known to have lasted. A dial timeout is logged when the
 // dial is abandoned, but only shows that the peer was unreachable when it began.
 func (o *outage) confirmedUntil() time.Time {
-	if o.recovery == nil && o.endsInTimeout {
+	if o.recovery == nil && endsInTimeout(o.Span) {
 		return event.Later(o.from, o.to.Add(-minDialTimeout))
 	}
 	return o.to
@@ -190,91 +174,81 @@ func hasConcurrentOutage(all []*outage, a, b string, o *outage) bool {
 	return false
 }
 
-// outages returns the outages in n's log. The result is cached, so all nodes must be identified first.
-func (hist *History) outages(n *Node) []*outage {
-	if n.outages == nil {
-		n.outages = hist.findOutages(n)
-	}
-	return n.outages
+// raftStates holds what a line says about the connection to the member that it names.
+var raftStates = map[effect.Effect]connection.State{
+	effect.ContactMissed: connection.Failed, effect.Unreachable: connection.Failed,
+	effect.PeerDisconnected: connection.Down,
+	effect.PeerConnected:    connection.Up, effect.Replicating: connection.Up, effect.BecameFollower: connection.Up,
 }
 
-// maxRedialPause is longer than any pause between two attempts to reach a peer that is down. A longer silence ends an
-// outage.
-const maxRedialPause = 15 * time.Minute
+var exitEffects = effectSet(effect.Started, effect.Stopping, effect.Panicked, effect.Aborted)
 
-func (hist *History) findOutages(n *Node) []*outage {
-	open, disconnects := map[string]*outage{}, map[string]*event.Match{}
-	out := []*outage{}
+// raftSpans returns the states of n's connections to other members. The instance of each is the member's ID, if that is
+// known. The result is cached, so all nodes must be identified first.
+func (hist *History) raftSpans(n *Node) health.Spans {
+	if n.raftPeers != nil {
+		return n.raftPeers
+	}
 	idOf := map[string]string{}
 	for _, m := range hist.memberships {
 		for _, sv := range m.servers {
 			idOf[sv.address] = sv.id
 		}
 	}
-	endOutage := func(id string, at time.Time, by *event.Match) {
-		if o := open[id]; o != nil {
-			// Raft logs no recovery after a stall, so a much later connection does not date the end.
-			if by == nil || o.refused+o.timeouts > 0 || at.Sub(o.to) <= maxRedialPause {
-				o.to, o.recovery = at, by
-			}
-			out = append(out, o)
-			delete(open, id)
-		}
-	}
+	var events []connection.Event
+	var exits []health.Exit
 	for _, m := range n.significant {
-		id := m.Capture("peer")
+		if exitEffects[m.Effect] {
+			exits = append(exits, health.Exit{At: m.At, Next: m.At})
+		}
+		if raftStates[m.Effect] == "" {
+			continue
+		}
+		id, address := cmp.Or(m.Capture("peer"), m.Capture("leader")), m.Capture("address")
 		if id == "" || strings.Contains(id, ":") {
-			if v := idOf[m.Capture("address")]; v != "" {
-				id = v
-			} else if o := hist.findNode("", m.Capture("address")); o != nil && o != n && o.ID != "" {
-				id = o.ID
-			}
+			id = cmp.Or(idOf[address], cmp.Or(hist.findNode("", address), &Node{}).ID, id)
 		}
-		switch m.Effect {
-		case effect.ContactMissed, effect.Unreachable:
-			if id == "" || id == n.ID { // the node dialed its own former address
-				continue
-			}
-			if o := open[id]; o != nil && m.At.Sub(o.to) > maxRedialPause {
-				endOutage(id, o.to, nil)
-			}
-			o := open[id]
-			if o == nil {
-				o = &outage{
-					node:   n,
-					id:     id,
-					addr:   m.Capture("address"),
-					from:   m.At,
-					errors: map[string]int{},
-					peer:   hist.findNode(id, m.Capture("address")),
-				}
-				if d := disconnects[id]; d != nil && m.At.Sub(d.At) <= event.Nearby {
-					o.disconnect = d
-				}
-				open[id] = o
-			}
+		e := connection.Event{
+			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
+			State: raftStates[m.Effect], Time: m.At, Repeated: m.LastAt.Sub(m.At), Match: m,
+		}
+		if peer := hist.findNode(id, address); peer != nil && peer != n {
+			e.Peer = peer.Name
+		}
+		if dialsItself := id != "" && id == n.ID; e.Peer != "" && !dialsItself { // at its own former address
+			events = append(events, e)
+		}
+	}
+	n.raftPeers = append(health.Spans{}, health.Replay(events, exits)...)
+	return n.raftPeers
+}
+
+// outages returns the spans in which n failed to reach a known member.
+func (hist *History) outages(n *Node) []*outage {
+	if n.outages != nil {
+		return n.outages
+	}
+	n.outages = []*outage{}
+	for _, s := range hist.raftSpans(n) {
+		if len(s.Attempts) == 0 || s.Instance == "" {
+			continue
+		}
+		first := s.Attempts[0]
+		o := &outage{
+			loss: loss{s, n}, peer: hist.node(s.Peer), id: s.Instance, addr: first.Capture("address"), from: first.At,
+			errors: map[string]int{},
+		}
+		for _, m := range s.Attempts {
 			o.addFailure(m)
-		case effect.PeerDisconnected:
-			disconnects[id] = m
-		case effect.PeerConnected, effect.Replicating:
-			delete(disconnects, id)
-			endOutage(id, m.At, m)
-		case effect.BecameFollower:
-			if l := m.Capture("leader"); l != "" {
-				endOutage(l, m.At, m)
-			}
-		case effect.Started, effect.Stopping, effect.Panicked, effect.Aborted:
-			clear(disconnects)
-			for _, k := range textutil.SortedKeys(open) {
-				open[k].to = minTime(open[k].to, m.At)
-				endOutage(k, open[k].to, nil)
-			}
 		}
+		o.to = minTime(o.to, cmp.Or(s.Until, o.to))
+		// Raft logs no recovery after a stall, so a much later connection does not date the end.
+		if s.Recovery != nil && (o.refused+o.timeouts > 0 || s.Until.Sub(o.to) <= health.MaxRedialPause) {
+			o.to, o.recovery = s.Until, s.Recovery.Match
+		}
+		n.outages = append(n.outages, o)
 	}
-	for _, k := range textutil.SortedKeys(open) {
-		endOutage(k, open[k].to, nil)
-	}
-	return out
+	return n.outages
 }
 
 func minTime(a, b time.Time) time.Time {
@@ -286,7 +260,7 @@ func minTime(a, b time.Time) time.Time {
 
 // addFailure extends o to a further line that reports it.
 func (o *outage) addFailure(m *event.Match) {
-	o.to, o.lastFailure, o.endsInTimeout = m.LastAt, m.LastAt, m.Capture("why") == "timeout"
+	o.to = m.LastAt
 	if len(o.evidence) < 8 {
 		o.evidence = append(o.evidence, m)
 	}

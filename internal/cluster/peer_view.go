@@ -135,7 +135,7 @@ func (hist *History) firstContactLoss(o, n *Node, after, until time.Time) *event
 			return m
 		}
 		if lostContactEffects[m.Effect] && hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
-			if back := hist.reconnectAfter(m); back == nil || back.At.Sub(m.At) > time.Second {
+			if back := hist.raftSpans(o).NextUp(n.Name, m.LastAt); back.IsZero() || back.Sub(m.At) > time.Second {
 				return m
 			}
 		}

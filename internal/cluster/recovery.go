@@ -7,6 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 )
 
 // Effects that show an ongoing problem: a node has no leader, or has lost contact with a peer.
@@ -26,31 +27,6 @@ func effectSet(effects ...effect.Effect) map[effect.Effect]bool {
 		set[e] = true
 	}
 	return set
-}
-
-// firstMatchAfter returns the node's first match after a time that satisfies wanted, or nil.
-func (hist *History) firstMatchAfter(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
-	n := hist.node(node)
-	if n == nil {
-		return nil
-	}
-	for _, m := range n.matches {
-		if m.At.After(after) && wanted(m) {
-			return m
-		}
-	}
-	return nil
-}
-
-// reconnectAfter returns the first line that shows a lost connection restored, or nil.
-func (hist *History) reconnectAfter(lost *event.Match) *event.Match {
-	return hist.firstMatchAfter(lost.Node, lost.LastAt, func(m *event.Match) bool {
-		if m.Effect != effect.PeerConnected && m.Effect != effect.Replicating {
-			return false
-		}
-		peer, address := lost.Capture("peer"), lost.Capture("address")
-		return peer != "" && m.Capture("peer") == peer || address != "" && m.Capture("address") == address
-	})
 }
 
 // An Incident is one occurrence of a finding, with the nodes that it involves.
@@ -91,16 +67,10 @@ func (hist *History) incidentSpans(node string) []diagnosis.IncidentSpan {
 	return out
 }
 
-// A loss is a period in which a connection was down, as far as the logs of its ends state it.
+// A loss is a span in which a connection of a node was down.
 type loss struct {
-	node        *Node
-	kind        diagnosis.LinkKind
-	peer        string // the name of its node, or else its ID; "" if it was not logged
-	from        time.Time
-	lastFailure time.Time
-	timedOut    bool      // the path failed, rather than the peer's process
-	until       time.Time // when it was restored or the node's process exited; zero if neither is logged
-	restored    bool
+	*health.Span
+	node *Node
 }
 
 // A lossEnd is how a loss ended, according to all logs and the incidents.
@@ -113,60 +83,60 @@ type lossEnd struct {
 
 // endOf returns how a loss ended. Every view takes the state of a lost connection from here, so it is down when the
 // logs end only if an incident is ongoing or the peer's own log shows that it is not running.
-func (hist *History) endOf(l *loss) lossEnd {
-	end := lossEnd{at: l.until, incident: hist.incidentOf(l)}
-	endsWithin := func(d time.Duration) bool { return !l.until.IsZero() && l.until.Sub(l.lastFailure) <= d }
+func (hist *History) endOf(l loss) lossEnd {
+	end := lossEnd{at: l.Until, incident: hist.incidentOf(l)}
+	endsWithin := func(d time.Duration) bool { return !l.Until.IsZero() && l.Until.Sub(l.Last) <= d }
 	// Followers connect on demand, so their next connection may come days after it became possible.
-	if l.restored && (l.kind != diagnosis.RaftPeer || endsWithin(event.Nearby)) {
+	if l.Recovery != nil && (l.Kind != diagnosis.RaftPeer || endsWithin(event.Nearby)) {
 		return end
 	}
 	imply := func(at time.Time, why string) {
-		if at = event.Later(at, l.lastFailure); end.at.IsZero() || at.Before(end.at) {
+		if at = event.Later(at, l.Last); end.at.IsZero() || at.Before(end.at) {
 			end.at, end.why = at, why
 		}
 	}
 	if back := hist.peerBack(l); !back.IsZero() {
-		imply(back, l.peer+" was back")
+		imply(back, l.Peer+" was back")
 	}
 	in := end.incident
 	if in != nil && in.Status == diagnosis.Resolved {
 		imply(in.End(), "the incident ended")
 	}
 	accounted := in != nil && in.Status != diagnosis.UnknownStatus || hist.peerStayedDown(l)
-	if end.why == "" && !accounted && !endsWithin(maxRedialPause) {
-		end.at, end.unknown = l.lastFailure, true
+	if end.why == "" && !accounted && !endsWithin(health.MaxRedialPause) {
+		end.at, end.unknown = l.Last, true
 	}
 	return end
 }
 
 // isRoutine reports whether a loss was restored at once, or within a minute on a node that no incident involved, as
 // happens when a laptop wakes up or a peer restarts.
-func (l *loss) isRoutine(end lossEnd) bool {
+func (l loss) isRoutine(end lossEnd) bool {
 	involved := end.incident != nil && end.incident.Parts[l.node.Name] != ""
-	d := end.at.Sub(l.from)
-	return l.restored && (d < minTimelineOutage || d <= event.Nearby && !involved)
+	d := end.at.Sub(l.Time)
+	return l.Recovery != nil && (d < minTimelineOutage || d <= event.Nearby && !involved)
 }
 
 // incidentOf returns the incident during which a loss began, or nil. It must involve the node, or have the peer as its
 // place. One that goes on is preferred, because the connection has then not recovered with the others.
-func (hist *History) incidentOf(l *loss) *Incident {
+func (hist *History) incidentOf(l loss) *Incident {
 	var found *Incident
 	// A controller witnesses many incidents, which have nothing to do with the routers that it loses meanwhile.
-	witness := l.kind == diagnosis.ControlChannel && hist.kind(l.node) == diagnosis.Controller
+	witness := l.Kind == diagnosis.ControlChannel && hist.kind(l.node) == diagnosis.Controller
 	// An incident that shows only on demand starts some time after the loss.
-	to := l.lastFailure.Add(2 * event.Related)
-	if !l.until.IsZero() {
-		to = minTime(to, l.until)
+	to := l.Last.Add(2 * event.Related)
+	if !l.Until.IsZero() {
+		to = minTime(to, l.Until)
 	}
 	for i := range hist.incidents {
 		in := &hist.incidents[i]
-		if !in.Overlaps(l.from, to) {
+		if !in.Overlaps(l.Time, to) {
 			continue
 		}
-		concerned := in.Parts[l.node.Name] == diagnosis.AtFault || in.Parts[l.peer] == diagnosis.AtFault ||
-			in.Parts[l.node.Name] != "" && !witness || in.Parts[l.peer] != "" && in.isAboutPeerOf(l)
+		concerned := in.Parts[l.node.Name] == diagnosis.AtFault || in.Parts[l.Peer] == diagnosis.AtFault ||
+			in.Parts[l.node.Name] != "" && !witness || in.Parts[l.Peer] != "" && in.isAboutPeerOf(l)
 		if concerned &&
-			(found == nil || !l.restored && in.Status == diagnosis.Ongoing && found.Status != diagnosis.Ongoing) {
+			(found == nil || l.Recovery == nil && in.Status == diagnosis.Ongoing && found.Status != diagnosis.Ongoing) {
 			found = in
 		}
 	}
@@ -175,35 +145,35 @@ func (hist *History) incidentOf(l *loss) *Incident {
 
 // isAboutPeerOf reports whether an incident that involves the peer of a loss is about that peer, because it has no
 // other place and began together with the loss.
-func (in *Incident) isAboutPeerOf(l *loss) bool {
+func (in *Incident) isAboutPeerOf(l loss) bool {
 	for _, part := range in.Parts {
 		if part == diagnosis.AtFault {
 			return false
 		}
 	}
-	return in.From.Sub(l.from).Abs() <= event.Related
+	return in.From.Sub(l.Time).Abs() <= event.Related
 }
 
 // peerBack returns when a controller that another one lost because it had exited was running again, or the zero time.
 // Routers and tunnelers reconnect on their own, so the return of their peer proves nothing.
-func (hist *History) peerBack(l *loss) time.Time {
-	if l.kind != diagnosis.RaftPeer {
+func (hist *History) peerBack(l loss) time.Time {
+	if l.Kind != diagnosis.RaftPeer {
 		return time.Time{}
 	}
-	if peer := hist.node(l.peer); peer != nil {
+	if peer := hist.node(l.Peer); peer != nil {
 		for i := 1; i < len(peer.Lifetimes); i++ {
-			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.lastFailure.Add(-maxListenDelay)) &&
-				peer.Lifetimes[i-1].To.Before(l.lastFailure.Add(event.Nearby)) {
+			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-maxListenDelay)) &&
+				peer.Lifetimes[i-1].To.Before(l.Last.Add(event.Nearby)) {
 				return r.From
 			}
 		}
 	}
-	if l.timedOut {
+	if endsInTimeout(l.Span) { // the path failed, rather than the peer's process
 		return time.Time{}
 	}
-	for _, m := range hist.significantMatchesBetween(l.lastFailure, hist.End()) {
+	for _, m := range hist.significantMatchesBetween(l.Last, hist.End()) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.Node != l.node.Name &&
-			hist.Inventory.ControllerName(m.Capture("peer")) == l.peer {
+			hist.Inventory.ControllerName(m.Capture("peer")) == l.Peer {
 			return m.At
 		}
 	}
@@ -211,15 +181,15 @@ func (hist *History) peerBack(l *loss) time.Time {
 }
 
 // peerExit returns the index of the peer's process whose exit caused a loss, or -1.
-func (hist *History) peerExit(l *loss) int {
-	peer := hist.node(l.peer)
+func (hist *History) peerExit(l loss) int {
+	peer := hist.node(l.Peer)
 	if peer == nil {
 		return -1
 	}
 	for i, r := range slices.Backward(peer.Lifetimes) {
 		last := i == len(peer.Lifetimes)-1
-		if r.To.Before(l.from.Add(maxDetectionTime)) && (!last || r.End != nil) {
-			if last || peer.Lifetimes[i+1].From.After(l.from.Add(-maxListenDelay)) {
+		if r.To.Before(l.Time.Add(maxDetectionTime)) && (!last || r.End != nil) {
+			if last || peer.Lifetimes[i+1].From.After(l.Time.Add(-maxListenDelay)) {
 				return i
 			}
 			break
@@ -229,22 +199,22 @@ func (hist *History) peerExit(l *loss) int {
 }
 
 // peerStayedDown reports whether the peer of a loss logged its exit, and no start after that.
-func (hist *History) peerStayedDown(l *loss) bool {
+func (hist *History) peerStayedDown(l loss) bool {
 	i := hist.peerExit(l)
-	return i >= 0 && i == len(hist.node(l.peer).Lifetimes)-1
+	return i >= 0 && i == len(hist.node(l.Peer).Lifetimes)-1
 }
 
 // describeLoss sets the state of a link at a time after the start of a loss.
-func (hist *History) describeLoss(link *diagnosis.Link, l *loss, at time.Time) {
+func (hist *History) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
 	end := hist.endOf(l)
-	link.Up, link.Why, link.Lost.Time = "no", "since "+timeSeenFrom(l.from, at), l.from
+	link.Up, link.Why, link.Lost.Time = "no", "since "+timeSeenFrom(l.Time, at), l.Time
 	if end.incident != nil {
 		link.Incident = end.incident.Finding
 	}
 	if end.at.IsZero() || at.Before(end.at) || !end.unknown && end.why == "" {
 		return
 	}
-	link.Up, link.Why = "unknown", "lost at "+timeSeenFrom(l.from, at)+", and no reconnect is logged"
+	link.Up, link.Why = "unknown", "lost at "+timeSeenFrom(l.Time, at)+", and no reconnect is logged"
 	if end.why != "" {
 		link.Why += "; " + end.why + " at " + timeSeenFrom(end.at, at)
 	}

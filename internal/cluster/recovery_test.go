@@ -21,7 +21,7 @@ func networkHistory(log string, incidents ...Incident) *History {
 		f := append(strings.Fields(line), "")
 		after, _ := time.ParseDuration(f[1] + "m")
 		events[f[0]+".log"] = append(events[f[0]+".log"], connection.Event{
-			Key: connection.Key{Kind: diagnosis.LinkKind(f[2]), Peer: f[4]}, State: connection.State(f[3]), Origin: f[5],
+			Key: connection.Key{Kind: diagnosis.LinkKind(f[2]), Peer: f[4]}, State: connection.State(f[3]), Ends: [2]string{f[5], f[4]},
 			Time: hist.Begin().Add(after),
 		})
 	}

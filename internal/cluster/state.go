@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
@@ -327,62 +328,27 @@ func (hist *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagno
 		if isDown(st) {
 			link.Up, link.Why = "no", "the process is not running"
 		} else if n != nil {
-			hist.replayRaftLink(n, &link, peer, at)
+			hist.describeRaftLink(n, &link, peer, at)
 		}
 		links = append(links, link)
 	}
 	return links
 }
 
-// replayRaftLink sets the state of link at a time from n's lines about peer. If the link is down, the lines that
-// follow show how long that lasted.
-func (hist *History) replayRaftLink(n *Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
-	var lost *loss
-	for _, m := range n.significant {
-		up := raftLinkStateAfter(m, peer)
-		resumed := lost != nil && up == "no" && m.At.Sub(lost.lastFailure) > maxRedialPause
-		if m.At.After(at) && (lost == nil || resumed) {
-			break
-		}
-		if m.At.After(at) && up != "" && up != "no" {
-			lost.until, lost.restored = m.At, up == "yes"
-			break
-		}
-		switch up {
-		case "no":
-			if lost == nil || resumed {
-				lost = &loss{node: n, kind: diagnosis.RaftPeer, peer: peer.Node, from: m.At}
-			}
-			link.Up = up
-			lost.lastFailure, lost.timedOut = event.Later(lost.lastFailure, m.LastAt), m.Capture("why") == "timeout"
-		case "yes":
-			if link.Up == "unknown" && m.Effect != effect.PeerConnected { // the line shows only that it is in use
-				link.Up, link.Why = up, "since "+timeSeenFrom(m.At, at)+" or earlier"
-			} else if link.Up != up {
-				lost, link.Up, link.Why = nil, up, "since "+timeSeenFrom(m.At, at)
-			}
-		case "unknown":
-			lost, link.Up, link.Why = nil, up, "not logged since the process "+string(m.Effect)
+// describeRaftLink sets the state of n's link to peer at a time.
+func (hist *History) describeRaftLink(n *Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+	if run := n.lifetimeAt(at); run != nil && run.lastStartupLine != nil {
+		link.Why = "not logged since the process started"
+	}
+	for _, s := range hist.raftSpans(n).At(at) {
+		switch {
+		case s.Peer != peer.Node && s.Peer != peer.ID && s.Peer != peer.Address:
+		case s.State == connection.Down:
+			hist.describeLoss(link, loss{s, n}, at)
+		case s.Previous == "" && s.Match.Effect != effect.PeerConnected: // the line shows only that it is in use
+			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)+" or earlier"
+		default:
+			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)
 		}
 	}
-	if lost != nil {
-		hist.describeLoss(link, lost, at)
-	}
-}
-
-// raftLinkStateAfter returns whether the connection to peer is up after m: yes, no, unknown, or "" if m does not say.
-func raftLinkStateAfter(m *event.Match, peer *diagnosis.State) string {
-	is := func(logged, want string) bool { return want != "" && logged == want }
-	switch {
-	case m.Effect == effect.Started || m.Effect == effect.Stopped:
-		return "unknown"
-	case m.Effect == effect.BecameFollower && is(m.Capture("leader"), peer.ID):
-		return "yes"
-	case !is(m.Capture("peer"), peer.ID) && !is(m.Capture("address"), peer.Address):
-	case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating || m.Effect == effect.BecameFollower:
-		return "yes"
-	case m.Effect == effect.PeerDisconnected || m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed:
-		return "no"
-	}
-	return ""
 }

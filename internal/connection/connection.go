@@ -1,5 +1,5 @@
 // Package connection records when the control channels, links, API sessions and hosted services of a process went up
-// and down. Dial tracing, the inventory and the views of a network's state all read this record.
+// and down. Package health turns these events into outages.
 // pack/shared/connection-state.yaml describes the captures that feed it.
 package connection
 
@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // FromRouter is the kind of a control channel in the controller's log. Its peer is the ID of the router.
@@ -42,13 +43,15 @@ type Event struct {
 	Channel   string // the number by which a tunneler refers to an edge router
 	Instance  string // distinguishes parallel links to one peer; both ends use the same one
 	Iteration string
-	Origin    string // the router that dialed a reported link
+	Origin    string    // the router that dialed a reported link
+	Ends      [2]string // the nodes of a reported link, as far as any log names them
 	State     State
-	Time      time.Time // on the clock of its log
+	Time      time.Time     // on the clock of its log
+	Repeated  time.Duration // until the last repetition of its line
 	Source    string
 	Line      int
 	Circuits  int          // how many were dropped because the connection went down
-	Match     *event.Match // set if the connection is down
+	Match     *event.Match // may be nil if the connection is up
 }
 
 // A Log is the record of one process. The zero value is ready to use.
@@ -157,3 +160,27 @@ func (l *Log) Events() []Event { return l.events }
 
 // Channels returns the names of a tunneler's edge routers by channel number. A name is empty if it was not logged.
 func (l *Log) Channels() map[string]string { return l.channels }
+
+// LastStates returns what the current process last logged about each peer of a kind.
+func (l *Log) LastStates(kind diagnosis.LinkKind) map[string]State {
+	states := map[string]State{}
+	for _, e := range l.events[l.run:] {
+		if e.Kind == kind {
+			states[e.Peer] = e.State
+		}
+	}
+	return states
+}
+
+// EdgeRouters returns the sorted names of the edge routers that a tunneler uses.
+func (l *Log) EdgeRouters() []string {
+	states := l.LastStates(diagnosis.EdgeRouter)
+	for _, name := range l.channels {
+		states[name] = cmp.Or(states[name], Up)
+	}
+	return slices.DeleteFunc(textutil.SortedKeys(states),
+		func(name string) bool { return name == "" || states[name] == Removed })
+}
+
+// HasOneEdgeRouter reports whether a tunneler is known to use at most one edge router.
+func (l *Log) HasOneEdgeRouter() bool { return len(l.channels) <= 1 && len(l.EdgeRouters()) <= 1 }

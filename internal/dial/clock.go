@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/connection"
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/streams"
 	"zlog/internal/textutil"
@@ -54,7 +55,8 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 			}
 		}
 		for _, e := range l.connections.Events() {
-			if e.State == connection.Up && e.Instance != "" && e.Iteration != "" {
+			// A controller may learn of a link long after it was established.
+			if e.Kind == diagnosis.RouterLink && e.State == connection.Up && e.Instance != "" && e.Iteration != "" {
 				see(e.Instance+" "+e.Iteration, sighting{log: l, at: e.Time, exact: true})
 			}
 		}

@@ -15,6 +15,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 	"zlog/internal/inventory"
 	"zlog/internal/panics"
 	"zlog/internal/record"
@@ -36,6 +37,8 @@ type Network struct {
 	outcomesOf  map[string][]*observation  // cache for outcomes
 	successesOf map[string][]time.Time     // cache for Successes
 
+	linkEnds  map[string][2]string                     // the IDs of the routers of each link; set by correlate
+	spans     map[string]health.Spans                  // by node; see UseConnections
 	nodeOf    func(source, stream string) string       // see SetNodeNameLookup
 	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact that was last returned
 }
@@ -74,8 +77,7 @@ type processLog struct {
 	authenticated, ran bool
 	continues          *processLog // see Join
 
-	connections   connection.Log
-	reportedLinks connection.Log // kept apart, so that a large mesh does not displace a controller's own connections
+	connections connection.Log
 }
 
 // observation is one line about one dial. Once folded, it may stand for many similar dials.
@@ -156,11 +158,7 @@ func (n *Network) add(line *record.Line, f *folder, old bool) {
 		} else {
 			n.addChange(l, m)
 		}
-		if m.Capture("connection-type") == string(connection.ReportedLink) {
-			l.reportedLinks.Add(m)
-		} else {
-			l.connections.Add(m)
-		}
+		l.connections.Add(m)
 	}
 }
 

@@ -25,6 +25,7 @@ func (n *Network) correlate() {
 	}
 	n.identifyClients()
 	n.identifyRouters()
+	n.findLinkEnds()
 	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {

@@ -98,7 +98,7 @@ func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
 			out = append(out, n.dialFailsFact(groups[key], logs))
 		}
 	}
-	return slices.Concat(out, n.inaccessibleServiceFacts(logs), n.LinkOutageFacts(logs))
+	return slices.Concat(out, n.inaccessibleServiceFacts(logs), n.linkFacts(logs))
 }
 
 // hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
+	"zlog/internal/health"
 	"zlog/internal/inventory"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -101,39 +102,51 @@ func (n *Network) UseClocks(offsetOf func(source, stream string) time.Duration) 
 func (n *Network) EdgeRouters(node string, from, to time.Time) (always, ever []string, ok bool) {
 	for _, l := range n.orderedLogs {
 		if l.started && n.nodeOf(l.source, l.stream) == node {
-			always, ever, ok = l.connections.Connected(diagnosis.EdgeRouter,
-				from.Add(l.nodeOffset), to.Add(l.nodeOffset))
+			return n.spans[node].OfKind(diagnosis.EdgeRouter).Connected(from, to)
 		}
 	}
-	return always, ever, ok
+	return nil, nil, false
 }
 
 // Connections returns what a log says about the connections of its process. A router whose log was provided is
-// named after its node.
+// named after its node, and the peer of a reported link is the pair of its routers.
 func (n *Network) Connections(source, stream string) []connection.Event {
 	l := n.logs[logKey{source, stream}]
 	if l == nil || l.continues != nil {
 		return nil
 	}
 	n.correlate()
-	nodes := map[string]string{}
-	for _, other := range n.orderedLogs {
-		if other.router != "" {
-			nodes[n.names.Routers.Name(other.router)] = n.nodeOf(other.source, other.stream)
-		}
-	}
-	nodeOf := func(router string) string {
-		name := n.names.Routers.Name(router)
-		return cmp.Or(nodes[name], name)
-	}
-	events := slices.Concat(l.connections.Events(), l.reportedLinks.Events())
+	nodeOf := n.routerNodes()
+	events := slices.Clone(l.connections.Events())
 	for i := range events {
-		if e := &events[i]; e.Kind != diagnosis.HostedService {
-			e.Peer, e.Origin = nodeOf(e.Peer), nodeOf(e.Origin)
+		switch e := &events[i]; e.Kind {
+		case diagnosis.HostedService:
+		case connection.ReportedLink:
+			a, b := nodeOf(n.linkEnds[e.Instance][0]), nodeOf(n.linkEnds[e.Instance][1])
+			e.Ends, e.Peer = [2]string{a, b}, min(a, b)+" "+max(a, b)
+		default:
+			e.Peer = nodeOf(e.Peer)
 		}
 	}
 	return events
 }
+
+// routerNodes returns a function that gives the node of a router, or its name if it has no log.
+func (n *Network) routerNodes() func(router string) string {
+	nodes := map[string]string{}
+	for _, l := range n.orderedLogs {
+		if l.router != "" {
+			nodes[n.names.Routers.Name(l.router)] = n.nodeOf(l.source, l.stream)
+		}
+	}
+	return func(router string) string {
+		name := n.names.Routers.Name(router)
+		return cmp.Or(nodes[name], name)
+	}
+}
+
+// UseConnections provides the spans, by node, that were replayed from Connections.
+func (n *Network) UseConnections(spans map[string]health.Spans) { n.spans = spans }
 
 // FailingClients returns the sorted names of the clients whose dials failed during a period, for each of some services.
 // A router logs only the hostname of a client, which counts if some log shows an identity of that name.

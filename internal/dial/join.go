@@ -75,5 +75,4 @@ func (l *processLog) continueWith(next *processLog) {
 		l.authFailure = next.authFailure
 	}
 	l.connections.Append(&next.connections)
-	l.reportedLinks.Append(&next.reportedLinks)
 }

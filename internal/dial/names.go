@@ -92,7 +92,10 @@ func (n *Network) identifyRouters() {
 func (n *Network) identifyRoutersByLinks() {
 	ends := map[string]map[string]bool{} // by link ID
 	for _, l := range n.orderedLogs {
-		for _, e := range l.linkEvents() {
+		for _, e := range l.connections.Events() {
+			if e.Instance == "" {
+				continue
+			}
 			if ends[e.Instance] == nil {
 				ends[e.Instance] = map[string]bool{}
 			}
@@ -104,7 +107,8 @@ func (n *Network) identifyRoutersByLinks() {
 	}
 	for _, l := range n.orderedLogs {
 		for _, e := range l.connections.Events() {
-			if both := ends[e.Instance]; l.router == "" && len(both) == 2 && both[e.Peer] {
+			both := ends[e.Instance]
+			if l.router == "" && e.Kind == diagnosis.RouterLink && len(both) == 2 && both[e.Peer] {
 				ids := slices.Sorted(maps.Keys(both))
 				l.router = ids[1-slices.Index(ids, e.Peer)]
 			}
@@ -123,8 +127,8 @@ func (n *Network) identifyDisconnectedRouter() {
 		}) {
 			unanswered = append(unanswered, l)
 		}
-		for id, c := range l.connections.Outages(connection.FromRouter) {
-			if c.Ongoing() {
+		for id, state := range l.connections.LastStates(connection.FromRouter) {
+			if state == connection.Down {
 				offline[id] = true
 			}
 		}

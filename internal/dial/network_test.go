@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/health"
 	"zlog/internal/record"
 	"zlog/internal/streams"
 )
@@ -184,6 +185,12 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 		}
 		got := ""
 		n := Trace(store)
+		n.SetNodeNameLookup(func(source, _ string) string { return source })
+		spans := map[string]health.Spans{}
+		for _, l := range n.orderedLogs {
+			spans[l.source] = health.Replay(n.Connections(l.source, ""), nil)
+		}
+		n.UseConnections(spans)
 		for _, f := range n.Facts(NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}, "") {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/health"
 )
 
 // traceRootCause follows a symptom back to what caused it. "No terminators", for example, is what the controller
@@ -58,16 +59,27 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
 }
 
-// downDuring reports whether a connection of l was down at the time of the last failure.
-func (n *Network) downDuring(d *Dial, l *processLog, c *connection.Outage) bool {
-	if c == nil || c.Lost == nil {
-		return false
+// connectionsDuring returns the connections of a kind that the process of l had at the time of the last failure, or at
+// the end of its log if the two clocks cannot be compared.
+func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
+	if n.spans == nil {
+		return nil
 	}
-	if c.Restored.IsZero() {
-		return n.stillApplies(d, c.Lost)
+	at := l.latest
+	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.aligned) {
+		at = last.lastTime().Add(l.clockOffset)
 	}
-	last := d.lastFailure().lastTime()
-	return !last.IsZero() && !n.commonTime(l, c.Lost.Time).After(last) && n.commonTime(l, c.Restored).After(last)
+	return n.spans[n.nodeOf(l.source, l.stream)].At(at.Add(-l.nodeOffset)).OfKind(kind)
+}
+
+// lastLost returns the connection that was lost last if all of some are down, and nil otherwise.
+func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
+	for _, last = range all {
+		if last.State != connection.Down || last.Until.IsZero() && !n.stillApplies(d, last.Match) {
+			return nil
+		}
+	}
+	return last
 }
 
 // blameHostingSide reports whether the hosting tunneler or its routers are down and, if so, records that in d as the
@@ -97,31 +109,17 @@ func (n *Network) blameHost(d *Dial) bool {
 	return false
 }
 
-// connectionIfAllRoutersDown returns one of a tunneler's edge router connections if all of them are down, and nil
-// otherwise.
-func (n *Network) connectionIfAllRoutersDown(d *Dial, l *processLog) *connection.Outage {
-	var last *connection.Outage
-	for _, c := range l.connections.Outages(diagnosis.EdgeRouter) {
-		if !n.downDuring(d, l, c) {
-			return nil
-		}
-		if last == nil || cmp.Or(c.Lost.Time.Compare(last.Lost.Time), c.Lost.Line-last.Lost.Line) > 0 {
-			last = c
-		}
-	}
-	return last
-}
-
 // blameHostConnection reports whether a hosting tunneler has lost all its edge routers and, if so, records that in d as
 // the root cause.
 func (n *Network) blameHostConnection(d *Dial) bool {
 	for _, host := range n.hostLogs(d.Service) {
-		c := n.connectionIfAllRoutersDown(d, host)
-		if c == nil {
+		all := n.connectionsDuring(d, host, diagnosis.EdgeRouter)
+		c := n.lastLost(d, all)
+		if c == nil || len(all) < len(host.connections.EdgeRouters()) {
 			continue
 		}
-		d.blame("egress-router", "host-lost-router", c.Lost, c.Retry)
-		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.Peer, n.timeOfDay(c.Lost)
+		d.blame("egress-router", "host-lost-router", c.Match, c.Retry())
+		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.Peer, n.timeOfDay(c.Match)
 		if len(n.logsOfRouter(c.Peer)) == 0 {
 			d.Missing = append(d.Missing, routerLogRequest(c.Peer, "the terminating router"))
 		}
@@ -192,8 +190,8 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 	}
 	for _, host := range n.hostLogs(d.Service) {
 		add(host.router)
-		for _, c := range host.connections.Outages(diagnosis.EdgeRouter) {
-			add(c.Peer)
+		for _, router := range host.connections.EdgeRouters() {
+			add(router)
 		}
 	}
 	delete(all, "")
@@ -222,20 +220,22 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 // connection to is not disconnected.
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
+	node := n.routerNodes()(name)
 	for _, l := range n.orderedLogs {
-		c := l.connections.Outages(connection.FromRouter)[cmp.Or(n.names.Routers.IDOf[name], name)]
-		if !n.downDuring(d, l, c) {
-			connected = connected || c != nil
-		} else if o.disconnected == nil || n.timeOf(c.Lost).Before(n.timeOf(o.disconnected)) {
-			o.disconnected = c.Lost
+		all := slices.DeleteFunc(n.connectionsDuring(d, l, diagnosis.ControlChannel),
+			func(s *health.Span) bool { return s.Peer != node || node == "" })
+		if c := n.lastLost(d, all); c == nil {
+			connected = connected || len(all) > 0
+		} else if o.disconnected == nil || n.timeOf(c.Match).Before(n.timeOf(o.disconnected)) {
+			o.disconnected = c.Match
 		}
 	}
 	if len(logs) > 0 {
 		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
 		if l.exit != nil && n.stillApplies(d, l.exit) {
 			o.stopped = l.exit
-		} else if c := l.connections.Outages(diagnosis.ControlChannel)[""]; n.downDuring(d, l, c) {
-			o.lost, o.retry = c.Lost, c.Retry
+		} else if c := n.lastLost(d, n.connectionsDuring(d, l, diagnosis.ControlChannel)); c != nil {
+			o.lost, o.retry = c.Match, c.Retry()
 		}
 	}
 	if o.lost != nil && o.disconnected != nil && o.disconnected.Time.Sub(o.lost.Time).Abs() > 24*time.Hour {
