@@ -172,3 +172,24 @@ func TestOutage_RouterThatLogsNoRedials(t *testing.T) {
 		}
 	}
 }
+
+func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
+	wake := func(second int) (log string) {
+		for i := range 4 {
+			log += cLine(secondsAfterEight(second+5*i), "WARN",
+				"ctrl[https://ctrl.example:1280] request[/version] failed: -3008(unknown node or service)")
+		}
+		return log
+	}
+	for others, want := range map[int]diagnosis.Verdict{0: diagnosis.Problem, 3: diagnosis.Healthy} {
+		logs := workingNetwork()
+		for i := range others {
+			logs[fmt.Sprintf("laptop%d.log", i)] = wake(1200 * i)
+		}
+		logs.continueWorking()
+		logs["client.log"] += wake(9000)
+		if r := diagnoseFiles(t, logs); r.Verdict != want {
+			t.Errorf("after %d others recovered: %s", others, describeDecision(r))
+		}
+	}
+}

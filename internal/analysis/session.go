@@ -121,7 +121,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 		traced, others = traced[:0], others[:0]
 		for _, m := range matcher.Match(e) {
 			if record.IsTraced(m) {
-				if traced = append(traced, m); m.Effect != effect.Dial && set.IsSuccess(m.Signature) {
+				if traced = append(traced, m); set.IsSuccess(m.Signature) {
 					others = append(others, withEffect(m, ""))
 				}
 				continue

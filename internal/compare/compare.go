@@ -103,6 +103,9 @@ func (c *comparison) logOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFindin
 		recurrence = nil
 	}
 	switch {
+	// A success between two crashes is no recovery, and the analysis of the newer logs has weighed it.
+	case recurrence != nil && recurrence.Status == diagnosis.Ongoing:
+		out.Status, out.Line = diagnosis.StillPresent, latestEvidence(recurrence)
 	case line != nil:
 		if rule != nil && rule.RecoveryLabel != "" {
 			line.Label = rules.Capitalize(rule.RecoveryLabel)

@@ -21,6 +21,12 @@ type Incident struct {
 	Recovered time.Time
 	// Reconnected is when a connection that it broke was restored, according to either end, if that was as it ended.
 	Reconnected time.Time
+	// Cause holds the failed attempts that show its fault, and CauseRestored says that one of those connections has
+	// been restored since the last of them.
+	Cause         []*event.Match
+	CauseRestored bool
+	// ClockCorrected is set if it ended when the clock of its only node was set right.
+	ClockCorrected bool
 	// AwaitsDial is set if the logs would show a successful dial of its services, and have none since Last.
 	AwaitsDial bool
 }
@@ -49,11 +55,13 @@ const (
 func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 	lead := &in.Lead
 	switch {
+	case in.ClockCorrected:
+		return diagnosis.Resolved, in.Last
 	case in.any(in.isLooping):
 		return diagnosis.Ongoing, time.Time{}
 	case lead.Concluded && lead.Status == diagnosis.Resolved:
 		return lead.Status, lead.Until.Time
-	case lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats,
+	case lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats && !in.hasCauseEnded(),
 		in.any(func(s Symptom) bool { return s.AwaitsSuccess }):
 		return diagnosis.Ongoing, time.Time{}
 	case lead.Status == diagnosis.Resolved && in.Last.Sub(lead.Until.Time) <= lateFailure:
@@ -64,7 +72,7 @@ func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 		return diagnosis.Resolved, in.Recovered
 	case !in.Reconnected.IsZero() && !in.any(in.mayStillRetry):
 		return diagnosis.Resolved, event.Later(in.Reconnected, in.Last)
-	case (!lead.Concluded || lead.Repeats) && in.hasFallenSilent():
+	case (!lead.Concluded || lead.Repeats) && in.hasFallenSilent(), in.hasCauseEnded():
 		return diagnosis.Resolved, in.Last
 	case lead.Status == diagnosis.Ongoing || in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing }):
 		return diagnosis.Ongoing, time.Time{}
@@ -127,9 +135,18 @@ func (in *Incident) mayStillRetry(s Symptom) bool {
 	return in.ObservedUntil.Sub(p.last) <= patience
 }
 
+// hasCauseEnded reports whether the retries that show the fault have stopped, and its effects have too. Those follow
+// demand, so their own pace says little. They can outlast the fault, as expired sessions do.
+func (in *Incident) hasCauseEnded() bool {
+	p := paceOf(in.Cause)
+	outlasted := in.Last.Sub(p.last) > lateFailure
+	effectsEnded := in.ObservedUntil.Sub(in.Last) > lateFailure && (in.CauseRestored || !outlasted && !in.AwaitsDial)
+	return p.isSteady() && in.ObservedUntil.Sub(p.last) > p.overdue() && effectsEnded
+}
+
 // hasFallenSilent reports whether failures that repeated have missed so many turns that they must have stopped.
 func (in *Incident) hasFallenSilent() bool {
-	const missedTurns, certainTurns = 10, 20
+	const certainTurns = 20
 	var lines []*event.Match
 	for _, s := range in.Symptoms {
 		if p := paceOf(s.Lines); s.Repeats || p.attempts >= minAttempts && p.span >= event.Related {
@@ -141,14 +158,14 @@ func (in *Incident) hasFallenSilent() bool {
 		return false
 	}
 	// A burst has no pace. And if the next dial would be logged, users may only have stopped trying.
-	if p.attempts < minAttempts || p.span < RetryGap || in.AwaitsDial {
+	if !p.isSteady() || in.AwaitsDial {
 		floor := event.Related / 2
 		if in.any(func(s Symptom) bool { return !s.OnDemand }) {
 			floor = 2 * event.Related
 		}
 		return quiet > max(floor, certainTurns*p.mean)
 	}
-	return quiet > max(minSilence, missedTurns*p.mean, 2*p.longest)
+	return quiet > p.overdue()
 }
 
 // LastSteadyFailure returns the last failure before a few that follow much later, or the zero time if none do.
@@ -170,6 +187,14 @@ type pace struct {
 	last          time.Time
 	span          time.Duration
 	mean, longest time.Duration // of the recent pauses
+}
+
+func (p pace) isSteady() bool { return p.attempts >= minAttempts && p.span >= RetryGap }
+
+// overdue returns the silence after which steady failures have stopped.
+func (p pace) overdue() time.Duration {
+	const missedTurns = 10
+	return max(minSilence, missedTurns*p.mean, 2*p.longest)
 }
 
 func paceOf(lines []*event.Match) pace {

@@ -11,7 +11,7 @@ import (
 )
 
 // An Outage is one uninterrupted failure of one subject on one node. Alarms, status, start times and occurrences are
-// all derived from outages; see docs/design/outages.md.
+// all derived from outages; see docs/design/episodes.md.
 type Outage struct {
 	From, Last time.Time // of the first and last failure
 	Until      time.Time // when it ended; zero if it is open
@@ -28,11 +28,14 @@ const (
 	Success
 	Silence
 	Restart
+	Unobserved // the failures stopped, but only a success line could show a recovery
 )
 
 const (
 	// RetryGap is the longest pause between two retries of the same failure.
 	RetryGap = 2 * time.Minute
+	// DemandPatience is how long a failure that depends on demand must be absent before it is considered over.
+	DemandPatience = time.Hour
 	// backoffGap replaces RetryGap for retries that slow down gradually. OpenZiti backs off to five minutes.
 	backoffGap = 5*time.Minute + 30*time.Second
 )
@@ -45,10 +48,13 @@ type Track struct {
 	End       time.Time                              // of the log
 	Gap       time.Duration                          // the silence that separates outages; 0 if silence means nothing
 	Limit     time.Duration                          // how long a retried failure may last; 0 for other failures
+
+	OnDemand      bool // it fails only when a client makes a request
+	NeverSucceeds bool // the log has no success line about any subject
 }
 
 // Outages groups failures, which must be in order of their start, into outages. The last outage is left
-// open unless a success line or a restart ends it; see retryJudge.setFinalStatus.
+// open unless a success line or a restart ends it; see Track.Conclude.
 func (b *Track) Outages(failures []Outage) []Outage {
 	out := make([]Outage, 0, min(len(failures), 256))
 	var pause time.Duration // before the previous failure of the current outage
@@ -69,6 +75,28 @@ func (b *Track) Outages(failures []Outage) []Outage {
 		b.tryEnd(&out[n-1], time.Time{}, pause)
 	}
 	return out
+}
+
+// Conclude decides whether e is over when the log ends. If it is a pattern of several episodes, it remains open after a
+// success, until the log has been quiet for longer than the episodes were apart.
+func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
+	quiet, loggedOnce := b.End.Sub(e.Last), b.Gap == 0
+	floor := event.Settled
+	if b.OnDemand && e.End != Success {
+		floor = DemandPatience
+	}
+	switch {
+	case pattern == "" && (e.End != Open || loggedOnce), pattern == diagnosis.Persistent && e.End == Success:
+	case quiet <= e.requiredSilence(floor):
+		e.End = Open
+	case pattern == diagnosis.Persistent:
+		e.End = Unobserved
+	case e.End == Open && !loggedOnce:
+		e.Until, e.End = e.Last, Silence
+	}
+	if e.End == Open && loggedOnce && b.NeverSucceeds && quiet > e.requiredSilence(event.Unrelated) {
+		e.End = Unobserved
+	}
 }
 
 // tryEnd ends e if something ended it before the next failure, and reports whether it did. next is zero if no
@@ -112,9 +140,9 @@ func FirstBetween(times []time.Time, from, to time.Time) (time.Time, bool) {
 	return times[i], true
 }
 
-// RequiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice
+// requiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice
 // the longest of its recent pauses, and at least floor.
-func (e *Outage) RequiredSilence(floor time.Duration) time.Duration {
+func (e *Outage) requiredSilence(floor time.Duration) time.Duration {
 	const recent = 12
 	lines := event.Logged(e.Lines...)
 	for i, pauses := len(lines)-1, 0; i > 0 && pauses < recent; i-- {
@@ -126,11 +154,16 @@ func (e *Outage) RequiredSilence(floor time.Duration) time.Duration {
 	return floor
 }
 
-// Occurrence converts e to an occurrence for the report. The parameter open is the status to use if nothing ended e.
-func (e *Outage) Occurrence(open diagnosis.Status) diagnosis.Occurrence {
-	o := diagnosis.Occurrence{From: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}, Status: open}
-	if e.End != Open {
-		o.Until, o.Status = diagnosis.Time{Time: e.Until}, diagnosis.Resolved
+// Occurrence converts e to an occurrence for the report.
+func (e *Outage) Occurrence() diagnosis.Occurrence {
+	o := diagnosis.Occurrence{From: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}}
+	switch e.End {
+	case Open:
+		o.Status = diagnosis.Ongoing
+	case Unobserved:
+		o.Status = diagnosis.UnknownStatus
+	default:
+		o.Until.Time, o.Status = e.Until, diagnosis.Resolved
 	}
 	return o
 }
@@ -149,13 +182,10 @@ func PersistentOccurrences(
 	}
 	var out []diagnosis.Occurrence
 	for _, e := range tl.Outages(failures) {
-		status := diagnosis.UnknownStatus
-		if e.End == Silence {
-			e.End = Open
-		} else if observable || end.Sub(e.Last) <= event.Unrelated {
-			status = diagnosis.Ongoing
+		if e.End == Silence || e.End == Open && !observable && end.Sub(e.Last) > event.Unrelated {
+			e.End = Unobserved
 		}
-		out = append(out, e.Occurrence(status))
+		out = append(out, e.Occurrence())
 	}
 	return out
 }
@@ -172,11 +202,11 @@ func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Tim
 	for _, e := range tl.Outages(bare) {
 		if silence := end.Sub(e.Last); e.End == Open && silence > event.Unrelated {
 			first, _ := slices.BinarySearchFunc(failures, e, ByStart)
-			if last := Merge(failures[first:]); silence > last.RequiredSilence(event.Unrelated) {
+			if last := Merge(failures[first:]); silence > last.requiredSilence(event.Unrelated) {
 				e.Until, e.End = e.Last, Silence
 			}
 		}
-		out = append(out, e.Occurrence(diagnosis.Ongoing))
+		out = append(out, e.Occurrence())
 	}
 	return out
 }

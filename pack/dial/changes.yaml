@@ -693,6 +693,7 @@ signatures:
       no-match: ['{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-login-refused
+    aliases: [connection-authentication-failed]
     title: Tunneler failed to authenticate
     category: dial
     severity: info
@@ -704,6 +705,8 @@ signatures:
       - {msg: "failed to connect to controller due to"}
     capture:
       login: {text: refused}
+      connection-type: {text: authentication}
+      state: {text: down}
       client: {field: msg, regex: 'identity\[(.*?)\]'}
     harmless-note: This is expected while the device is offline or the controller restarts.
     meaning: The tunneler cannot dial or host services without an API session.

@@ -100,28 +100,24 @@ signatures:
 
   - id: dial-link-up
     aliases: [connection-link-up]
-    title: Router link was established
+    title: A router reported a new link
     category: dial
     severity: info
     effect: dial-change
     when:
-      - {msg: {is: accepted new link}}
       - {msg: {is: router reported link added}}
-      - {msg: {is: link registered}}
     capture:
-      connection-type: [{field: msg, regex: '^router reported', text: reported-link}, {text: link}]
+      connection-type: {text: reported-link}
       state: {text: up}
       origin: routerId
-      remote: [destRouterId, destId, dest]
-      instance: [linkId, newLinkId]
-      iteration: [iteration, newLinkIteration]
+      remote: destRouterId
+      instance: linkId
+      iteration: iteration
     harmless-note: This is a routine message.
     meaning: Circuits can now use the link.
     samples:
       match:
-        - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
         - '{"destRouterId":"rb","level":"info","linkId":"l1","msg":"router reported link added","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
-        - '{"dest":"rb","dialed":true,"level":"info","msg":"link registered","newLinkId":"l1","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-cut

@@ -428,6 +428,7 @@ signatures:
       no-match: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-reached-tunnel-server
+    aliases: [tunnel-server-reached]
     title: Hosting tunneler connected to the backend server
     category: dial
     severity: info

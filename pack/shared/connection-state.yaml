@@ -28,23 +28,6 @@ signatures:
       no-match:
         - '{"level":"info","msg":"starting connection attempts","time":"2026-04-02T08:00:00.000Z"}'
 
-  - id: connection-authentication-failed
-    title: The tunneler failed to authenticate
-    category: dial
-    severity: info
-    effect: dial-name
-    when:
-      - {msg: "auth error: "}
-      - {msg: "failed to connect to controller due to"}
-    capture: {connection-type: {text: authentication}, state: {text: down}}
-    harmless-note: This is expected while the controller restarts.
-    meaning: The identity could not get an API session.
-    samples:
-      match:
-        - '(77)[        1.000]    WARN ziti-sdk:ziti.c:220 ziti_set_unauthenticated() ztx[0] auth error: The authentication request failed'
-        - '(77)[        1.000]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:560 on_event() ztx[anna] failed to connect to controller due to failed to authenticate'
-      no-match: ['(77)[        1.000]    INFO ziti-sdk:ziti.c:2229 version_pre_auth_cb() ztx[0] using OIDC authentication method']
-
   - id: connection-edge-router
     title: The tunneler's connection to an edge router closed
     category: dial

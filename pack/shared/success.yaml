@@ -119,23 +119,32 @@ signatures:
     operation: establish a link
     texts:
       - {text: link registered, level: info} # router/link/link_registry.go, router/xlink_transport/listener.go
-      - accepted new link # router/accepter.go, from 0.32.0
+      - {text: accepted new link, level: info} # router/accepter.go, from 0.32.0
       - {text: accepted link, file: router/xlink_transport/listener.go}
       - notified controller of new link # router/link/link_registry.go, from 0.32.0
       - successfully verified router for link # router/handler_link/bind.go
     capture:
-      dest: dest
-      target: dest # as link-dial-fails names the peer
+      dest: [dest, destId]
+      target: [dest, destId] # as link-dial-fails names the peer
       linkId: [linkId, newLinkId]
       newLinkId: newLinkId
       destId: destId
       routerId: routerId
-      iteration: iteration
+      iteration: [iteration, newLinkIteration]
       dialed: dialed
       ctrlId: ctrlId
+      connection-type: {text: link}
+      state: {text: up}
+      remote: [dest, destId]
+      instance: [linkId, newLinkId]
     meaning: >-
       The link to the router in `dest`, `destId` or `routerId` is up, which resolves any earlier `error dialing link`
       for it. The controller can route over the link once notified.
+    samples:
+      match:
+        - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"dest":"rb","dialed":true,"level":"info","msg":"link registered","newLinkId":"l1","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: host-registered
     title: Terminator established
@@ -164,21 +173,6 @@ signatures:
         - '{"level":"info","msg":"created terminator","routerId":"rb","service":"billing","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}'
       no-match:
         - '{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
-
-  - id: tunnel-server-reached
-    title: Tunneler connected a client to the backend
-    category: tunnel
-    severity: info
-    program: tunnel
-    when:
-      - {msg: {prefix: successful connection}, service: {exists: true}}
-    capture: [service]
-    meaning: The hosting tunneler accepted a dial and opened a connection to the server behind the service.
-    samples:
-      match:
-        - '{"level":"info","msg":"successful connection zitiConn connId=2147483649 svcId=billing","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
-      no-match:
-        - '{"level":"error","msg":"dial failed","error":"EOF","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: events-broker-reached
     title: Controller connected to the event broker

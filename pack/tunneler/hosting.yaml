@@ -315,7 +315,7 @@ signatures:
       - {text: dial failed, file: tunnel/provider.go}
     capture: [service, error]
     harmless-note: This is expected while the backend server restarts.
-    retried: {subject: [service], success: [tunnel-server-reached]}
+    retried: {subject: [service], success: [dial-reached-tunnel-server]}
     meaning: A dial reached this tunneler, but the connection to the backend server did not complete.
     resolved-meaning: Dials reached this tunneler, but the connections to the backend server did not complete.
     causes:

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"zlog/internal/decide/finding"
-	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
 
@@ -32,10 +31,7 @@ func (j *judge) resolveByLaterRun(c *finding.Candidate) {
 		slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return !isSuperseded(m, c, runs) }) {
 		return
 	}
-	c.Status, c.Until = diagnosis.Resolved, c.Last
-	for i := range c.Occurrences {
-		c.Occurrences[i].Status, c.Occurrences[i].Until = diagnosis.Resolved, c.Occurrences[i].Last
-	}
+	c.EndOccurrences()
 }
 
 // isSuperseded reports whether the command that printed m, a line of c, last ran without a line of c.

@@ -131,7 +131,7 @@ func (j *retryJudge) findWidespread(episodes []health.Outage) (problems []proble
 			continue
 		}
 		p := problem{Outage: all, pattern: diagnosis.Widespread, count: len(run)}
-		j.setFinalStatus(&p)
+		j.track().Conclude(&p.Outage, p.pattern)
 		problems = append(problems, p)
 	}
 	return problems, brief

@@ -20,8 +20,6 @@ const (
 	seriesGap = 30 * time.Minute
 	// familiarAfter is how many times a failure must have recovered before a brief open episode is expected to.
 	familiarAfter = 2
-	// demandPatience is how long a failure that depends on demand must be absent before it is considered over.
-	demandPatience = time.Hour
 )
 
 // retryPolicy is the complete retry behavior of one signature.
@@ -36,6 +34,7 @@ type retryPolicy struct {
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
+	common   bool                     // several tunnelers have recovered from it at once, as laptops do when they wake up
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
@@ -107,7 +106,6 @@ type problem struct {
 	count   int           // number of episodes
 	period  time.Duration // of a periodic problem
 	subject string
-	status  diagnosis.Status // used if the problem is still open
 	// provisional means that it alarms only because the log ends too soon to show that it is brief or rare.
 	provisional bool
 	nextSuccess time.Time // see finding.Recurrence
@@ -165,15 +163,8 @@ func (p retryPolicy) judge(
 
 // judgeSubject returns the problems of one subject, in order, and its remaining episodes.
 func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []health.Outage) {
-	tl := health.Track{Successes: j.sv.successTimes(j.success, j.subject, ms[0]), End: j.end, Limit: j.limit}
-	if j.once {
-		tl.Restarts = j.sv.lifecycle(j.node).starts
-	} else {
-		tl.Gap = health.RetryGap
-	}
-	if !j.onDemand {
-		tl.Asleep = j.sv.lifecycle(j.node).idleBetween
-	}
+	tl := j.track()
+	tl.Successes = j.sv.successTimes(j.success, j.subject, ms[0])
 	parts := make([]*event.Match, 0, len(ms))
 	for _, m := range ms {
 		parts = m.AppendSplit(parts, tl.Successes)
@@ -188,7 +179,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	}
 	gap := seriesGap
 	if j.onDemand {
-		gap = demandPatience
+		gap = health.DemandPatience
 	}
 	for _, series := range health.SplitAtGaps(episodes, gap) {
 		found, rest := j.judgeSeries(series, total)
@@ -199,7 +190,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	slices.SortStableFunc(problems, func(a, b problem) int { return health.ByStart(a.Outage, b.Outage) })
 	for i := range problems {
 		problems[i].subject = subject
-		j.setFinalStatus(&problems[i])
+		tl.Conclude(&problems[i].Outage, problems[i].pattern)
 	}
 	return problems, brief
 }
@@ -217,9 +208,7 @@ func (j *retryJudge) judgeSeries(series []health.Outage, total int) (problems []
 		}
 		if slices.ContainsFunc(series[:n], j.alarming) {
 			problems = append(problems, problem{
-				Outage: health.Merge(
-					series[:n],
-				),
+				Outage:      health.Merge(series[:n]),
 				count:       n,
 				provisional: !slices.ContainsFunc(series[:n], j.isConfirmedProblem),
 			})
@@ -242,11 +231,32 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 	if e.End != health.Open || j.familiar {
 		return false
 	}
+	isTunneler := j.sv.Node(j.node).Kind == diagnosis.Tunneler
+	if isTunneler && j.common && j.end.Sub(e.From) <= event.Nearby {
+		return false
+	}
 	end := j.end
-	if j.onDemand || j.sv.Node(j.node).Kind == diagnosis.Tunneler { // it logs nothing while all is well
+	if j.onDemand || isTunneler { // it logs nothing while all is well
 		end = event.Later(end, j.sv.networkEnd)
 	}
 	return j.once || end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
+}
+
+// isCommon reports whether several tunnelers logged a failure only for a moment, at unrelated times, and ran on.
+func (j *judge) isCommon(byNode map[string][]*event.Match) bool {
+	var brief []health.Outage
+	for node, lines := range byNode {
+		runs := health.SplitAtGaps(health.Failures(lines), seriesGap)
+		if len(runs) == 0 || j.Node(node).Kind != diagnosis.Tunneler {
+			continue
+		}
+		_, end := j.Span(node)
+		if first := health.Merge(runs[0]); first.Last.Sub(first.From) <= event.Nearby && end.Sub(first.Last) > seriesGap {
+			brief = append(brief, first)
+		}
+	}
+	slices.SortFunc(brief, health.ByStart)
+	return len(health.SplitAtGaps(brief, event.Related)) > familiarAfter
 }
 
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.
@@ -304,31 +314,20 @@ func (j *retryJudge) runningTime(e *health.Outage) time.Duration {
 	return to.Sub(e.From) - j.sv.lifecycle(j.node).idleBetween(e.From, to)
 }
 
-// setFinalStatus decides whether p is over when the log ends. A problem that consists of several episodes remains open
-// after a success, until the log has been quiet for longer than the episodes were apart.
-func (j *retryJudge) setFinalStatus(p *problem) {
-	p.status = diagnosis.Ongoing
-	// The outcome is unknown if the log never records a success.
-	if j.once && j.end.Sub(p.Last) > p.RequiredSilence(event.Unrelated) &&
-		len(j.sv.Times(j.success, nil)[j.node]) == 0 {
-		p.status = diagnosis.UnknownStatus
+// track returns what can end the failures of any subject.
+func (j *retryJudge) track() *health.Track {
+	t := &health.Track{
+		End: j.end, Limit: j.limit, OnDemand: j.onDemand, NeverSucceeds: len(j.sv.Times(j.success, nil)[j.node]) == 0,
 	}
-	if p.pattern == "" && (p.End != health.Open || j.once) ||
-		p.pattern == diagnosis.Persistent && p.End == health.Success {
-		return
+	if j.once {
+		t.Restarts = j.sv.lifecycle(j.node).starts
+	} else {
+		t.Gap = health.RetryGap
 	}
-	floor := event.Settled
-	if j.onDemand && p.End != health.Success {
-		floor = demandPatience
+	if !j.onDemand {
+		t.Asleep = j.sv.lifecycle(j.node).idleBetween
 	}
-	switch {
-	case j.end.Sub(p.Last) <= p.RequiredSilence(floor):
-		p.End = health.Open
-	case p.pattern == diagnosis.Persistent:
-		p.End, p.status = health.Open, diagnosis.UnknownStatus
-	case p.End == health.Open && !j.once:
-		p.Until, p.End = p.Last, health.Silence
-	}
+	return t
 }
 
 // aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that the

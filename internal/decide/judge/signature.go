@@ -67,13 +67,14 @@ type problems struct {
 // mayBeHarmless is set, all of them are.
 func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBeHarmless bool) bool {
 	sig, policy := c.Signature, newRetryPolicy(j.Rules, c.Signature)
-	if policy != nil {
-		policy.outages = j.sustainedOutagesOf(sig)
-	}
 	var p problems
 	byNode := map[string][]*event.Match{}
 	for _, m := range lines {
 		byNode[m.Node] = append(byNode[m.Node], m)
+	}
+	if policy != nil {
+		policy.outages = j.sustainedOutagesOf(sig)
+		policy.common = j.isCommon(byNode)
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match
@@ -141,11 +142,11 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 		var place []diagnosis.Occurrence
 		for i := range list {
 			one := &list[i]
-			p.lines, place = append(p.lines, one.Lines...), append(place, one.Occurrence(one.status))
+			p.lines, place = append(p.lines, one.Lines...), append(place, one.Occurrence())
 			if one.provisional {
 				_, end := j.Span(ms[0].Node)
 				p.provisionalAt = event.Later(p.provisionalAt, end)
-			} else if one.End == health.Open {
+			} else if one.End == health.Open || one.End == health.Unobserved {
 				p.confirmed = true
 			}
 			p.periodic = p.periodic || one.pattern == diagnosis.Periodic

@@ -17,14 +17,16 @@ import (
 // shows or implies that all of them have stopped.
 func (n *network) date(g *group) {
 	n.dropLateStrays(g)
-	g.From.Time, g.Last.Time = g.start, g.last
-	g.Status, g.Until.Time = n.observe(g).Outcome()
+	in := n.observe(g)
+	g.From.Time = g.start
 	for _, f := range datedMembers(g.Members) { // they are displaced only if all are
 		if jump := n.clockCorrection(f); jump > 0 {
-			g.From.Time, g.Last.Time = g.start.Add(-jump), g.last.Add(-jump)
-			g.Status, g.Until = diagnosis.Resolved, g.Last
+			g.From.Time, in.Last = g.start.Add(-jump), g.last.Add(-jump)
+			in.ClockCorrected = true
 		}
 	}
+	g.Last.Time = in.Last
+	g.Status, g.Until.Time = in.Outcome()
 }
 
 // observe gathers what the logs show about the end of an incident.
@@ -37,6 +39,13 @@ func (n *network) observe(g *group) *health.Incident {
 		s := n.symptomOf(f)
 		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, in.Reconnected)
 		in.Symptoms = append(in.Symptoms, s)
+	}
+	if g.Fault != nil {
+		var last time.Time
+		for _, e := range g.Fault.Edges {
+			in.Cause, last = append(in.Cause, e.Line), event.Later(last, e.Line.LastAt)
+		}
+		in.CauseRestored = slices.ContainsFunc(n.restorations(g.Fault.Edges), last.Before)
 	}
 	if !in.Reconnected.IsZero() { // a log with nothing to report is silent
 		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)

@@ -52,8 +52,9 @@ func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
 		o := final(f)
 		o.From.Time, o.Last.Time = turn.Start, turn.Last
 		if i < len(turns)-1 || f.Of.Periodic && n.End("").Sub(turn.Last) > 2*lag {
-			o = health.EndWith(diagnosis.Occurrence{From: o.From, Last: o.Last, Nodes: o.Nodes},
-				diagnosis.Occurrence{Status: diagnosis.Resolved})
+			ended := health.Outage{From: turn.Start, Last: turn.Last, Until: turn.Last, End: health.Silence}
+			o = ended.Occurrence()
+			o.Nodes = final(f).Nodes
 		}
 		turn.Occurrences = []diagnosis.Occurrence{o}
 	}
