@@ -8,7 +8,7 @@ import (
 
 const (
 	// With the default of 100, loading the rules alone would trigger two collections.
-	maxGCPercent = 200
+	maxGCPercent = 800
 	minGCPercent = 35
 	// heapTarget is the size to which the heap may grow between collections, within those percentages.
 	heapTarget = 72 << 20

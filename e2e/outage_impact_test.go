@@ -184,10 +184,13 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 	for others, want := range map[int]diagnosis.Verdict{0: diagnosis.Problem, 3: diagnosis.Healthy} {
 		logs := workingNetwork()
 		for i := range others {
-			logs[fmt.Sprintf("laptop%d.log", i)] = wake(1200 * i)
+			logs[fmt.Sprintf("laptop%d.log", i)] = strings.ReplaceAll(logs["client.log"], "anna", fmt.Sprint("user", i)) + wake(1200*i)
 		}
 		logs.continueWorking()
 		logs["client.log"] += wake(9000)
+		for name, text := range logs {
+			logs[name] = strings.ReplaceAll(text, "INFO ziti-sdk:sdk.c", "INFO tunnel-cbs:ziti_tunnel_ctrl.c")
+		}
 		if r := diagnoseFiles(t, logs); r.Verdict != want {
 			t.Errorf("after %d others recovered: %s", others, describeDecision(r))
 		}

@@ -146,7 +146,10 @@ func (c *literalChain) matches(text string) bool {
 // matchesLine is like matches, but treats line breaks as ordinary characters. For each link it takes the literal that
 // ends first, which leaves the most room for the rest.
 func (c *literalChain) matchesLine(line string) bool {
-	for _, texts := range c.links {
+	for i, texts := range c.links {
+		if i == len(c.links)-1 && strings.HasSuffix(line, texts[0]) { // far cheaper than a search
+			break
+		}
 		end := -1
 		for _, t := range texts {
 			if i := strings.Index(line, t); i >= 0 && (end < 0 || i+len(t) < end) {

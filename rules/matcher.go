@@ -37,7 +37,7 @@ func (s *Set) Matcher() *Matcher {
 }
 
 // Match returns a match for every signature that e matches, in rule order. The matches are valid until the next call,
-// and share strings with e; see event.MatchCloner.
+// and share strings with e; see event.Match.Clone.
 func (m *Matcher) Match(e *event.Event) []*event.Match {
 	n, digest := 0, uint64(0)
 	switch {

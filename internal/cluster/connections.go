@@ -20,7 +20,11 @@ func (hist *History) AttachConnections(
 	for _, n := range hist.Nodes {
 		var events []connection.Event
 		for _, p := range n.pieces() {
-			events = append(events, eventsOf(p.Source, p.ID)...)
+			if logged := eventsOf(p.Source, p.ID); events == nil {
+				events = logged
+			} else {
+				events = append(events, logged...)
+			}
 		}
 		for i := range events {
 			e := &events[i]

@@ -33,6 +33,10 @@ func (hist *History) View() View {
 		return v
 	}
 	for _, n := range hist.Nodes {
+		version := n.Version
+		if version == "" {
+			version = hist.nonStartupVersion(n)
+		}
 		starts := 0
 		for _, r := range n.Lifetimes {
 			if r.Failed {
@@ -45,7 +49,7 @@ func (hist *History) View() View {
 			Name:          n.Name,
 			ID:            n.ID,
 			Address:       n.Address,
-			Version:       cmp.Or(n.Version, hist.nonStartupVersion(n)),
+			Version:       version,
 			ClusterID:     n.ClusterID,
 			Starts:        starts,
 			LastState:     n.State,

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/panics"
 	"zlog/internal/streams"
 	"zlog/internal/textutil"
 )
@@ -76,32 +77,45 @@ func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration,
 			l.addBySubject(routers)
 		}
 	}
-	for _, l := range n.orderedLogs {
-		if !l.dated || l.isRouter() || len(routers) == 0 {
-			continue
-		}
-		byRouter := map[*processLog][]pairing{}
-		for _, p := range l.pairWith(routers) {
-			if p.weight < byCircuit {
-				p.weight = 1
-				byRouter[p.other] = append(byRouter[p.other], p)
+	found := make([][]pairing, len(n.orderedLogs))
+	panics.Each(len(found), len(found), func() func(int) {
+		return func(i int) {
+			if l := n.orderedLogs[i]; l.dated && !l.isRouter() && len(routers) > 0 {
+				found[i] = l.offsetsFrom(routers)
 			}
 		}
-		byOrder := func(a, b *processLog) int { return a.order - b.order }
-		for _, router := range slices.SortedFunc(maps.Keys(byRouter), byOrder) {
-			ahead, dials := bestOffset(byRouter[router])
-			_, rival := bestOffset(slices.DeleteFunc(byRouter[router], func(p pairing) bool {
-				return (p.ahead - ahead).Abs() <= maxLogDelay
-			}))
-			// Two dials suffice only for an offset as unlikely as a whole number of hours.
-			wholeHours := (ahead - ahead.Round(time.Hour)).Abs() <= time.Second
-			if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && wholeHours {
-				for range dials {
-					yield(router.key(), l.key(), ahead, true)
-				}
+	})
+	for i, l := range n.orderedLogs {
+		for _, p := range found[i] {
+			for range p.weight {
+				yield(p.other.key(), l.key(), p.ahead, true)
 			}
 		}
 	}
+}
+
+// offsetsFrom returns the offset of l from each router at which their dials fit, weighted by the number of those dials.
+func (l *processLog) offsetsFrom(routers map[string][]*observation) (offsets []pairing) {
+	byRouter := map[*processLog][]pairing{}
+	for _, p := range l.pairWith(routers) {
+		if p.weight < byCircuit {
+			p.weight = 1
+			byRouter[p.other] = append(byRouter[p.other], p)
+		}
+	}
+	byOrder := func(a, b *processLog) int { return a.order - b.order }
+	for _, router := range slices.SortedFunc(maps.Keys(byRouter), byOrder) {
+		ahead, dials := bestOffset(byRouter[router])
+		_, rival := bestOffset(slices.DeleteFunc(byRouter[router], func(p pairing) bool {
+			return (p.ahead - ahead).Abs() <= maxLogDelay
+		}))
+		// Two dials suffice only for an offset as unlikely as a whole number of hours.
+		wholeHours := (ahead - ahead.Round(time.Hour)).Abs() <= time.Second
+		if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && wholeHours {
+			offsets = append(offsets, pairing{router, ahead, dials})
+		}
+	}
+	return offsets
 }
 
 func (l *processLog) isRouter() bool { return l.steps["ingress-router"] || l.steps["egress-router"] }

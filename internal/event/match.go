@@ -158,3 +158,24 @@ func (m *Match) Follows(earlier *Match) bool {
 	return m.Source == earlier.Source && earlier.Line < m.Line && m.Line-earlier.Line <= Adjacent &&
 		(m.At.IsZero() || earlier.At.IsZero() || m.Time.Sub(earlier.Time) <= Simultaneous)
 }
+
+// Clone returns a copy of m that shares no memory with the parser's buffers. All its text is in one allocation.
+func (m *Match) Clone() *Match {
+	size := len(m.Text)
+	for _, f := range m.Captures {
+		size += len(f.Value)
+	}
+	var text strings.Builder
+	text.Grow(size)
+	keep := func(s string) string {
+		text.WriteString(s)
+		return text.String()[text.Len()-len(s):]
+	}
+	c := *m
+	c.Text = keep(m.Text)
+	c.Captures = make([]Field, len(m.Captures))
+	for i, f := range m.Captures {
+		c.Captures[i] = Field{f.Key, keep(f.Value)}
+	}
+	return &c
+}

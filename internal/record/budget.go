@@ -70,7 +70,6 @@ type sample struct {
 	runLength *int
 	ordinal   int // in its run, from 1
 	seq       uint32
-	detached  bool // it shares no memory with other samples
 }
 
 // dropText reduces the samples to half of a budget. Rare messages keep all of theirs. The others keep their latest
@@ -100,11 +99,6 @@ func (s *Store) dropText(budget Budget) {
 	}
 	for _, l := range s.logs {
 		l.samples = slices.DeleteFunc(l.samples, func(x sample) bool { return x.line == nil })
-		for i := range l.samples {
-			if x := &l.samples[i]; !x.detached { // this frees the batches of the cloner
-				x.line, x.detached = cloneLine(x.line), true
-			}
-		}
 	}
 	s.recount()
 }

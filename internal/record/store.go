@@ -31,7 +31,6 @@ type Store struct {
 	limit  Budget // the usage at which the budget is next enforced
 	seq    int
 	keyBuf []byte
-	cloner event.MatchCloner
 
 	// Hold reports whether a line must not be given up. It may be nil.
 	Hold func(source string, line int) bool
@@ -174,9 +173,8 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 		return
 	}
 	x := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
-	x.line = make([]*event.Match, len(line))
-	for i, m := range line {
-		x.line[i] = s.cloner.Clone(m)
+	x.line = cloneLine(line)
+	for i := range line {
 		x.line[i].Seq = l.seqBase + int(t.seq) + i
 	}
 	if len(l.samples) == cap(l.samples) {

@@ -34,7 +34,7 @@ type retryPolicy struct {
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
-	common   bool                     // several tunnelers have recovered from it at once, as laptops do when they wake up
+	common   func() bool              // several tunnelers have recovered from it at once, as laptops do when they wake up
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
@@ -232,7 +232,7 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 		return false
 	}
 	isTunneler := j.sv.Node(j.node).Kind == diagnosis.Tunneler
-	if isTunneler && j.common && j.end.Sub(e.From) <= event.Nearby {
+	if isTunneler && j.end.Sub(e.From) <= event.Nearby && j.common() {
 		return false
 	}
 	end := j.end

@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"slices"
+	"sync"
 	"time"
 
 	"zlog/internal/decide/finding"
@@ -74,7 +75,7 @@ func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBe
 	}
 	if policy != nil {
 		policy.outages = j.sustainedOutagesOf(sig)
-		policy.common = j.isCommon(byNode)
+		policy.common = sync.OnceValue(func() bool { return j.isCommon(byNode) })
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match

@@ -7,8 +7,7 @@ import (
 )
 
 // The matches vary in size and span several batches. Each original is overwritten after it is copied.
-func TestMatchCloner_CopiesAreIndependent(t *testing.T) {
-	var k MatchCloner
+func TestClone_CopiesAreIndependent(t *testing.T) {
 	var kept, want []*Match
 	for i := range 200 {
 		original := &Match{Signature: "s", Line: i, Text: fmt.Sprint(i, strings.Repeat("x", i*i%9000)), Count: 1}
@@ -18,7 +17,7 @@ func TestMatchCloner_CopiesAreIndependent(t *testing.T) {
 		same := *original
 		same.Captures = append([]Field{}, original.Captures...)
 		want = append(want, &same)
-		kept = append(kept, k.Clone(original))
+		kept = append(kept, original.Clone())
 		if c := kept[i].Captures; c == nil || cap(c) != len(c) {
 			t.Fatalf("match %d: captures have capacity %d and length %d, so an append would overwrite the next match", i, cap(c), len(c))
 		}
