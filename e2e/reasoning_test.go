@@ -250,3 +250,52 @@ func TestReasoning_FaultNameSelectsItsFinding(t *testing.T) {
 		}
 	}
 }
+
+func TestReasoning_ChangeOrdersTheCauses(t *testing.T) {
+	for entity, first := range map[string]bool{"ServicePolicy": true, "AuthPolicy": false} {
+		logs := workingNetwork()
+		logs["ctrl1.log"] += modelWrite("07:59:50", entity)
+		for second := 0; second < 1200; second += 30 {
+			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+		}
+		logs.continueWorking()
+		if d := firstFinding(t, logs); strings.Contains(d.Alternatives[0].Cause, "Bind policy") != first {
+			t.Errorf("after a write to a %s: %+v", entity, d.Alternatives)
+		}
+	}
+}
+
+func TestReasoning_StepsDoNotAskWhatIsAnswered(t *testing.T) {
+	rejected := func(why string) string { return goLine("08:00:00", "error", "responded with error", "error", why) }
+	lost := goLine("08:00:00", "warning", "disconnected", "routerId", "rb",
+		"file", "github.com/openziti/ziti/controller/handler_ctrl/close.go:49")
+	back := goLine("08:40:00", "info", "accepted new router connection", "routerId", "rb")
+	for question, logs := range map[string][2]string{
+		"Look up the message": {rejected("the flux is low"), rejected("no space left on device")},
+		"has reconnected":     {lost, lost + back},
+	} {
+		for i, log := range logs {
+			d := firstFinding(t, dialLogs{"ctrl1.log": log})
+			if asks := strings.Contains(fmt.Sprint(d.Remediation), question); asks != (i == 0) {
+				t.Errorf("%s%+v", log, d.Remediation)
+			}
+		}
+	}
+}
+
+func TestReasoning_RouterThatRestartsIntoAnOutage(t *testing.T) {
+	logs := workingNetwork()
+	for second := 0; second < 600; second += 20 {
+		at := secondsAfterEight(second)
+		for _, name := range []string{"client.log", "host.log"} {
+			logs[name] += cLine(at, "WARN", "ctrl[https://ctrl1:1280] request[/version] failed: -110(connection timed out)")
+		}
+		if second >= 300 {
+			logs["router-b.log"] += goLine(at, "fatal", "unable to connect to any controllers before timeout")
+		}
+	}
+	logs["host.log"] += cLine("08:09:41", "ERROR", "ch[0] failed to connect to ER[er-b] "+refusedInC)
+	if d := firstFinding(t, logs); d.ID == "router-side-no-controller-at-start" || slices.Contains(d.Place, "er-b") {
+		t.Errorf("%s: %s", d.ID, d.Headline)
+	}
+}

@@ -35,11 +35,23 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause, steps []RemediationStep) {
 	for _, cause := range causes {
 		c.checkGuard(p, id, cause.If, cause.Stage)
+		for _, change := range cause.After {
+			if c.set.byID[change] == nil {
+				c.fail(p, id, "after: unknown signature %q", change)
+			}
+		}
 	}
 	for _, step := range steps {
-		c.checkGuard(p, id, step.If, step.Stage)
+		c.checkStepConditions(p, id, step)
 		c.checkCalls(p, id, step.Command)
 	}
+}
+
+func (c *checker) checkStepConditions(p position, id string, step RemediationStep) {
+	if step.Finds != "" && !slices.Contains(questions, step.Finds) {
+		c.fail(p, id, "invalid finds %q; use reason, peer-reason or recovery", step.Finds)
+	}
+	c.checkGuard(p, id, step.If, step.Stage)
 }
 
 // checkGuard checks that the conditions of a cause or a step use known names.

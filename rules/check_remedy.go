@@ -28,7 +28,7 @@ func (c *checker) checkRecipes() {
 // named key.
 func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep) {
 	for _, t := range list {
-		c.checkGuard(p, id, t.If, t.Stage)
+		c.checkStepConditions(p, id, t)
 		c.checkCalls(p, id, t.Command)
 		if _, ok := ParseVersionRange(t.Versions); !ok {
 			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, t.Versions)

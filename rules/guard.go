@@ -29,6 +29,18 @@ type Stage string
 // stages lists the stages in the order in which a request passes them.
 var stages = []Stage{"dns", "connect", "tls", "response"}
 
+// A Question is what a step finds out. The step is dropped if the logs have answered it.
+type Question string
+
+// The questions.
+const (
+	AsksReason     Question = "reason"      // answered by a known error in the line, or by a cause that it confirms
+	AsksPeerReason Question = "peer-reason" // answered if the other side's error is part of the finding
+	AsksRecovery   Question = "recovery"
+)
+
+var questions = []Question{AsksReason, AsksPeerReason, AsksRecovery}
+
 // clues holds the patterns that reveal which program logged a line, on which platform, and which stages of a network
 // request succeeded.
 type clues struct {
@@ -87,10 +99,12 @@ type LineContext struct {
 	Kind         diagnosis.Kind
 	operation    string
 	Version      string
-	Resolved     bool      // the problem is over
-	Installation string    // the ID of its type
-	readOnly     bool      // offer no risky step, and only commands that change nothing
-	platformsOf  *[]string // the result of platforms, once it is known
+	Resolved     bool       // the problem is over
+	Answered     []Question // by other lines
+	Change       string     // the signature of the related change before the failure
+	Installation string     // the ID of its type
+	readOnly     bool       // offer no risky step, and only commands that change nothing
+	platformsOf  *[]string  // the result of platforms, once it is known
 }
 
 // applicability is the result of checking a cause or a step against a LineContext.
@@ -142,6 +156,8 @@ func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage S
 	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
 	return a
 }
+
+func (l *LineContext) isAnswered(q Question) bool { return slices.Contains(l.Answered, q) }
 
 func (l *LineContext) hasValue(name string) bool { return l.value != nil && l.value.First(name) != "" }
 
@@ -301,6 +317,8 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		case a.ruledOut:
 		case a.confirmed:
 			confirmed = append(confirmed, c)
+		case slices.Contains(c.After, l.Change): // the change suggests it, but may be a coincidence
+			possible = slices.Insert(possible, 0, c)
 		default:
 			possible = append(possible, c)
 		}
@@ -326,7 +344,7 @@ func (l *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []Rem
 		} else if conditional && l.Text != "" && !l.partial {
 			continue
 		}
-		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) {
+		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) || l.isAnswered(t.Finds) {
 			continue
 		}
 		if l.readOnly && (t.Warning != "" || t.Recipe != "" || t.Command != "" && !l.set.isReadOnly(t.Command)) {

@@ -126,6 +126,10 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
 		steps, _ := at.filterAndPromoteSteps(r.Steps.Get())
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
+		at.Answered = append(slices.Clip(at.Answered), AsksReason)
+		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.Finds == AsksPeerReason }) {
+			at.Answered = append(at.Answered, AsksPeerReason) // asking once is enough
+		}
 	}
 	if sig == nil {
 		return m
@@ -139,6 +143,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	confirmed, possible := at.classifyCauses(sig.Causes.Get())
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		m.Summary = ""
+		at.Answered = append(slices.Clip(at.Answered), AsksReason)
 	}
 	meaning := sig.Meaning.Get()
 	if at.Resolved {

@@ -53,6 +53,8 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 	case reflect.TypeFor[Condition]():
 		return object{"type": "object", "minProperties": 1, "properties": object{"hint": object{"type": "string"}},
 			"additionalProperties": b.define("condition", b.condition)}
+	case reflect.TypeFor[Question]():
+		return object{"enum": questions}
 	case reflect.TypeFor[Stage]():
 		return object{"enum": stages}
 	case reflect.TypeFor[OptionalBool]():

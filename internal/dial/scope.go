@@ -31,7 +31,8 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	}
 	working := slices.DeleteFunc(successes, func(k *observation) bool { return !unaffected[k.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
-	if len(failingRouters) == 1 && len(affected) > 1 {
+	// Few routers log their successes, so one is singled out only if the failure is one that it can cause.
+	if len(failingRouters) == 1 && len(affected) > 1 && stepIndex(d.Step) <= stepIndex("path") {
 		for l := range failingRouters {
 			if !workingRouters[l] {
 				router := cmp.Or(n.nameOf(l), "one router")

@@ -217,8 +217,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			if lines.Len() > 0 {
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
-			// New messages have a section of their own.
-			m.writeReasoning(reasoningSections(f.cite, &diagnosis.Diagnosis{Changes: d.Changes}))
+			m.writeReasoning(reasoningSections(f.cite, &diagnosis.Diagnosis{Changes: d.Changes, NewMessages: d.NewMessages}))
 		} else if d.Role != diagnosis.Consequence {
 			m.writeParagraphs(failingDial(r, d).String())
 		}

@@ -144,6 +144,7 @@ signatures:
       - do: Find the rejection reason in the controller's log at the same timestamp.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+        finds: peer-reason
       - do: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
         warning: changing a signer or auth policy can lock out the other identities that use it.
 

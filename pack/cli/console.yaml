@@ -87,6 +87,7 @@ signatures:
       - do: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+        finds: peer-reason
 
   - id: second-factor-code-refused
     title: MFA (TOTP) code was rejected

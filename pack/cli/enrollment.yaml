@@ -339,6 +339,7 @@ signatures:
       - do: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+        finds: peer-reason
       - do: >-
           If the signer should allow this enrollment, update it with `--enroll-to-cert` or `--enroll-to-token`, and
           choose an `--enroll-auth-policy` that allows the same method and, for tokens, this signer.

@@ -210,6 +210,7 @@ signatures:
       - do: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+        finds: peer-reason
       - do: If another administrator can log in, ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.

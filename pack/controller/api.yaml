@@ -27,6 +27,7 @@ signatures:
         check: the same `uri` always fails with the same `error`.
     steps:
       - do: Identify the request and the reason from `uri` and `error`.
+        finds: reason
       - do: Finish upgrading all controllers to the same version.
         command: '@cluster list'
         run-on: the controller's host

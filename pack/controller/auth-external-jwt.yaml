@@ -79,8 +79,10 @@ signatures:
         check: >-
           inspect the tokens with `ziti ops verify ext-jwt-signer oidc SIGNER --controller-url URL --authenticate`
           (1.5 and later).
+        after: [write-external-jwt-signer]
       - cause: The user's auth policy does not allow this signer.
         check: run `ziti edge list auth-policies`.
+        after: [write-authentication-policy]
     steps:
       - do: >-
           Compare a rejected token's issuer, audience, expiry and identity claim with the signer, and correct
@@ -114,7 +116,7 @@ signatures:
       - {when: {error: token is expired}}
       - {when: {error: token is malformed}}
     retried: {}
-    meaning: The controller rejected the token issued by the identity provider. The `error` field gives the reason.
+    meaning: The controller rejected the token issued by the identity provider.
     causes:
       - cause: No identity has the user's external ID.
         check: '`identity not found by externalId` appears just before, with the ID.'
@@ -128,6 +130,7 @@ signatures:
       - cause: The user's auth policy does not allow this signer or any external JWT.
         check: run `ziti edge list auth-policies`.
         confirmed-by: [primary external jwt processing failed on authentication policy]
+        after: [write-authentication-policy]
       - cause: The identity is disabled, for example after too many failed password attempts.
         check: the error contains `is disabled`.
       - cause: The controller could not fetch the provider's JWKS.
@@ -138,6 +141,7 @@ signatures:
         confirmed-by: [token is expired, used before issued]
     steps:
       - do: Find the reason in the `error` field.
+        finds: reason
       - do: >-
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
@@ -185,6 +189,7 @@ signatures:
         check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
       - cause: The signer reads the wrong claim, such as `sub` instead of `email`.
         check: the logged `externalId` has a different format from those in `ziti edge list identities -j`.
+        after: [write-external-jwt-signer]
       - cause: The signer matches on internal IDs instead of external IDs.
         check: look at `useExternalId` in `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [identity with id … not found]

@@ -26,8 +26,10 @@ signatures:
         check: run `ziti edge list service terminators NAME`.
       - cause: The hosting identity has no Bind policy for the service.
         check: '`ziti edge policy-advisor services NAME -q` should show Bind as Y for the host.'
+        after: [write-service-policy, dial-policy-changed]
       - cause: Edge router and service edge router policies give the host and the service no router in common.
         check: run `ziti edge policy-advisor identities HOST NAME -q`.
+        after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
         check: run `ziti edge list service configs NAME`.
     steps:
@@ -238,12 +240,11 @@ signatures:
     capture: [routerId, operation, token, error, terminatorId, serviceId, service]
     harmless-note: Occasional messages are expected while hosting applications or routers restart.
     retried: {subject: [error]}
-    meaning: >-
-      The `error` field gives the reason and `operation` identifies the request, such as `create.circuit` for a dial.
-      A `tunnel.` prefix means the router's own tunneler. A `terminatorId` with no `operation` means a bind.
+    meaning: The dial or bind for which the router made the request fails.
     steps:
       - do: Look up the message in the `error` field.
         command: zlog explain {error|the text of the error field}
+        finds: reason
     see-also: >-
       This is often the controller's only error for a dial that fails before routing. The `token` field is the
       client's session token, a full JWT in 2.0 and later, so keep it secret. In 1.6 and earlier, it matches the token

@@ -19,7 +19,7 @@ signatures:
       - {without: [circuit-retries-exceeded], within: 2m, same: [circuitId]}
     retried: {}
     meaning: >-
-      The router in `[r/…]` could not set up its part of the circuit, for the reason in the innermost parentheses. The
+      A router could not set up its part of the circuit. The
       controller makes two attempts by default (`network.createCircuitRetries`) and may choose another terminator.
     causes:
       - cause: The application behind the service rejected the connection or timed out.
@@ -32,7 +32,8 @@ signatures:
           logs only `responded with error`, without the ID.
         command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
         run-on: the controller's host
-      - do: If the retry also failed, resolve the innermost error on the router in `[r/…]`.
+        finds: recovery
+      - do: If dials keep failing, resolve the innermost error on the router that reported it.
     see-also: >-
       The terminating router logs `failure while handling route update` for the same circuit, whose ID appears in
       `[s/…]`. In 1.x, `attemptNumber` runs 1, 2 and then 3 in the final message. In 2.0 and later, it runs 1, 1, 2.

@@ -308,8 +308,9 @@ signatures:
       - do: Check whether the same `routerId` has reconnected. If so, no action is needed.
         command: "@log-recent ziti-controller 1h | grep 'accepted new router connection'"
         run-on: the controller's host
+        finds: recovery
       - do: >-
-          If the router is still offline, check its status, then start it or restore its connectivity to the
+          If the router stays offline, check its status, then start it or restore its connectivity to the
           controller.
         command: '@status ziti-router'
         run-on: the router's host

@@ -359,7 +359,8 @@ diagnoses:
       - do: Read the reason in the hosting application's log.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: If it cannot connect, start the backend server, or correct its address in the service's host config.
+        finds: peer-reason
+      - do: If the host cannot connect, start the backend server, or correct its address in the service's host config.
       - do: If the destination is not allowed but should be, add it to the host config.
         warning: every identity that can dial the service gains access to it.
     confirm:

@@ -156,6 +156,7 @@ signatures:
         stage: dns
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
         check: run `ziti edge list service configs SERVICE -j`.
+        after: [write-service-config, dial-config-changed]
     steps:
       - do: Find out why the server is not listening, and start it.
         run-on: '{server.host|the server''s host}'

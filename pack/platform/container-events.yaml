@@ -53,6 +53,7 @@ signatures:
       - do: Check whether the container has restarted.
         command: docker ps -a
         run-on: the host
+        finds: recovery
 
   - id: container-started
     title: Container started

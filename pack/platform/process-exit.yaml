@@ -28,6 +28,7 @@ signatures:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: the affected host
+        finds: recovery
       - do: If the crash recurs, upgrade to the latest version.
       - do: If the latest version also crashes, save the stack trace for a bug report.
         command: sudo coredumpctl info -1
@@ -274,6 +275,7 @@ diagnoses:
         command: systemctl status 'ziti*'
         run-on: '{node}'
         if: {not-text: [zrok]}
+        finds: recovery
       - do: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - do: >-
@@ -309,6 +311,7 @@ diagnoses:
       - do: Check whether the process has restarted.
         command: systemctl status 'ziti*'
         run-on: '{node}'
+        finds: recovery
       - do: >-
           For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the process was
           doing.

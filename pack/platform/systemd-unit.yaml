@@ -400,6 +400,7 @@ signatures:
       - do: Check that the service has restarted, if it should have.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
+        finds: recovery
       - do: If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
         command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > stop.log'
         run-on: the host

@@ -153,6 +153,7 @@ signatures:
       - do: Check whether the service has restarted.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
+        finds: recovery
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 
   - id: service-started

@@ -96,6 +96,7 @@ signatures:
     steps:
       - do: Read the hosting application's log at the same time for the reason.
         run-on: the hosting tunneler's host
+        finds: peer-reason
       - do: Check that the backend server is running and reachable.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
@@ -134,6 +135,7 @@ signatures:
       - do: Read the hosting tunneler's log, which is the only one that records the reason.
         command: '@log-recent ziti-edge-tunnel 1h | @search hosted_service'
         run-on: the hosting tunneler's host
+        finds: peer-reason
       - do: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host

@@ -61,6 +61,7 @@ signatures:
           find the address in the Listeners column of `ziti fabric list routers`, or in `new potential link` with the
           same `linkKey`.
         stage: connect
+        after: [link-address-changed]
       - cause: >-
           The peer closed the connection because the dial reached the wrong router or this router could not be
           verified.
@@ -166,6 +167,7 @@ signatures:
     steps:
       - do: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links 'true limit none'
+        finds: recovery
       - do: If it is not, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers 'true limit none'
     see-also: '`link closed` follows, then `link registered` on recovery.'

@@ -153,6 +153,7 @@ signatures:
     steps:
       - do: Check whether the router has reconnected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
+        finds: recovery
       - do: If clients are still not offered this router, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -466,6 +467,7 @@ signatures:
       - do: Check whether the router has reconnected.
         command: "@log ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3"
         run-on: the router's host
+        finds: recovery
       - do: If it has not, start the controller or restore the network path to it.
     see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 

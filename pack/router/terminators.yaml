@@ -234,6 +234,7 @@ signatures:
         check: run `ziti edge policy-advisor identities HOST SERVICE -q`.
       - cause: The identity no longer passes one of the policy's posture checks.
         confirmed-by: [on posture update, posture check]
+        after: [write-posture-check, dial-check-changed]
     steps:
       - do: Check that Bind is Y for the hosting identity.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q

@@ -26,12 +26,14 @@ signatures:
           outdated or the controller's database was restored.
       - cause: The certificate has expired, or the auth policy does not allow certificate authentication.
         check: the controller's log gives the reason.
+        after: [write-authentication-policy]
       - cause: The identity provider's token matches no signer or identity.
         if: {text: [ext-jwt]}
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+        finds: peer-reason
       - do: If the identity was disabled by mistake, enable it; the client re-authenticates automatically.
       - do: >-
           If its certificate has expired or is not on record, issue a new enrollment token, valid for 30 minutes. If
@@ -118,6 +120,7 @@ signatures:
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
+        finds: peer-reason
       - do: >-
           If it was disabled by mistake, enable it with `POST identities/ID/enable` on the management API. If it was
           deleted by mistake, recreate it with its role attributes.

@@ -41,6 +41,7 @@ signatures:
       - do: Find the service and the reason in the preceding log lines.
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
+        finds: reason
       - do: If the identity should have access, add it to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
@@ -90,6 +91,7 @@ signatures:
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.
       - cause: The hosting identity has no Bind policy, or the service has no host config.
         check: run `ziti edge policy-advisor services SERVICE -q`.
+        after: [write-service-policy, dial-policy-changed]
       - cause: >-
           No terminator matches the intercept config's `dialOptions.identity`. An empty instance ID means that every
           host binds with a name but the client requested none.
@@ -499,6 +501,7 @@ signatures:
         check: run `ziti edge list edge-routers`.
       - cause: The edge router policy or service edge router policy no longer matches any router.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
     steps:
       - do: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q

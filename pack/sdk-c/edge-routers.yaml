@@ -123,6 +123,7 @@ signatures:
       - do: Find the reason in the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: '{router|that router''s host}'
+        finds: peer-reason
       - do: If it rejects tokens as expired, check its clock, and correct it.
         command: '@show-clock'
         run-on: '{router|that router''s host}'

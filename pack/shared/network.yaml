@@ -292,6 +292,7 @@ network:
           warning: re-enrolling invalidates the current certificate.
     - id: clock
       name: node-clock-wrong
+      claim: 'the clock of {place} was wrong'
       reasons: [certificate-expired, certificate-not-yet-valid, token-expired]
       headline: 'The clock of {subject} is wrong, so it rejects valid certificates or tokens'
       resolved-headline: 'The clock of {subject} was wrong, so it rejected valid certificates or tokens'

@@ -244,6 +244,7 @@ reasons:
       - do: Read the peer's log to find out why it closed the connection.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
+        finds: peer-reason
 
   - id: closed-by-peer
     summary: connection closed by peer (EOF)
@@ -273,6 +274,7 @@ reasons:
       - do: Read the peer's log, which is the only one that records the reason.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
+        finds: peer-reason
 
   - id: closed-here
     summary: connection was already closed locally

@@ -49,6 +49,7 @@ reasons:
       - do: Find the reason in the peer's log at that time.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
+        finds: peer-reason
 
   - id: address-malformed
     summary: malformed address

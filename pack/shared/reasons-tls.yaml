@@ -123,6 +123,7 @@ reasons:
       - do: Find the reason in the peer's log at that time.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
+        finds: peer-reason
       - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
         run-on: '{.at|the affected host}'

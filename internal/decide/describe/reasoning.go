@@ -86,13 +86,11 @@ func observation(c *finding.Candidate, f *finding.Failure) string {
 func describeChanges(d *diagnosis.Diagnosis, c *finding.Candidate) {
 	const maxChanges = 20
 	all := c.Incident.Changes
-	var trigger *finding.Change
+	trigger := relatedChange(c)
 	for i := max(0, len(all)-maxChanges); i < len(all); i++ {
 		e := newEvidence(c.Scope, all[i].Line)
 		e.Label, e.Key = all[i].Description, all[i].Related
-		if d.Changes = append(d.Changes, e); e.Key {
-			trigger = &all[i]
-		}
+		d.Changes = append(d.Changes, e)
 	}
 	if fault := c.Incident.Fault; fault != nil && fault.Trigger != nil {
 		quoteTrigger(d, c, fault.Trigger, "the shutdown")
@@ -112,6 +110,16 @@ func describeChanges(d *diagnosis.Diagnosis, c *finding.Candidate) {
 		steps := c.Scope.Rules.Steps(sig.Steps.Get(), trigger.Line.Capture, rules.LineContext{})
 		d.Remediation = slices.Concat(steps, d.Remediation)
 	}
+}
+
+// relatedChange returns the last change that is related to the incident of c, or nil.
+func relatedChange(c *finding.Candidate) (last *finding.Change) {
+	for i := 0; c.Incident != nil && i < len(c.Incident.Changes); i++ {
+		if change := &c.Incident.Changes[i]; change.Related {
+			last = change
+		}
+	}
+	return last
 }
 
 func quoteTrigger(d *diagnosis.Diagnosis, c *finding.Candidate, line *event.Match, note string) {

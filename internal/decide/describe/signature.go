@@ -23,7 +23,11 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	}
 	node := c.Scope.Node(last.Node)
 	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version, Inferred: inferredValues(c),
-		Installation: commonInstallation(nodes, last.Node), Resolved: c.Status == diagnosis.Resolved}
+		Installation: commonInstallation(nodes, last.Node), Resolved: c.Status == diagnosis.Resolved,
+		Answered: answeredQuestions(c)}
+	if trigger := relatedChange(c); trigger != nil {
+		at.Change = trigger.Line.Signature
+	}
 	reason, captured := c.Reason, value
 	if c.Preceding != nil { // it is about the same failure, and may be the only line that gives the reason
 		at.Text, reason = c.Preceding.Text+"\n"+at.Text, set.InnermostReason(c.Preceding.Text)

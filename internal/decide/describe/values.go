@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/inventory"
 	"zlog/rules"
 )
@@ -54,5 +55,26 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	}
 	return rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
+		Answered: answeredQuestions(c),
 	}
+}
+
+// answeredQuestions returns what no step for c needs to ask.
+func answeredQuestions(c *finding.Candidate) (answered []rules.Question) {
+	if c.Status == diagnosis.Resolved {
+		answered = append(answered, rules.AsksRecovery)
+	}
+	if c.Incident == nil {
+		return answered
+	}
+	peers := c.Incident.Lead().Targets
+	for service := range peers.OfKind(inventory.Service) {
+		peers = inventory.Union(peers, service.Providers().OfKind(inventory.Tunneler))
+	}
+	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
+	atHost := func(m *event.Match) bool { return m.Capture("at") == "host" && m.Capture("error") != "" }
+	if slices.ContainsFunc(c.Incident.Members[1:], atPeer) || slices.ContainsFunc(c.Lines, atHost) {
+		answered = append(answered, rules.AsksPeerReason)
+	}
+	return answered
 }

@@ -29,7 +29,8 @@ func newGroup(members ...*finding.Failure) *group {
 	onset := earliest(dated, func(f *finding.Failure) bool { return !f.Vague })
 	// An effect never precedes its cause, unless the cause shows only on demand or takes time to be noticed.
 	i := slices.IndexFunc(members, func(f *finding.Failure) bool {
-		if f.Own && f.Of.Symptom && f.Start.Sub(onset) > together && !f.Displaced { // it was restarted into the outage
+		exits := f.Of.Symptom && (f.Own || f.Of.Severity == diagnosis.Critical)
+		if exits && f.Start.Sub(onset) > together && !f.Displaced { // it was restarted into the outage
 			return false
 		}
 		return f.Start.Sub(onset) <= lag || f.Own || f.OnDemand || f.Displaced ||

@@ -20,6 +20,9 @@ type hypothesis struct {
 	g     *group
 	edges []finding.Edge // all failing connections of the incident
 	class rules.Class    // their prevailing error
+
+	located  *finding.Fault // what they have in common; nil if the incident is not one of connections
+	outbound bool           // they start there
 }
 
 // A question is what an explanation asks of the logs.
@@ -83,6 +86,34 @@ func hasReason(h *hypothesis) answer {
 	reasons := h.n.Rules.FaultText(h.ID).Reasons
 	return plainly(every(h.Edges,
 		func(e finding.Edge) bool { return e.Reason != nil && slices.Contains(reasons, e.Reason.ID) }))
+}
+
+// rejectsAsUntimely asks whether the node logs one of the errors that the pack lists for a wrong clock.
+func rejectsAsUntimely(h *hypothesis) answer {
+	reasons := h.n.Rules.FaultText(h.ID).Reasons
+	for _, f := range keep(h.g.Members, func(f *finding.Failure) bool { return f.Displaced }) {
+		for _, m := range f.Lines {
+			if r := h.n.readings[m]; r != nil && r.reason != nil && slices.Contains(reasons, r.reason.ID) {
+				h.Place = f.Observers
+				return yes.because(m, "its timestamps are far from those of the other logs, and it reported %q", r.reason.Summary)
+			}
+		}
+	}
+	return answer{is: no}
+}
+
+// lostSeveral asks whether one node lost several peers. Those can take a quarter of an hour to notice.
+func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len(h.Others) >= 3) }
+
+func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }
+
+// beganLate asks whether the connections to the place failed only in the second half of the incident.
+func beganLate(h *hypothesis) answer {
+	half := h.g.start.Add(max(together, h.g.last.Sub(h.g.start)/2))
+	if slices.ContainsFunc(h.edges, func(e finding.Edge) bool { return h.Place[e.Target] && e.Line.At.Before(half) }) {
+		return answer{is: no}
+	}
+	return yes.because(h.Edges[0].Line, "the connections to %s failed only late in the incident", names(h.Place))
 }
 
 // hasSymptom asks whether the incident is led by one of the rules that the pack lists for the fault.
@@ -234,7 +265,7 @@ func othersConnected(h *hypothesis) answer {
 // failsAlone asks whether the fault is on the side of the observers: they fail toward independent targets, or others
 // reach the same ones.
 func failsAlone(h *hypothesis) answer {
-	if a := failsOnOnePort(h); a.is == no {
+	if a := failsOnOnePort(h); a.is == no && len(h.n.Nodes) > 1 {
 		return answer{yes, a.Fact}
 	}
 	from, to := h.middle()
