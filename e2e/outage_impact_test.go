@@ -196,3 +196,21 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 		}
 	}
 }
+
+func TestImpact_LinkOutageAlarmsIfDialsHadNoPath(t *testing.T) {
+	for dials, want := range map[int]diagnosis.Verdict{0: diagnosis.Healthy, 3: diagnosis.Problem} {
+		logs := workingNetwork()
+		up := func(at string) string { return goLine(at, "info", "link registered", "dest", "rb", "newLinkId", "l1") }
+		logs["router-a.log"] += up("07:00:05") + goLine("08:00:00", "info", "link closed", "linkId", "l1",
+			"routerId", "rb", "func", "handler_link.(*closeHandler).HandleClose") + up("08:20:00")
+		for i := range dials {
+			logs["client.log"] += cLine(secondsAfterEight(120+400*i), "ERROR",
+				"conn[0.1/x/Connecting](billing) failed to connect, reason=can't route from ra -> rb")
+		}
+		logs.continueWorking()
+		r := diagnoseFiles(t, logs)
+		if r.Verdict != want || dials > 0 && fmt.Sprint(r.Diagnoses[0].Impact.Services) != "[billing]" {
+			t.Errorf("%d dials: %s", dials, describeDecision(r))
+		}
+	}
+}

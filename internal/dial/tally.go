@@ -188,3 +188,20 @@ func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 	}
 	return all
 }
+
+// ServicesCutOff returns the services of which some nodes logged several dials, within a period, that failed for want
+// of a connection. Such a line often leaves the service to another log.
+func (n *Network) ServicesCutOff(nodes []string, from, to time.Time) (services []string) {
+	const minDials = 3
+	n.correlate()
+	for _, service := range textutil.SortedKeys(n.byService) {
+		failures := slices.DeleteFunc(selectDials(n.outcomes(service), false, from, to), func(o *observation) bool {
+			cutOff := o.step == "path" || o.step == "client-login" || o.reason == "no-router" || o.controllerUnreachable()
+			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log.source, o.log.stream))
+		})
+		if countDials(failures) >= minDials {
+			services = append(services, service)
+		}
+	}
+	return services
+}

@@ -243,7 +243,7 @@ diagnoses:
 
   - id: link-was-down
     title: Router link went down and has recovered
-    resolved-headline: "Router link from {link.from} to {link.to} was down for {link.for}"
+    resolved-headline: "Routers {link.from} and {link.to} had no link for {link.for}"
     program: any
     layer: link
     kind: transient
@@ -253,7 +253,8 @@ diagnoses:
       {link.cut| }
     cause: One of the routers, or the network between them, was unavailable.
     remedy:
-      - do: Match any reports of dropped connections to this window. No repair is needed.
+      - do: Match any reports of dropped connections to this window.
+      - do: Check the link port and the certificate of the router that accepts the link.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: the link is up

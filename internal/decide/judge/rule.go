@@ -10,6 +10,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/health"
 	"zlog/internal/textutil"
+	"zlog/rules"
 	"zlog/rules/solve"
 )
 
@@ -45,7 +46,7 @@ func (j *judge) judgeRule(c *finding.Candidate) {
 	}
 	c.Lines = event.Logged(required...)
 	c.SummarizeLines()
-	if j.collectSupport(c); c.Transient && c.Rule.Layer != "" && j.keptFailing(c.Supporting) {
+	if j.collectSupport(c); c.Transient && c.Rule.Layer != "" && (j.keptFailing(c.Supporting) || j.leftNoPath(c)) {
 		c.Transient, c.Severity = false, diagnosis.Error
 	}
 }
@@ -72,6 +73,13 @@ func (j *judge) keptFailing(lines []*event.Match) bool {
 		}
 	}
 	return errors >= minErrors && last.Sub(first) > 2*event.Related
+}
+
+// leftNoPath reports whether dials kept failing for want of a path while the links of c were down.
+func (j *judge) leftNoPath(c *finding.Candidate) bool {
+	return c.Rule.Layer == rules.LinkLayer && slices.ContainsFunc(c.Occurrences, func(o diagnosis.Occurrence) bool {
+		return !j.isTolerable(o.From.Time, o.End()) && j.Dials.FailureReasons(o.From.Time, o.End())["no-path"]
+	})
 }
 
 // solutions returns the solutions of all subjects, ordered by variant.

@@ -233,8 +233,9 @@ func (g *group) fits(effect *finding.Failure) bool {
 		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
 		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
 		// Sessions expire while the controller cannot be reached, and routers then reject their clients.
-		expired := unexplained && cause.Class != "" && cause.Layer.Depth() <= rules.APILayer.Depth() &&
-			len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
+		unreachable := slices.ContainsFunc(g.Members,
+			func(f *finding.Failure) bool { return f.Class != "" && f.Layer.Depth() <= rules.APILayer.Depth() })
+		expired := unexplained && unreachable && len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
 		return ((effect.OnDemand || unexplained) && isDown || expired) &&
 			len(g.core.OfKind(inventory.Controller)) > 0
 	}

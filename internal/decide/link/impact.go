@@ -14,10 +14,16 @@ import (
 // findImpact finds the services that an incident affects, or that dials kept working.
 func (n *network) findImpact(g *group) {
 	g.Services = inventory.Set{}
-	failed := false
+	failed, observers := false, inventory.Set{}
 	for _, f := range g.Members {
 		maps.Copy(g.Services, f.Targets.OfKind(inventory.Service))
 		failed = failed || f.OnDemand
+		maps.Copy(observers, f.Observers)
+	}
+	if n.Dials != nil && g.Lead().Layer.IsConnection() {
+		for _, name := range n.Dials.ServicesCutOff(observers.Names(), g.start, minTime(g.end(), g.last.Add(lag))) {
+			g.Services.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, ""))
+		}
 	}
 	g.Working = n.Dials != nil && !failed && len(g.Services) == 0 && g.last.Sub(g.start) > event.Nearby &&
 		n.Dials.AllSucceeded(g.start, g.last)
