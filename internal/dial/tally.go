@@ -190,12 +190,16 @@ func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 }
 
 // ServicesCutOff returns the services of which some nodes logged several dials, within a period, that failed for want
-// of a connection. Such a line often leaves the service to another log.
-func (n *Network) ServicesCutOff(nodes []string, from, to time.Time) (services []string) {
+// of a connection. Such a line often leaves the service to another log. If links are down, a missing path counts on
+// any node.
+func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.Time) (services []string) {
 	const minDials = 3
 	n.correlate()
 	for _, service := range textutil.SortedKeys(n.byService) {
 		failures := slices.DeleteFunc(selectDials(n.outcomes(service), false, from, to), func(o *observation) bool {
+			if linksDown && o.step == "path" {
+				return false
+			}
 			cutOff := o.step == "path" || o.step == "client-login" || o.reason == "no-router" || o.controllerUnreachable()
 			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log.source, o.log.stream))
 		})
