@@ -41,6 +41,7 @@ func firstFinding(t *testing.T, logs dialLogs) *diagnosis.Diagnosis {
 func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
 	shutdown := goLine("07:59:59", "info", "shutting down ziti router")
 	start := goLine("08:19:58", "info", "starting ziti router", "routerId", "rb")
+	stray := goLine("07:58:00", "error", "failure accepting edge channel", "error", "no api session found for token [x], fingerprint: [y], subjects [z]")
 	running := goLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
 	for _, tc := range []struct {
 		name, reason, own, fault string
@@ -48,6 +49,7 @@ func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
 		because                  string
 	}{
 		{"shut down", refusedInC, shutdown + start, "process-stopped", diagnosis.Supported, "logged its shutdown"},
+		{"shut down after a stray failure", refusedInC, stray + shutdown + start, "process-stopped", diagnosis.Supported, "logged its shutdown"},
 		{"killed", refusedInC, start, "connections-refused", diagnosis.Refuted, "logged no shutdown"},
 		{"running and refusing", refusedInC, running, "address-refuses-connections", diagnosis.Refuted, "had not restarted"},
 		{"running and timing out", timedOutInC, running, "port-blocked", diagnosis.Supported, "had not restarted"},

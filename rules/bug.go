@@ -98,10 +98,26 @@ func (b *Bug) Explains(version string) bool {
 	return b.IsConclusive() || has && known
 }
 
-// RuledOut reports whether the version is known not to have the bug, and the line can have other causes.
-func (b *Bug) RuledOut(version string) bool {
-	has, known := b.Affects(version)
-	return known && !has && (!b.IsConclusive() || b.Unaffected != nil)
+// RulesOut reports whether the build that logged a record cannot have a bug. If its version is unknown, the modules in
+// the record may show that it is newer than every fix.
+func (s *Set) RulesOut(b *Bug, version, record string) bool {
+	if isKnownVersion(version) {
+		return b.IsAbsentFrom(version)
+	}
+	if len(b.Fixed) == 0 || b.Product != products["controller"] {
+		return false
+	}
+	affected, ok := ParseVersionRange("<" + slices.MaxFunc(b.Fixed, CompareVersions))
+	return ok && !s.PossibleVersions("", []string{record}).Overlaps(affected)
+}
+
+// AsPossibleCause describes the bug of sig for a list of causes.
+func (sig *Signature) AsPossibleCause() Cause {
+	cause := "Known bug " + sig.Bug.Issue + ": " + sig.Title
+	if fixed := sig.Bug.Fixed; len(fixed) > 0 {
+		return Cause{Cause: cause + " (fixed in " + sig.Bug.WithProduct(textutil.And(fixed)) + ")", Check: "Check the version."}
+	}
+	return Cause{Cause: cause, Check: "Compare the symptoms with the issue. It has no released fix."}
 }
 
 // ForReport returns the bug as it appears in reports, or nil if b is nil.

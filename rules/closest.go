@@ -1,6 +1,11 @@
 package rules
 
-import "strings"
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
 
 // ClosestSignature returns the signature whose message best fits a fragment, which may be truncated at either end or
 // typed from memory. It returns nil if no message is close enough, or if several signatures are equally close.
@@ -93,4 +98,35 @@ func longestCommonRun(piece, text []string) int {
 		}
 	}
 	return longest
+}
+
+// minSimilarLen is how many literal characters a sentence or a cause's text needs to suggest its rule.
+const minSimilarLen = 24
+
+// SimilarSignature returns the one signature of a program that has a message whose first sentence is in text, or a
+// cause that quotes a part of it. Case is ignored, since releases reword their messages. It returns nil otherwise.
+func (s *Set) SimilarSignature(text, program string) (found *Signature) {
+	text = strings.ToLower(text)
+	occurs := func(message string) bool {
+		sentence, _, _ := strings.Cut(message, ". ")
+		t := Text{Text: strings.ToLower(sentence)}
+		// Many unrelated messages end in the same generic error.
+		return t.literalLen() >= minSimilarLen && containsParts(text, t.literalParts(), false) &&
+			s.InnermostReason(sentence) == nil
+	}
+	quotes := func(c Cause) bool {
+		return slices.ContainsFunc(c.ConfirmedBy, occurs) || c.If != nil && slices.ContainsFunc(c.If.Text, occurs)
+	}
+	for _, sig := range s.Signatures {
+		if sig.Bug != nil || sig.Severity == diagnosis.Info || !s.canAppearIn(sig.Program, program) {
+			continue
+		}
+		if slices.ContainsFunc(sig.messages(), occurs) || slices.ContainsFunc(sig.Causes.Get(), quotes) {
+			if found != nil {
+				return nil
+			}
+			found = sig
+		}
+	}
+	return found
 }

@@ -115,6 +115,14 @@ func apiError(text string) string {
 		object.Get("message").Str))
 }
 
+// CondenseAPIError replaces an API error object at the end of text with its most specific message.
+func CondenseAPIError(text string) string {
+	if message := apiError(text); message != "" {
+		return text[:apiErrorStart().FindStringIndex(text)[0]] + "… " + textutil.Escape(message)
+	}
+	return text
+}
+
 // innermostError returns the end of an error chain: what follows the last link that merely reports a failure.
 func innermostError(text string) string {
 	// The C SDK quotes a router's error as "failed to connect, reason=…".

@@ -162,7 +162,7 @@ func (s *Set) nearestMessage(phrase string) *Signature {
 		}
 	}
 	starts := errorChainOffsets(phrase)
-	return s.uniqueSignatureByPrefix(phrase[starts[len(starts)-1]:])
+	return cmp.Or(s.uniqueSignatureByPrefix(phrase[starts[len(starts)-1]:]), s.SimilarSignature(phrase, ""))
 }
 
 // uniqueSignatureByPrefix returns the signature with a message that has prefix at its start or after a ": ". It ignores

@@ -57,10 +57,12 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 	reason := s.ReasonFor(best, errorText(e))
 	if reason != nil { // a fragment that includes its error has all that the conditions ask about
 		at.partial = false
-	} else if innermostBug != nil {
-		best, match = s.byID[innermostBug.Signature], innermostBug
 	}
-	return s.Describe(best, reason, at, match.Capture)
+	m := s.Describe(best, reason, at, match.Capture)
+	if innermostBug != nil && innermostBug != match && reason == nil {
+		m.Causes = slices.Insert(m.Causes, 0, s.byID[innermostBug.Signature].AsPossibleCause())
+	}
+	return m
 }
 
 // Specificity ranks the signatures that match one line. From the highest: a conclusive bug, a signature with texts or
@@ -89,10 +91,10 @@ func (sig *Signature) Specificity() int {
 func errorText(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 
 // ReasonFor returns the known error, such as "connection refused", that occurs in failure, the error text of a line
-// that matches sig. It returns nil if there is none, if sig names no operation, or if the text of sig itself states
-// that error.
+// that matches sig. It returns nil if there is none, if sig is about no failed operation, or if its text itself
+// states that error.
 func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
-	if sig.Operation == "" {
+	if sig.Operation == "" && (sig.Bug != nil || sig.Severity == diagnosis.Info || sig.Wrapper(failure) == "") {
 		return nil
 	}
 	r := s.InnermostReason(failure)
@@ -140,7 +142,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Title += ": " + r.Summary
 	}
 	m.SeeAlso = sig.SeeAlso.Get()
-	confirmed, possible := at.classifyCauses(sig.Causes.Get())
+	confirmed, possible := at.causesOf(sig)
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		m.Summary = ""
 		at.Answered = append(slices.Clip(at.Answered), AsksReason)

@@ -148,8 +148,9 @@ func (m *textMatch) encloses(inner *textMatch) bool {
 // A textSelector chooses the text that explains a record best.
 type textSelector struct {
 	*event.Event
-	set  *Set
-	best textMatch // its pattern is nil if there is none yet
+	set    *Set
+	best   textMatch // its pattern is nil if there is none yet
+	author string    // the program of the text that explains the message itself
 	// also holds the matches that do not compete with best: known bugs, and messages that only record an effect.
 	also []textMatch
 }
@@ -161,6 +162,9 @@ func (m *Matcher) selectText(e *event.Event) textSelector {
 		if m.set.canAppearIn(st.program, e.Program) {
 			x.consider(st, e.Msg, 0)
 		}
+	}
+	if x.best.messagePattern != nil {
+		x.author = x.best.program
 	}
 	// An error travels from the program that raised it to others.
 	if relayed := relayedError(e.Msg); relayed != "" {
@@ -217,7 +221,8 @@ func relayedError(msg string) string {
 // consider evaluates a pattern that occurs in value, which is the part of the record at the given depth.
 func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 	c := textMatch{messagePattern: st, score: st.fitScore(s.set, s.Event), depth: depth, value: value}
-	if c.score <= 0 {
+	// The CLI shares some API errors with the SDKs, but not their messages.
+	if c.score <= 0 || st.program == "cli" && s.Program == "" && s.author != "" && s.author != "cli" {
 		return
 	}
 	// A short text such as "cannot open %s: %s" is known by its source file. In a record without one, it must be the

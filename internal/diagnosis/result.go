@@ -272,6 +272,8 @@ type Diagnosis struct {
 	Error    string     `json:"error,omitempty"` // the innermost error in the decisive log line
 	// the sentence of Summary that only quotes Error, for views without evidence
 	Quotation string `json:"-"`
+	// QuoteWhole is set if Quotation has an unknown error that the evidence may be too long to show.
+	QuoteWhole bool `json:"-"`
 	// no passing disruption causes its error, so a short input casts no doubt on it
 	Permanent bool `json:"-"`
 	Unmatched bool `json:"unmatched,omitempty"` // no rule matches the error, so ID is not a rule ID
@@ -408,6 +410,7 @@ type Signature struct {
 	ExplainedBy string   `json:"explained_by"`
 	Normal      string   `json:"normal"`             // when the message is harmless, or "" if it is not known to be
 	AliasOf     string   `json:"alias_of,omitempty"` // in a row for a former ID, the current ID
+	FromScript  bool     `json:"-"`                  // one of OpenZiti's scripts prints it
 	// Covered means that each of its lines also matches a signature that says more: one that a finding quotes or, for a
 	// bug that is not reported, any warning or error that is no bug.
 	Covered    bool `json:"covered,omitempty"`

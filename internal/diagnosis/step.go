@@ -111,7 +111,7 @@ func (s Step) Releases() string {
 // "On ctrl1, stop the service (OpenZiti before 2.0)."
 func (s Step) Instruction() string {
 	out := strings.TrimSpace(s.Do)
-	if on := s.Location(); on != "" {
+	if on := s.Location(); on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
 		r, n := utf8.DecodeRuneInString(on)
 		out = string(unicode.ToUpper(r)) + on[n:] + ", " + lowerFirstWord(out)
 	}

@@ -100,32 +100,47 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 // SustainedOutages returns the periods in which the dials of some service kept failing for minutes and none succeeded.
 // Each node may have seen too few of them to tell.
 func (n *Network) SustainedOutages() []health.Outage {
-	const minDials = 6
 	if !n.failed {
 		return nil
 	}
 	n.correlate()
 	var all []health.Outage
 	for _, service := range textutil.SortedKeys(n.byService) {
-		failures := health.FailuresAt(timesOf(n.outcomes(service), false, (*observation).firstTime))
-		track := health.Track{Gap: minIncidentDuration}
-		isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > minIncidentDuration }
-		if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
-			continue
-		}
-		track.Successes = n.Successes(service)
-		for _, o := range track.Outages(failures) {
-			if !isLong(o) {
-				continue
-			}
-			d := Dial{failing: selectDials(n.outcomes(service), false, o.From, o.Last)}
-			if hasDials(d.failing, minDials) && !d.twoBriefBursts() {
-				all = append(all, o)
+		all = append(all, sustained(n.outcomes(service), func() []time.Time { return n.Successes(service) })...)
+	}
+	byRouter := map[string][]*observation{} // the terminating router stands in for a service that no log names
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if router := o.capture("to"); router != "" && o.service == "" && !o.firstTime().IsZero() {
+				byRouter[router] = append(byRouter[router], o)
 			}
 		}
 	}
+	for _, router := range textutil.SortedKeys(byRouter) {
+		sortByTime(byRouter[router])
+		all = append(all, sustained(byRouter[router], func() []time.Time { return nil })...)
+	}
 	slices.SortStableFunc(all, health.ByStart)
 	return all
+}
+
+// sustained returns the long outages among the dials of one subject.
+func sustained(dials []*observation, successes func() []time.Time) []health.Outage {
+	const minDials = 6
+	failures := health.FailuresAt(timesOf(dials, false, (*observation).firstTime))
+	track := health.Track{Gap: minIncidentDuration}
+	isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > minIncidentDuration }
+	if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
+		return nil
+	}
+	track.Successes = successes()
+	return slices.DeleteFunc(track.Outages(failures), func(o health.Outage) bool {
+		if !isLong(o) {
+			return true
+		}
+		d := Dial{failing: selectDials(dials, false, o.From, o.Last)}
+		return !hasDials(d.failing, minDials) || d.twoBriefBursts()
+	})
 }
 
 // hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart

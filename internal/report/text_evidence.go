@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // evidenceRow is one quoted log line:
@@ -137,6 +138,9 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 		if r.count > 1 {
 			suffix = " ×" + textutil.Thousands(r.count) + r.last
 		}
+		if context != "" {
+			quote = rules.CondenseAPIError(quote)
+		}
 		lines := ShortenKeeping(quote, r.phrase, func(quote string) []string {
 			return wrapAndElideMiddle(dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4), suffix, room, maxLines)
 		})
@@ -206,7 +210,15 @@ func dropMiddleCauses(chain string, width int) string {
 	}
 	const headWords = 3 // enough to tell the operation
 	words := strings.Fields(links[0])
-	return strings.Join(words[:min(len(words), headWords)], " ") + " " + tail()
+	return strings.Join(words[:throughVerb(words, headWords)], " ") + " " + tail()
+}
+
+// throughVerb returns n or, if the first n words stop before their verb, as in "failed to", as many as include it.
+func throughVerb(words []string, n int) int {
+	for n < len(words) && slices.Contains([]string{"failed", "unable", "could", "to", "not", "cannot", "while"}, words[n-1]) {
+		n++
+	}
+	return min(n, len(words))
 }
 
 // wrapAndElideMiddle wraps quote and suffix into at most maxLines lines. It removes words from the middle, because the
@@ -224,8 +236,14 @@ func wrapAndElideMiddle(quote, suffix string, width, maxLines int) []string {
 		headWidth += 1 + textutil.Width(words[head])
 		head++
 	}
+	// Words that were dropped before are part of the same gap.
+	head = throughVerb(words, head)
+	gap := slices.Index(words[:len(words)-1], "…")
+	if gap > 0 {
+		head = min(head, gap)
+	}
 	// No more than width*maxLines/2 words can fit, which bounds the search.
-	for tail := max(head+1, len(words)-width*maxLines/2); tail < len(words); tail++ {
+	for tail := max(head+1, gap+1, len(words)-width*maxLines/2); tail < len(words); tail++ {
 		short := strings.Join(words[:head], " ") + " … " + strings.Join(words[tail:], " ")
 		if lines := textutil.Wrap(short+suffix, width); len(lines) <= maxLines {
 			return lines

@@ -167,7 +167,7 @@ signatures:
     see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
 
   - id: enrol-file-not-usable
-    title: Enrollment token (JWT) is missing or malformed
+    title: Enrollment token (JWT) cannot be read or parsed
     category: commands
     severity: warning
     program: cli

@@ -50,7 +50,7 @@ signatures:
         command: ziti edge create service-policy {.policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
 
   - id: cli-data-is-no-json
-    title: Config data is missing or is not valid JSON
+    title: CLI has no valid JSON for the config data
     category: commands
     severity: warning
     program: cli

@@ -198,6 +198,8 @@ signatures:
     causes:
       - cause: The password is wrong, often because the shell expanded `$` or `!`.
         check: omit `-p` and type the password at the prompt.
+      - cause: In the Docker quickstart, `ZITI_PWD` is no longer the password of the first start, which the volume keeps.
+        if: {platform: docker}
       - cause: The username does not exist on this network.
         check: confirm that you are using the right controller.
       - cause: The identity is locked or disabled, or its auth policy does not allow this method.
@@ -211,6 +213,8 @@ signatures:
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
         finds: peer-reason
+      - do: In the Docker quickstart, set `ZITI_PWD` to the password of the first start, and recreate the containers.
+        if: {platform: docker}
       - do: If another administrator can log in, ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.

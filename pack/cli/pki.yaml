@@ -100,7 +100,7 @@ signatures:
         - '{"level":"error","msg":"INVALID_CERT_PEM - the supplied certificate PEM is either invalid or contains the incorrect number of certificates"}'
 
   - id: pki-signer-missing
-    title: ziti pki cannot locate the signing CA
+    title: ziti pki cannot load the signing CA
     category: commands
     severity: warning
     program: cli
@@ -108,14 +108,21 @@ signatures:
     texts:
       - 'cannot locate signer: failed fetching bundle %s within CA %s' # ziti/cmd/pki/pki_create_server.go
       - 'cannot locate signer: %s' # ziti/cmd/pki/pki_create_server.go
-    meaning: The CA's key and certificate were not found in its directory under the PKI root. Nothing was created.
+    meaning: The CA's key and certificate could not be loaded from its directory under the PKI root. Nothing was created.
     causes:
       - cause: '`--ca-name` does not match the directory name, or `--pki-root` is wrong.'
         check: look at the path at the end of the error.
+        if: {not-text: [failed parsing, permission denied]}
       - cause: You lack permission to read the CA's key.
         check: run `ls -l PKIROOT/NAME/keys`.
-        confirmed-by: [permission denied]
+        if: {text: [permission denied]}
+      - cause: The CA's key or certificate is in a format that this version of the CLI cannot parse.
+        if: {text: [failed parsing]}
     steps:
+      - do: Use the CLI version that created the PKI, or convert a copy of the key to PKCS#8 with `openssl pkcs8 -topk8`.
+        if: {text: [failed parsing private key]}
+      - do: Run the command as the user who owns the PKI directory.
+        if: {text: [permission denied]}
       - do: List the available CAs.
         command: ls {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}/*/certs
       - do: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
@@ -149,7 +156,7 @@ signatures:
     see-also: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
 
   - id: pki-key-missing
-    title: ziti pki cannot find the private key
+    title: ziti pki cannot load the private key
     category: commands
     severity: warning
     program: cli

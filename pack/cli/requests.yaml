@@ -130,7 +130,7 @@ signatures:
       - 'could not read file %s: config file (%s) is not found' # ziti/cmd/edge/login.go
       - 'could not read file %s: failed to load ziti configuration (%s)' # ziti/cmd/edge/login.go
       - could not parse ztAPI '%s' as a URL # ziti/cmd/edge/login.go
-    meaning: The file passed with `--file` is missing or is not a valid identity file.
+    meaning: The file passed with `--file` could not be loaded as an identity.
     causes:
       - cause: The file does not exist at that path, or this user cannot read it.
         confirmed-by: [is not found]

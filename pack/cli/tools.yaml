@@ -151,7 +151,7 @@ signatures:
     texts:
       - 'unable to create config file: %s' # ziti/cmd/create/create_config_controller.go
       - 'Provided path: [%s] does not exist' # ziti/cmd/create/create_config_environment.go
-    meaning: The output directory is missing or not writable.
+    meaning: The output file could not be created.
     steps:
       - do: Check the output directory.
         command: ls -ld {.folder|the directory}

@@ -75,7 +75,7 @@ signatures:
       identity file.
     retried: {limit: 10m, subject: [fingerprint]}
     meaning: >-
-      The certificate is trusted, but no identity on this network has it. `fingerprint` is its SHA-1 hash, in lower
+      The certificate is trusted, but this controller knows no identity that has it. `fingerprint` is its SHA-1 hash, in lower
       case without colons.
     causes:
       - cause: The identity was deleted or re-enrolled elsewhere, and an old identity file is still in use.
@@ -107,6 +107,20 @@ signatures:
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
       Controllers 1.6.2 and later also emit a failed `authentication` event with the remote address and reason, if
       subscribed under `events`.
+
+  - id: enrollment-applied
+    title: Controller applied an enrollment
+    category: access
+    severity: info
+    program: controller
+    when: # controller/raft/fsm.go
+      - {msg: model.ReplaceEnrollmentWithAuthenticatorCmd, level: info}
+      - {msg: {is: applying log}, cmdType: model.ReplaceEnrollmentWithAuthenticatorCmd, hint: ReplaceEnrollmentWithAuthenticatorCmd}
+    harmless-note: This is a routine message.
+    meaning: From now on, this cluster member accepts the certificate of the identity that enrolled.
+    samples:
+      match: ['{"cmdType":"*model.ReplaceEnrollmentWithAuthenticatorCmd","index":7,"level":"info","msg":"applying log"}']
+      no-match: ['{"cmdType":"*command.DeleteEntityCommand","index":7,"level":"info","msg":"applying log"}']
 
   - id: login-cert-external-id-unknown
     title: 'Certificate authentication failed: external ID not found'
@@ -374,3 +388,33 @@ signatures:
       - cause: The cluster had no leader, or the `command.background` queue was full.
         check: frequent messages indicate an overloaded controller.
         confirmed-by: [queue is full]
+
+diagnoses:
+  - id: login-before-replication
+    title: Clients authenticate before the controller has applied their enrollment
+    program: any
+    layer: api
+    kind: fault
+    severity: warning
+    summary: >-
+      The controller did not know several certificates, and each time it applied an enrollment within a second.
+    cause: >-
+      A client that has just enrolled can reach a cluster member to which the enrollment has not yet been replicated.
+    remedy:
+      - do: Reload the identity or restart the client, so that it authenticates again. It needs no new enrollment.
+      - do: In scripts, wait a few seconds between enrolling an identity and using it.
+    confirm:
+      - command: ziti edge list authenticators 'certFingerprint="{second.fingerprint}"'
+        expect: the authenticator exists
+    alternatives:
+      - cause: The enrollments are those of other identities.
+        check: the fingerprint is still unknown.
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
+    when:
+      - confidence: likely
+        steps: # a device with a stale identity keeps retrying, so its fingerprint is not new
+          - {see: login-cert-unknown, at: node, as: first}
+          - {see: enrollment-applied, at: node, as: applied, within: {of: first, from: 0s, to: 1s}}
+          - {see: login-cert-unknown, at: node, as: second, within: {of: applied, from: 2s, to: 1h}, where: {fingerprint: "!$first.fingerprint"}}
+          - {see: enrollment-applied, at: node, within: {of: second, from: 0s, to: 1s}}
+          - {absent: login-cert-unknown, at: node, within: {of: applied, from: 1s, to: 3m}, where: {fingerprint: $first.fingerprint}}

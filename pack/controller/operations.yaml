@@ -426,7 +426,7 @@ signatures:
 
   - id: log-queue-full
     aliases: [log-lines-dropped]
-    title: Log messages were dropped because the queue is full or the output failed
+    title: Log messages were dropped
     category: controllers
     severity: warning
     program: common

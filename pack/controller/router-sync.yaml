@@ -149,7 +149,7 @@ signatures:
       - {when: {text: not found}}
     retried: {subject: [routerId]}
     meaning: >-
-      The router is missing some or all API sessions and rejects those clients until they re-authenticate. OIDC
+      The router has not received some or all API sessions and rejects those clients until they re-authenticate. OIDC
       clients are unaffected.
     causes:
       - cause: The router disconnected during the sync.

@@ -360,7 +360,7 @@ signatures:
       - '[managedConfig/allow][%s] must be a string, got %s' # router/env/config_managed.go, from 2.1.0-pre1
       - '[dialer] must provide [binding] (%s)' # router/env/config.go
     meaning: >-
-      The named setting is missing, malformed or out of range, so the controller or router exits. In the error, `raft.`
+      The named setting has no valid value, so the controller or router exits. In the error, `raft.`
       means the `cluster` section in 1.4 and later, and `healthChecks.bolt` means `healthChecks.boltCheck`.
     causes:
       - cause: A duration has no unit, such as `5` instead of `5s`.

@@ -153,6 +153,7 @@ diagnoses:
         run-on: '{dial.router|the initiating router}'
         warning: this drops connections through the router.
       - do: Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
+        versions: '<2.1'
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the routers, although both have logged one

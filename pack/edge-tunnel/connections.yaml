@@ -116,7 +116,7 @@ signatures:
       - 'message/state corruption hash[%s' # ziti-sdk-c/library/connect.c
       - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
-    meaning: Data on an established connection was lost, duplicated or modified in transit.
+    meaning: Data on an established connection could not be decrypted, as happens if some is lost, duplicated or modified.
     steps:
       - do: Reconnect. No config change is needed.
       - do: If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.

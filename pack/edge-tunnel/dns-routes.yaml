@@ -36,7 +36,7 @@ signatures:
       - do: If /dev/net/tun is missing, load the `tun` kernel module.
         command: sudo modprobe tun
         run-on: the host
-        if: {not-text: [failed to open tun device, utun device, wintun, adapter]}
+        if: {not-text: [failed to open tun device, utun device, wintun, adapter], platform: linux}
       - do: >-
           Outside a container, run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
         command: '@start ziti-edge-tunnel'
@@ -372,7 +372,7 @@ signatures:
       - 'proxy resolve write failed: %s/%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [domain]
     retried: {subject: [domain]}
-    meaning: MX, SRV and TXT queries fail because the service's hosting tunneler, which resolves them, is unreachable.
+    meaning: MX, SRV and TXT queries fail because they cannot be passed to the service's hosting tunneler, which resolves them.
     causes:
       - cause: The service has no terminators.
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.

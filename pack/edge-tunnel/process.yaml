@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: tunneler-control-folder-of-another-user
-    title: Tunneler's IPC socket directory is owned by another user
+    title: Tunneler cannot set the owner or mode of its IPC socket directory
     category: clients
     severity: warning
     program: edge-tunnel

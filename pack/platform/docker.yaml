@@ -25,6 +25,36 @@ signatures:
         run-on: the container host
         warning: do not remove the variable if there is no volume; it is then the only copy of the identity.
 
+  - id: container-refuses-to-overwrite-identity
+    title: Tunneler container exited because its identity file already exists
+    category: deployment
+    severity: error
+    program: deployment
+    operation: load an identity
+    texts:
+      - refusing to clobber non-empty Ziti identity file %s # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, until 0.22.20
+    meaning: >-
+      The entrypoint writes `ZITI_IDENTITY_JSON` to a file, and exits if that file is not empty. It therefore fails
+      when the same container is restarted.
+    steps:
+      - do: Recreate the container instead of restarting it. If the file is in a volume, unset `ZITI_IDENTITY_JSON`.
+      - do: Upgrade the image to 0.22.21 or later, which no longer exits.
+
+  - id: quickstart-script-progress
+    title: Output of OpenZiti's quickstart scripts
+    category: scripts
+    severity: info
+    program: deployment
+    texts: # quickstart/docker/image/ziti-cli-functions.sh and run-router.sh
+      - 'Generating new network with name: %s'
+      - 'env file written to: %s'
+      - 'Creating server cert from ca: %s for %s'
+      - 'Creating client cert from ca: %s for %s'
+      - '%s configuration file written to: %s'
+      - Enrolling edge-router %s
+    harmless-note: These lines report progress. They do not show whether the controller or router then works.
+    meaning: The scripts are creating the PKI and the configuration, or enrolling a router.
+
   - id: container-keeps-its-identity
     title: Container ignored ZITI_IDENTITY_JSON
     category: deployment

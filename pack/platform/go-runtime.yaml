@@ -288,7 +288,7 @@ signatures:
     steps:
       - do: If the panic recurs, upgrade the controller to the latest version.
       - do: >-
-          Search the OpenZiti issues for `{crash.called|the first function below panic}` to find a workaround. If
+          Search the OpenZiti issues for {crash.called|the first function below the panic} to find a workaround. If
           there is no match, report the stack trace.
 
   - id: bg-panic

@@ -308,7 +308,7 @@ signatures:
           and clients may stop trusting the controller.
 
   - id: certificate-issuer-not-usable
-    title: cert-manager issuer is missing or not ready
+    title: cert-manager issuer is not usable
     category: deployment
     severity: error
     program: deployment

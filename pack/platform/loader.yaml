@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: shared-library-missing
-    title: 'Process cannot start: a shared library is missing'
+    title: 'Process cannot start: a shared library cannot be loaded'
     category: process
     severity: critical
     program: common
@@ -65,8 +65,16 @@ signatures:
     texts:
       - 'Error: INSTALLATION FAILED: %s' # helm 3
       - 'Error: UPGRADE FAILED: %s' # helm 3
-    meaning: Helm stopped with an error, and the release may be partly applied.
+      - 'YAML parse error on %s/templates/%s: %s' # helm 3
+    meaning: Helm stopped with an error. If it had begun to apply the release, that may be incomplete.
+    causes:
+      - cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.
+        if: {text: [YAML parse error on]}
     steps:
+      - do: Run the same command with `helm template --debug`, and read the line that the error names.
+        if: {text: [YAML parse error on]}
+      - do: If your values are not at fault, use another version of the chart.
+        if: {text: [YAML parse error on]}
       - do: Check the state of the release.
         command: helm list --all-namespaces --deployed --failed --pending
       - do: Check the recent events in the release's namespace.

@@ -124,9 +124,11 @@ diagnoses:
         run-on: '{node}'
         warning: this drops connections through the router until clients reconnect.
       - do: Upgrade the routers to 1.6.7 or later, one at a time.
+        versions: '<1.6.7'
         warning: each restart drops the connections through that router.
     after-recovery:
       - do: Upgrade the routers to 1.6.7 or later, one at a time.
+        versions: '<1.6.7'
         warning: each restart drops the connections through that router.
     confirm:
       - command: ziti fabric list routers 'true limit none'

@@ -129,7 +129,6 @@ signatures:
         if: {text: [failed to load it], not-text: [permission denied]}
       - cause: The controller cannot sign or store the certificate, for example because the cluster has no leader.
         check: read the controller's log.
-        confirmed-by: ['HTTP status [500', 'HTTP status [503']
       - cause: The user running the command lacks write permission on the key file or its directory.
         if: {text: [permission denied]}
     steps:
@@ -159,7 +158,7 @@ signatures:
       - do: Correct the `--engine` value, and enroll again with the same token.
         run-on: the router's host
         if: {text: [could not parse engine string]}
-      - do: Fix the error in the controller's log, and enroll again with the same token.
+      - do: Find this request's error in the controller's log, fix it, and enroll again with the same token.
         if: {text: ['HTTP status [500', 'HTTP status [503']}
       - do: If the token was already used or replaced, issue a new one and enroll with it.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt

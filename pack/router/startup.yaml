@@ -17,7 +17,7 @@ signatures:
       - {msg: error starting ziti-controller} # controller/config/config.go has the same text
     capture: [error]
     meaning: >-
-      The configuration's `identity` section is missing or names a file that cannot be loaded, so the router exited.
+      The router could not load the `identity` section of its configuration, and exited.
     causes:
       - cause: The router has not been enrolled, so its certificates do not exist yet.
         check: run `ls -l` on the paths under `identity`.
@@ -77,7 +77,7 @@ signatures:
         - '{"error":"unable to load identity (open server.pem: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-config-without-csr
-    title: Router configuration has a missing or invalid csr section
+    title: Router configuration has no valid csr section
     category: routers
     severity: critical
     program: router

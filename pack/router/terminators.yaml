@@ -206,8 +206,7 @@ signatures:
         check: read its log.
     steps:
       - do: >-
-          If the router runs 2.0.0, upgrade it to 2.0.1 or later, or rebuild the hosting application with Go SDK 1.5.4
-          or later.
+          If the router runs 2.0.0, upgrade it. Or rebuild the hosting application with Go SDK 1.5.4 or later.
         warning: upgrading restarts the process and drops its connections.
       - do: Otherwise, restart the hosting application so that it binds again.
         warning: restarting drops the application's connections.

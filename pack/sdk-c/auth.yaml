@@ -307,11 +307,14 @@ signatures:
       - do: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: '@show-clock'
         run-on: the client and the controller
-      - do: Enable NTP time synchronization.
+      - do: In Windows, turn on "Set time automatically" in the date and time settings.
+        if: {platform: windows}
+      - do: Enable NTP time synchronization in Linux.
         command: sudo timedatectl set-ntp true
         run-on: the host with the wrong clock
         warning: >-
           moving a controller's clock forward can expire API sessions immediately, forcing clients to re-authenticate.
+        if: {platform: linux}
 
   - id: client-session-expired-locally
     title: API session has expired according to the client's clock

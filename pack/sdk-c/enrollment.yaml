@@ -34,7 +34,7 @@ signatures:
         warning: >-
           deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
           about to use it.
-      - do: If the controllers form an HA cluster, upgrade to C SDK 1.3.5 or later.
+      - do: If the controllers form an HA cluster and the client's C SDK is older than 1.3.5, upgrade the client.
         run-on: the client
     see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 

@@ -346,7 +346,7 @@ signatures:
       - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
     harmless-note: '`already exists` is expected when an identity is re-enrolled; the client reuses its key.'
     harmless:
-      - {when: {msg: already exists}}
+      - {when: {msg: '] already exists'}}
     meaning: The client could not generate a key, or a CSR for it, so enrollment stopped.
     causes:
       - cause: The keychain, TPM or PKCS#11 token is locked or unavailable, or does not support the key type.

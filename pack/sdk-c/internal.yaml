@@ -228,7 +228,7 @@ signatures:
       - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
       - no leaf cert found # tlsuv/src/openssl/keys.c
       - no leaf cert found in store # tlsuv/src/openssl/keys.c
-    meaning: The identity file, or a certificate or key that it references, is missing, corrupt or mismatched.
+    meaning: The identity file, or a certificate or key that it references, could not be loaded.
     causes:
       - cause: An interrupted enrollment left an empty or partial file.
         check: run `ls -l IDENTITY.json`.

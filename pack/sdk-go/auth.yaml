@@ -34,7 +34,7 @@ signatures:
         confirmed-by: [INVALID_AUTH, 401]
       - cause: The cluster has no leader, or the controller is rate limiting authentication.
         check: run `ziti agent cluster list` on a controller.
-        confirmed-by: [503, controller unavailable]
+        confirmed-by: [controller unavailable]
       - cause: The client's clock is wrong.
         check: run `timedatectl`.
     steps:

@@ -21,6 +21,7 @@ clues:
     docker: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/|127\.0\.0\.11:53'
     kubernetes: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
   programs: # identifies the source of an unlabeled line, such as a stack trace; the first match counts
+    - {program: deployment, pattern: '/templates/[\w./-]+\.(?:ya?ml|tpl|txt)'} # a chart is named after what it deploys
     - {program: zrok, pattern: 'openziti/zrok|/zrok/cmd/|\bzrok2?\b'}
     - {program: router, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?router[/.]|\bziti-router\b|\(\*RouterAction\)'}
     - {program: controller, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?controller[/.]|\bziti-controller\b|\(\*ControllerAction\)'}

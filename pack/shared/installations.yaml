@@ -54,7 +54,11 @@ clues:
     <1.2: adding bootstrap server|min cluster member count met
     '>=1.2.1': cluster id initialized|match peer cluster id
     <2.0: 'ziti/controller/raft\.\('
-    '>=2.0': 'ziti/v2/controller/raft\.\('
+    '>=2.0': 'ziti/v2[/@]|openziti/xweb/v3|openziti/channel/v5'
+    # The modules in a stack trace, from go.mod at each release.
+    '>=0.26.9': openziti/channel/v2
+    '>=1.1.12': openziti/channel/v3
+    '>=1.6': openziti/channel/v4
 
 signatures:
   - id: router-files-named

@@ -71,7 +71,7 @@ reasons:
         confirmed-by: [too many colons in address]
       - cause: The port is not a number from 1 to 65535.
         if: {text: [unknown port, invalid port]}
-      - cause: The URL does not start with `https://`.
+      - cause: The URL does not start with a scheme such as `http://` or `https://`.
         if: {text: [unsupported protocol scheme]}
       - cause: A template variable was empty, producing an address such as `tls::1280`.
     steps:
@@ -79,15 +79,36 @@ reasons:
           Once the cluster has a leader, remove the member with this address if it is still listed, and add it as
           `tls:HOST:PORT`.
         if: {text: [raft peer, appendEntries]}
+      - do: Write the URL with its scheme, as `http://HOST:PORT` or `https://HOST:PORT`.
+        if: {text: [unsupported protocol scheme]}
       - do: Find the address in the configuration.
         command: grep -nF "{.address}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
-        if: {not-text: [raft peer, appendEntries]}
+        if: {not-text: [raft peer, appendEntries, unsupported protocol scheme]}
       - do: >-
           Use `tls:HOST:PORT` for control channels and links, `https://HOST:PORT` for a URL, and `HOST:PORT` for an
           advertised API or edge address. Then start the process.
         run-on: '{.at|the affected host}'
-        if: {not-text: [raft peer, appendEntries]}
+        if: {not-text: [raft peer, appendEntries, unsupported protocol scheme]}
+
+  - id: value-empty
+    summary: the name or path is empty
+    owner: operator
+    texts:
+      - {text: id or name matching, at-end: true}
+      - {text: found with id or name, at-end: true}
+      - with id  not found
+      - with name  not found
+      - 'open : no such file or directory'
+      - 'lookup : no such host'
+    meaning: The message has nothing where the value should be.
+    causes:
+      - cause: A variable or a setting is not set.
+      - cause: A list has a space after a comma, or ends with a comma.
+        if: {program: cli}
+    steps:
+      - do: Check the command or the configuration for an empty value, and write lists without spaces.
+        confirmed-by: [id or name]
 
   - id: proxy-refused
     summary: HTTP proxy connection failed

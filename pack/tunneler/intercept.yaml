@@ -14,7 +14,7 @@ signatures:
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
-    meaning: The intercept is missing or incomplete, so local applications cannot reach the service.
+    meaning: The intercept was not fully set up, so local applications cannot reach the service.
     causes:
       - cause: The tunneler runs in `host` mode.
         check: see `tunnel-host-mode-does-not-intercept`.

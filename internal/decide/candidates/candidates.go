@@ -4,6 +4,7 @@ package candidates
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -78,12 +79,18 @@ func endsCommand(s *finding.Scope, m *event.Match) bool {
 	return len(s.Of(judge.CommandFact)) > 0 && rules.HasErrorPrefix(m.Text) && judge.IsCommandOutput(s, m)
 }
 
-// bestSignatures returns the most specific signature of each line.
+// bestSignatures returns the most specific signature of each line. A bug that its build cannot have comes last.
 func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 	out := make(map[event.Position]*rules.Signature, len(s.Matches))
+	rank := func(sig *rules.Signature, m *event.Match) int {
+		if s.RulesOutBug(sig, m) && sig.Bug.Unaffected == nil {
+			return math.MinInt
+		}
+		return sig.Specificity()
+	}
 	for _, m := range s.Matches {
 		sig := s.Rules.Signature(m.Signature)
-		if best := out[m.Position()]; sig != nil && (best == nil || sig.Specificity() > best.Specificity()) {
+		if best := out[m.Position()]; sig != nil && (best == nil || rank(sig, m) > rank(best, m)) {
 			out[m.Position()] = sig
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -29,7 +30,7 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 
 // rewriteAsUnaffected describes a line that only a bug's rule matches, in a version that does not have the bug.
 func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
-	d.Title = "An error resembles a bug that " + version + " does not have"
+	d.Title = "An error resembles a bug that " + cmp.Or(version, "this build") + " does not have"
 	d.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", bug.Issue)
 	d.Cause, d.Alternatives, d.Defect = "", []diagnosis.AlternativeCause{}, nil
 	d.Remediation = []diagnosis.Step{
@@ -42,16 +43,20 @@ func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string)
 }
 
 // listPossibleBugs adds the bugs that an unknown version may have to a finding's possible causes.
-func listPossibleBugs(d *diagnosis.Diagnosis, bugs []*rules.Signature) {
-	for _, sig := range bugs {
-		check := "Compare the symptoms with the issue. It has no released fix."
-		cause := "Known bug " + sig.Bug.Issue + ": " + sig.Title
-		if fixed := sig.Bug.Fixed; len(fixed) > 0 {
-			check, cause = "Check the version.", cause+" (fixed in "+sig.Bug.WithProduct(textutil.And(fixed))+")"
+func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
+	for _, sig := range bugs.Possible {
+		c, at := sig.AsPossibleCause(), len(d.Alternatives)
+		if sig == bugs.Likely {
+			at = 0
 		}
-		d.Alternatives = append(d.Alternatives,
-			diagnosis.AlternativeCause{Cause: cause, Check: check})
+		d.Alternatives = slices.Insert(d.Alternatives, at, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 		d.References = append(d.References, sig.Bug.URL())
+	}
+	if sig := bugs.Likely; sig != nil && len(sig.Bug.Fixed) > 0 {
+		fixed := sig.Bug.WithProduct(textutil.And(sig.Bug.Fixed))
+		d.Remediation = slices.Insert(d.Remediation, min(len(d.Remediation), 1), diagnosis.Step{
+			Do: "Check the version, and upgrade if it lacks the fix for " + sig.Bug.Issue + ", which is in " + fixed + ".",
+		})
 	}
 }
 

@@ -73,7 +73,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	case c.Bugs.Confirmed != nil:
 		attributeToBug(d, set.Describe(c.Bugs.Confirmed, nil, at, value), node.Version)
 	default:
-		listPossibleBugs(d, c.Bugs.Possible)
+		listPossibleBugs(d, c.Bugs)
 	}
 	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
 	// Neither does it if they are only a part of the occurrence that is reported.

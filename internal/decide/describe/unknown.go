@@ -45,6 +45,9 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	if m := set.DescribeUnknown(e, g.Text, program); m != nil {
 		sentences, d.Remediation = append(sentences, m.Summary), append(d.Remediation, m.Steps...)
 		d.Cause, d.Alternatives = rules.SplitCauses(m)
+	} else if sig := set.SimilarSignature(g.Text, program); sig != nil {
+		sentences = append(sentences, fmt.Sprintf(`No rule matches it, but it is similar to "%s" (%s).`, sig.Title, sig.ID))
+		d.Remediation = append(d.Remediation, stepsOfSimilar(set, sig, g.Text)...)
 	} else {
 		sentences = append(sentences, "This error does not match a known problem.")
 	}
@@ -52,6 +55,18 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 	if len(d.Remediation) == 0 || len(d.Alternatives) > 1 { // otherwise the error has one remedy
 		d.Remediation = append(d.Remediation, set.UnknownErrorSteps(program)...)
 	}
+}
+
+// stepsOfSimilar returns the first steps of a rule that may not apply, up to one that has a risk, and then a pointer.
+func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []diagnosis.Step) {
+	const maxSteps = 3
+	for _, st := range set.Describe(sig, nil, rules.LineContext{Text: text}, func(string) string { return "" }).Steps {
+		if st.Danger != "" || st.Recipe != nil || st.Impact != "" || len(steps) == maxSteps {
+			break
+		}
+		steps = append(steps, st)
+	}
+	return append(steps, diagnosis.Step{Do: "Compare the message with that rule.", Command: "zlog rules show " + sig.ID})
 }
 
 // adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.

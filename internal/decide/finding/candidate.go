@@ -90,6 +90,7 @@ type Recurrence struct {
 type Bugs struct {
 	Confirmed *rules.Signature   // the logged version has this bug
 	Possible  []*rules.Signature // the version is unknown
+	Likely    *rules.Signature   // the one of Possible whose text is the innermost error; may be nil
 	RuledOut  bool               // only a bug's rule matches the lines, and the version does not have that bug
 }
 
@@ -126,7 +127,7 @@ func (c *Candidate) Operation() string {
 
 // IsConclusiveBug reports whether c is a known bug whose lines have no other cause, whatever else is found.
 func (c *Candidate) IsConclusiveBug() bool {
-	return c.Signature != nil && c.Signature.Bug != nil && c.Signature.Bug.IsConclusive()
+	return c.Signature != nil && c.Signature.Bug != nil && c.Signature.Bug.IsConclusive() && !c.Bugs.RuledOut
 }
 
 // IsProblem reports whether c is a problem, as opposed to information or a routine event.

@@ -81,3 +81,8 @@ func Parse(text string) *event.Event {
 
 // HidesSuccesses reports whether the log of a node would not show a recovery.
 func (s *Scope) HidesSuccesses(node string) bool { return s.Quiet[node] }
+
+// RulesOutBug reports whether a line matches the signature of a bug that its build cannot have.
+func (s *Scope) RulesOutBug(sig *rules.Signature, m *event.Match) bool {
+	return sig.Bug != nil && s.Rules.RulesOut(sig.Bug, s.Node(m.Node).Version, m.Text)
+}

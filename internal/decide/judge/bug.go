@@ -42,10 +42,10 @@ func (j *judge) judgeBugs(c *finding.Candidate) {
 			return
 		}
 		bug = c.Bugs.Confirmed.Bug
-	} else if c.Bugs.RuledOut = bug.RuledOut(version); c.Bugs.RuledOut {
+	} else if c.Bugs.RuledOut = j.RulesOutBug(c.Signature, cmp.Or(c.Stack, c.LastLine())); c.Bugs.RuledOut {
 		c.Severity = diagnosis.Warning
 	}
-	if !bug.Explains(version) {
+	if c.Bugs.RuledOut || !bug.Explains(version) {
 		c.Confidence = diagnosis.Possible
 	}
 }
@@ -62,15 +62,20 @@ func (j *judge) findBugs(c *finding.Candidate) {
 		if len(x.sig.Frames) == 0 && !strings.Contains(x.Text, x.sig.Panic) {
 			continue // text outside a record matches without the words that tell the bug from the ordinary error
 		}
+		if j.RulesOutBug(x.sig, x.Match) {
+			continue
+		}
 		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
 		r, innermost := j.Rules.InnermostReason(x.Text), x.Capture(rules.InnermostCapture) != ""
 		sufficient := r != nil && r.Class.Layer() != "" // an expired certificate or an exhausted resource
-		if has && known && (x.sig.Bug.IsConclusive() || innermost && !sufficient) ||
-			!known && c.Reason == nil && innermost {
+		if has && known && (x.sig.Bug.IsConclusive() || innermost && !sufficient) {
 			c.Bugs.Confirmed = x.sig
 			return
 		}
-		if (!known || has) && len(c.Bugs.Possible) < maxPossibleBugs {
+		if len(c.Bugs.Possible) < maxPossibleBugs {
+			if !known && c.Reason == nil && innermost {
+				c.Bugs.Likely = cmp.Or(c.Bugs.Likely, x.sig)
+			}
 			c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
 		}
 	}

@@ -107,8 +107,11 @@ func lastFailedCommand(c *finding.Candidate, all []*finding.Candidate) *finding.
 // firstLogged returns c or, if it has no timestamps, the candidate of equal rank that comes first in its log.
 func firstLogged(c *finding.Candidate, all []*finding.Candidate) *finding.Candidate {
 	for _, o := range all {
-		if c.First.IsZero() && o.First.IsZero() && o.Role == c.Role && o.Kind == c.Kind && o.Severity == c.Severity &&
-			o.Confidence == c.Confidence && len(o.Lines) > 0 && len(c.Lines) > 0 && c.Lines[0].Follows(o.Lines[0]) {
+		untimed := c.First.IsZero() && o.First.IsZero() && len(c.Lines) > 0
+		equal := o.Role == c.Role && o.Kind == c.Kind && o.Severity == c.Severity
+		// A line that can be harmless is not, if an error follows it at once.
+		if untimed && equal && (o.Confidence == c.Confidence || o.Unconfirmed && !o.Symptom) &&
+			slices.ContainsFunc(o.Lines, c.Lines[0].Follows) {
 			c = o
 		}
 	}

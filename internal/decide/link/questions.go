@@ -55,13 +55,29 @@ func plainly(holds bool) answer {
 
 func names(s inventory.Set) string { return textutil.AndAtMost(s.Names(), 3, "others") }
 
+// onset returns when the first connection to the place failed, if that was early in the incident. An unrelated request
+// may have failed a little before.
+func (h *hypothesis) onset() time.Time {
+	limit := h.g.start.Add(together)
+	first := limit
+	for _, e := range h.edges {
+		if h.Place[e.Target] && e.Class != rules.Silence {
+			first = minTime(first, e.Line.At)
+		}
+	}
+	if first.Equal(limit) || first.Before(h.g.start) {
+		return h.g.start
+	}
+	return first
+}
+
 // middle returns the period of the incident without its edges, at which the logs disagree about the state.
 func (h *hypothesis) middle() (from, to time.Time) {
 	to = h.g.last
 	if to.Sub(h.g.start) < together { // a lost connection may be logged only once
 		to = h.g.end()
 	}
-	return h.g.start.Add(together / 2), to.Add(-together)
+	return h.onset().Add(together / 2), to.Add(-together)
 }
 
 // ofEach asks about each node at fault. It returns the first answer that is not yes, if there is one.
@@ -124,7 +140,7 @@ func hasSymptom(h *hypothesis) answer {
 // loggedShutdown asks whether the node shut down as the incident began, and stayed down for most of it.
 func loggedShutdown(h *hypothesis) answer {
 	return h.ofEach(func(node string) answer {
-		stop := h.n.History.LastShutdown(node, h.g.start.Add(event.Simultaneous))
+		stop := h.n.History.LastShutdown(node, h.onset().Add(event.Simultaneous))
 		if stop == nil || h.g.start.Sub(stop.At) > lag {
 			return no.because(nil, "%s logged no shutdown", node)
 		}

@@ -85,6 +85,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case reason == diagnosis.EmptyRange:
 		return "No log lines fall within the requested time range", ""
 	case len(r.Inconclusive) > 0: // an error in the input says more
+	case (reason == diagnosis.NoRecords || reason == diagnosis.PoorlyParsed) && isScriptOutput(r):
+		return "Not enough data: the input is mostly the output of a script", describeHarmlessMessages(r)
 	case reason == diagnosis.NoRecords:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
 	case reason == diagnosis.PoorlyParsed && records*2 < lines:
@@ -92,6 +94,10 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 			notOpenZiti
 	}
 	return "", ""
+}
+
+func isScriptOutput(r *diagnosis.Result) bool {
+	return slices.ContainsFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.FromScript })
 }
 
 // describeHarmlessMessages says what the warnings and errors of an excerpt are, if they are few and all are harmless.

@@ -120,7 +120,11 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if len(d.Place) > 0 || len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
 		nodes = ""
 	}
-	a.Subtitle = join(" · ", severity, nodes, a.Clock.When(d))
+	when := a.Clock.When(d)
+	if strings.HasPrefix(a.Headline, "Resolved: ") {
+		when = strings.TrimPrefix(when, "resolved · ")
+	}
+	a.Subtitle = join(" · ", severity, nodes, when)
 	a.Cause = a.Clock.RewriteTimestamps(paragraph(shortenLists(a.withoutQuotation()), d.EstablishedCause(), d.Caveat))
 	a.Impact = a.Clock.RewriteTimestamps(ImpactStatement(d))
 	a.Explanation = paragraph(a.Cause, a.Impact)
@@ -150,7 +154,7 @@ func (a *Answer) withoutQuotation() string {
 		return !slices.ContainsFunc(words[:min(len(words), 3)],
 			func(w string) bool { return !strings.Contains(l.Text, w) })
 	})
-	if d.Quotation == "" || !shown && d.Headline == "" { // a headline names the error
+	if d.Quotation == "" || d.QuoteWhole || !shown && d.Headline == "" { // a headline names the error
 		return d.Summary
 	}
 	return strings.Join(strings.Fields(strings.Replace(d.Summary, d.Quotation, "", 1)), " ")

@@ -1,0 +1,60 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/textutil"
+)
+
+// openEnding matches the end of a format string that is filled with an error: ": %s" or " (%s)".
+var openEnding = textutil.LazyRegexp(`(?:: %[svw]| ?\(%[svw]\))$`)
+
+// isOpen reports whether t says only that an operation failed, and ends with whatever error caused that.
+//
+//	cannot locate signer: %s
+func (t *Text) isOpen() bool {
+	at := openEnding().FindStringIndex(t.Text)
+	if at == nil {
+		return false
+	}
+	links := errorChainOffsets(t.Text[:at[0]])
+	return isWrapper(t.Text[links[len(links)-1]:at[0]])
+}
+
+// Wrapper returns the open text by which sig matches a line. It returns "" if there is none, or if another of its texts
+// says more about that line.
+func (sig *Signature) Wrapper(line string) (wrapper string) {
+	for i := range sig.Texts {
+		t := &sig.Texts[i]
+		if !containsParts(line, t.literalParts(), false) {
+			continue
+		}
+		if !t.isOpen() {
+			return ""
+		}
+		wrapper += t.Text + "\n"
+	}
+	return strings.TrimSpace(wrapper)
+}
+
+// causesOf classifies the causes of a signature. Those that only the words of a wrapper point to are the most likely,
+// but not confirmed: that takes its inner error.
+func (l *LineContext) causesOf(sig *Signature) (confirmed, possible []Cause) {
+	confirmed, possible = l.classifyCauses(sig.Causes.Get())
+	bare := *l
+	if bare.Text = sig.Wrapper(l.Text); bare.Text == "" {
+		return confirmed, possible
+	}
+	suggested, _ := bare.classifyCauses(sig.Causes.Get())
+	for i, c := range slices.Backward(confirmed) {
+		if slices.ContainsFunc(suggested, func(s Cause) bool { return s.Cause == c.Cause }) {
+			c.Confirmed = false
+			confirmed, possible = slices.Delete(confirmed, i, i+1), slices.Insert(possible, 0, c)
+		}
+	}
+	if len(confirmed) == 1 {
+		confirmed[0].Confirmed = true
+	}
+	return confirmed, possible
+}
