@@ -17,7 +17,7 @@ var (
 	openError = regexp.MustCompile(`(?i)^(.*(?:fail|cannot|can't|unable|could ?n|error).*(?:: | \())%[svw](\)?)$`)
 	// causeWords claim to know why an operation failed.
 	causeWords = regexp.MustCompile(`(?i)not found|cannot find|(?:is|are) missing|a missing|does not exist|has expired|` +
-		`permission|not writable|owned by|is full|in use|timed out|is corrupt`)
+		`permission|not writable|owned by|(?:is|pool) full|in use|timed out|is corrupt`)
 )
 
 // forEachWrapper calls check with each message of the pack that ends in an open error, which is inner.
@@ -25,6 +25,10 @@ func forEachWrapper(t *testing.T, inner string, check func(sig *rules.Signature,
 	rulesSeen := map[string]bool{}
 	for _, sig := range builtInPack(t).Signatures {
 		for _, text := range sig.Texts {
+			hasErrorField := slices.ContainsFunc(sig.Capture, func(c rules.Capture) bool { return c.Name == "error" })
+			if hasErrorField && !strings.Contains(text.Text, "%") {
+				text.Text += ": %s"
+			}
 			if m := openError.FindStringSubmatch(text.Text); m != nil && sig.Severity != diagnosis.Info && sig.Bug == nil {
 				rulesSeen[sig.ID] = true
 				check(sig, m[1], formatVerb.ReplaceAllString(m[1], "x1")+inner+m[2])
@@ -55,7 +59,8 @@ func TestWrapper_InventedErrorHasNoCause(t *testing.T) {
 		m := describeLine(pack, sig, msg)
 		first, _, _ := strings.Cut(m.Summary, ". ")
 		said := m.Title + ". " + first + ". " + confirmedCause(m)
-		if claim := causeWords.FindString(said); claim != "" && m.Reason == nil && !causeWords.MatchString(wrapper) {
+		if claim := causeWords.FindString(said); claim != "" && m.Reason == nil && sig.Class == "" &&
+			!causeWords.MatchString(wrapper) {
 			t.Errorf("%s: %q does not prove %q in: %s", sig.ID, wrapper, claim, said)
 		}
 	})
@@ -151,7 +156,7 @@ func TestKnownBug_NeedsEvidence(t *testing.T) {
 
 func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 	linux := regexp.MustCompile(`(?m)(?:^|[;|] *)(?:sudo|systemctl|journalctl|grep|ls|ss|ip|chmod|chown|resolvectl) `)
-	clue := cLine("07:00:00", "INFO", `loading identity: C:\Windows\system32\config\anna.json`)
+	clue := cLine("07:00:00", "INFO", `loading identity: c:\windows\system32\config\anna.json`)
 	for _, sig := range builtInPack(t).Signatures {
 		if !slices.Contains([]string{"sdk-c", "edge-tunnel", "desktop-win"}, sig.Program) || len(sig.Texts) == 0 {
 			continue

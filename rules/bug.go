@@ -115,7 +115,8 @@ func (s *Set) RulesOut(b *Bug, version, record string) bool {
 func (sig *Signature) AsPossibleCause() Cause {
 	cause := "Known bug " + sig.Bug.Issue + ": " + sig.Title
 	if fixed := sig.Bug.Fixed; len(fixed) > 0 {
-		return Cause{Cause: cause + " (fixed in " + sig.Bug.WithProduct(textutil.And(fixed)) + ")", Check: "Check the version."}
+		cause += " (fixed in " + sig.Bug.WithProduct(textutil.And(fixed)) + ")"
+		return Cause{Cause: cause, Check: "Check the version."}
 	}
 	return Cause{Cause: cause, Check: "Compare the symptoms with the issue. It has no released fix."}
 }

@@ -10,16 +10,17 @@ import (
 // openEnding matches the end of a format string that is filled with an error: ": %s" or " (%s)".
 var openEnding = textutil.LazyRegexp(`(?:: %[svw]| ?\(%[svw]\))$`)
 
-// isOpen reports whether t says only that an operation failed, and ends with whatever error caused that.
+// errorFieldName matches the key of an error field in any log format.
+var errorFieldName = textutil.LazyRegexp(`\berror(?:"\s*:|=)`)
+
+// isOpen reports whether t says only that an operation failed, and is followed in a line by whatever error caused that.
 //
 //	cannot locate signer: %s
-func (t *Text) isOpen() bool {
-	at := openEnding().FindStringIndex(t.Text)
-	if at == nil {
-		return false
-	}
-	links := errorChainOffsets(t.Text[:at[0]])
-	return isWrapper(t.Text[links[len(links)-1]:at[0]])
+func (t *Text) isOpen(line string) bool {
+	message := openEnding().ReplaceAllString(t.Text, "")
+	hasError := message != t.Text || strings.Contains(line, message+": ") || errorFieldName().MatchString(line)
+	links := errorChainOffsets(message)
+	return hasError && isWrapper(message[links[len(links)-1]:])
 }
 
 // Wrapper returns the open text by which sig matches a line. It returns "" if there is none, or if another of its texts
@@ -30,7 +31,7 @@ func (sig *Signature) Wrapper(line string) (wrapper string) {
 		if !containsParts(line, t.literalParts(), false) {
 			continue
 		}
-		if !t.isOpen() {
+		if !t.isOpen(line) {
 			return ""
 		}
 		wrapper += t.Text + "\n"

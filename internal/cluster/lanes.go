@@ -142,7 +142,7 @@ func (hist *History) downLinks(n *Node) []laneLink {
 			l := loss{c, n}
 			switch end := hist.endOf(l); hist.sideAtFault(l, end) {
 			case ownSide:
-				add(n.Name, cmp.Or(c.Peer, "the controller"), "closed", c.Time, end)
+				add(n.Name, cmp.Or(c.Peer, string(diagnosis.Controller)), "closed", c.Time, end)
 			case peerSide:
 				add(c.Peer, n.Name, "closed", c.Time, end)
 			}

@@ -215,7 +215,8 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 			if linksDown && o.step == "path" {
 				return false
 			}
-			cutOff := o.step == "path" || o.step == "client-login" || o.reason == "no-router" || o.controllerUnreachable()
+			cutOff := o.step == "path" || o.step == "client-login" || o.reason == "no-router" ||
+				o.controllerUnreachable()
 			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log.source, o.log.stream))
 		})
 		if countDials(failures) >= minDials {

@@ -152,7 +152,8 @@ func (r *replay) add(e *connection.Event) {
 		return
 	}
 	// A Raft member dials a peer only while it needs it, and logs no recovery after a stall.
-	resumes := s != nil && e.Kind == diagnosis.RaftPeer && state == connection.Down && e.Time.Sub(s.Last) > MaxRedialPause
+	resumes := s != nil && e.Kind == diagnosis.RaftPeer && state == connection.Down &&
+		e.Time.Sub(s.Last) > MaxRedialPause
 	if s == nil || s.State != state || resumes {
 		s = &Span{Event: *e}
 		s.State, s.Circuits = state, 0

@@ -217,7 +217,8 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			if lines.Len() > 0 {
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
-			m.writeReasoning(reasoningSections(f.cite, &diagnosis.Diagnosis{Changes: d.Changes, NewMessages: d.NewMessages}))
+			m.writeReasoning(reasoningSections(f.cite,
+				&diagnosis.Diagnosis{Changes: d.Changes, NewMessages: d.NewMessages}))
 		} else if d.Role != diagnosis.Consequence {
 			m.writeParagraphs(failingDial(r, d).String())
 		}

@@ -179,19 +179,28 @@ func (tw *termWriter) quotedLines(lead string, lines []string, note string) {
 }
 
 // ShortenKeeping applies shorten, which keeps the end of a text, to a quote. If that loses phrase, the quote is cut off
-// after phrase instead.
+// after phrase instead, but keeps its last error if that fits.
 func ShortenKeeping(quote, phrase string, shorten func(string) []string) []string {
 	lines := shorten(quote)
 	at := strings.LastIndex(quote, phrase)
 	if at < 0 || strings.Contains(strings.Join(lines, " "), phrase) {
 		return lines
 	}
-	return shorten(quote[:at+len(phrase)] + " …")
+	head, rest := quote[:at+len(phrase)], quote[at+len(phrase):]
+	if last := strings.LastIndex(rest, ": "); last >= 0 {
+		if lines = shorten(head + " …" + rest[last+1:]); strings.Contains(strings.Join(lines, " "), phrase) {
+			return lines
+		}
+	}
+	return shorten(head + " …")
 }
 
 // dropMiddleCauses shortens an error chain ("a: b: c: d") that is wider than width by dropping whole links. It keeps
 // as many of the innermost links as fit, and the outermost one or its first words.
 func dropMiddleCauses(chain string, width int) string {
+	if before, _, has := strings.Cut(chain, " (possibly because of "); has && textutil.Width(chain) > width {
+		chain = before + " …" // crypto/x509 appends a guess that is longer than its error
+	}
 	links := strings.Split(chain, ": ")
 	if textutil.Width(chain) <= width || len(links) < 3 {
 		return chain
@@ -215,7 +224,8 @@ func dropMiddleCauses(chain string, width int) string {
 
 // throughVerb returns n or, if the first n words stop before their verb, as in "failed to", as many as include it.
 func throughVerb(words []string, n int) int {
-	for n < len(words) && slices.Contains([]string{"failed", "unable", "could", "to", "not", "cannot", "while"}, words[n-1]) {
+	beforeVerb := []string{"failed", "unable", "could", "to", "not", "cannot", "while"}
+	for n < len(words) && slices.Contains(beforeVerb, words[n-1]) {
 		n++
 	}
 	return min(n, len(words))

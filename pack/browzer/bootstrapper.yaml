@@ -193,8 +193,7 @@ signatures:
       - idp_authorization_endpoint_parms does not valid URL search parms # ziti-browzer-bootstrapper/index.js
     capture: [error]
     meaning: >-
-      The bootstrapper exited because an entry in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS` has a missing or invalid
-      property.
+      The bootstrapper exited because an entry in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS` is invalid.
     steps:
       - do: Review the targets, correct the property that the message names and restart the bootstrapper.
         command: printf %s "$ZITI_BROWZER_BOOTSTRAPPER_TARGETS" | jq .

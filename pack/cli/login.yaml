@@ -308,7 +308,7 @@ signatures:
       - do: List this user's saved logins.
         command: ziti edge use
       - do: Select a saved login.
-        command: ziti edge use {.name}
+        command: ziti edge use {.name|a login from that list}
       - do: If there are none, log in as the user who runs the commands.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 

@@ -119,7 +119,9 @@ signatures:
     harmless-note: This is a routine message.
     meaning: From now on, this cluster member accepts the certificate of the identity that enrolled.
     samples:
-      match: ['{"cmdType":"*model.ReplaceEnrollmentWithAuthenticatorCmd","index":7,"level":"info","msg":"applying log"}']
+      match:
+        - '{"cmdType":"*model.ReplaceEnrollmentWithAuthenticatorCmd","index":7,"level":"info","msg":"applying log"}'
+        - '{"index":7,"level":"info","msg":"apply log with type *model.ReplaceEnrollmentWithAuthenticatorCmd"}'
       no-match: ['{"cmdType":"*command.DeleteEntityCommand","index":7,"level":"info","msg":"applying log"}']
 
   - id: login-cert-external-id-unknown
@@ -404,8 +406,8 @@ diagnoses:
       - do: Reload the identity or restart the client, so that it authenticates again. It needs no new enrollment.
       - do: In scripts, wait a few seconds between enrolling an identity and using it.
     confirm:
-      - command: ziti edge list authenticators 'certFingerprint="{second.fingerprint}"'
-        expect: the authenticator exists
+      - command: ziti edge list identities 'true limit none' -j
+        expect: the new identities have the fingerprints that were not found
     alternatives:
       - cause: The enrollments are those of other identities.
         check: the fingerprint is still unknown.

@@ -232,7 +232,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/model/authenticator_mod_ext_jwt.go:394","level":"error","msg":"claims property on external jwt signer not found in claims","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: idp-keys-not-fetched
-    title: Controller cannot fetch the identity provider's JWKS
+    title: Controller cannot load the identity provider's JWKS
     category: access
     severity: error
     program: controller

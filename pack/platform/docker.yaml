@@ -32,13 +32,15 @@ signatures:
     program: deployment
     operation: load an identity
     texts:
-      - refusing to clobber non-empty Ziti identity file %s # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, until 0.22.20
+      - refusing to clobber non-empty Ziti identity file %s with contents of env var %s # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, until 0.22.20
     meaning: >-
       The entrypoint writes `ZITI_IDENTITY_JSON` to a file, and exits if that file is not empty. It therefore fails
       when the same container is restarted.
     steps:
       - do: Recreate the container instead of restarting it. If the file is in a volume, unset `ZITI_IDENTITY_JSON`.
       - do: Upgrade the image to 0.22.21 or later, which no longer exits.
+    samples:
+      match: ['ERROR: refusing to clobber non-empty Ziti identity file anna.json with contents of env var ZITI_IDENTITY_JSON!']
 
   - id: quickstart-script-progress
     title: Output of OpenZiti's quickstart scripts
@@ -54,6 +56,8 @@ signatures:
       - Enrolling edge-router %s
     harmless-note: These lines report progress. They do not show whether the controller or router then works.
     meaning: The scripts are creating the PKI and the configuration, or enrolling a router.
+    samples:
+      match: ['Generating new network with name: test']
 
   - id: container-keeps-its-identity
     title: Container ignored ZITI_IDENTITY_JSON

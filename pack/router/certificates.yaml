@@ -11,7 +11,6 @@ signatures:
     program: router
     operation: renew a certificate
     texts:
-      - error while running certchecker # router/state/certchecker.go
       - client certificate has expired # router/state/certchecker.go
     capture: [error]
     meaning: The router cannot renew an expired certificate. Controllers reject it at the next connection.
@@ -50,6 +49,7 @@ signatures:
     program: router
     operation: renew a certificate
     texts:
+      - error while running certchecker # router/state/certchecker.go
       - 'could not extend enrollment: %s' # router/state/certchecker.go
       - 'cannot set ''cert'' certificate, cannot extend enrollment: %s' # router/state/certchecker.go, from 1.6.0
       - 'cannot set server certificate, cannot extend enrollment: %s' # router/state/certchecker.go, from 1.6.0

@@ -353,7 +353,7 @@ signatures:
       `ROUTER_ERR_INVALID_LINK_DESTINATION`; earlier versions have no specific cause code (openziti/ziti#1580).
 
   - id: router-route-queue-full
-    title: Router's dial queue is full
+    title: Router could not queue a route request
     category: circuits
     severity: error
     program: router

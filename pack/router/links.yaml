@@ -308,7 +308,7 @@ signatures:
         warning: restarting drops all connections through this router.
 
   - id: link-dial-queue-full
-    title: Router's link dial queue is full
+    title: Router could not queue a link dial
     category: routers
     severity: warning
     program: router

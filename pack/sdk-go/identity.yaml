@@ -237,7 +237,7 @@ signatures:
       - error while handling TOTP MFA handler added through AddZitiMfaHandler # sdk-golang/ziti/ziti.go, from 1.2.9
     capture: [error]
     meaning: >-
-      The controller requires MFA, but the application's TOTP handler is missing or failed, so the client cannot
+      The controller requires MFA, but no TOTP handler of the application gave a code, so the client cannot
       authenticate or pass MFA posture checks.
     causes:
       - cause: An unattended application is using a person's identity.

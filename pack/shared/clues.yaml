@@ -16,7 +16,7 @@ clues:
     response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
   platforms:
     linux: '/var/lib/|/opt/openziti/|/etc/(?:systemd|resolv\.conf)|systemd(?:\[\d+\]|-resolved)|/dev/net/tun|\biptables\b|\.so\.\d'
-    windows: '\b[A-Z]:\\\\?(?:Windows|Program Files|ProgramData|Users)\b|\b(?:connectex|wsarecv|wsasend): |(?i:wintun)|ZitiDesktopEdge|ZitiUpdateService'
+    windows: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\b(?:connectex|wsarecv|wsasend): |(?i:wintun)|ZitiDesktopEdge|ZitiUpdateService'
     macos: '/Library/(?:Group Containers|Application Support)/|\butun\d|PacketTunnelProvider|CZiti'
     docker: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/|127\.0\.0\.11:53'
     kubernetes: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'

@@ -839,3 +839,4 @@ moved:
   - {from: zrok-service-refused, to: zrok-command-failed, texts: ['unable to create private access']}
   - {from: zrok-visitor-login-failed, to: zrok-oauth-listener-failed, texts: ['oauth server error']}
   - {from: zrok-visitor-login-failed, to: zrok-share-asked-for-not-open, texts: ['no auth scheme for']}
+  - {from: router-certificate-expired, to: router-certificate-not-renewed-here, texts: ['error while running certchecker']}

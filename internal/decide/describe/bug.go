@@ -52,10 +52,12 @@ func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 		d.Alternatives = slices.Insert(d.Alternatives, at, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 		d.References = append(d.References, sig.Bug.URL())
 	}
-	if sig := bugs.Likely; sig != nil && len(sig.Bug.Fixed) > 0 {
+	upgrades := func(s diagnosis.Step) bool { return strings.HasPrefix(s.Do, "Upgrade") }
+	if sig := bugs.Likely; sig != nil && len(sig.Bug.Fixed) > 0 && !slices.ContainsFunc(d.Remediation, upgrades) {
 		fixed := sig.Bug.WithProduct(textutil.And(sig.Bug.Fixed))
 		d.Remediation = slices.Insert(d.Remediation, min(len(d.Remediation), 1), diagnosis.Step{
-			Do: "Check the version, and upgrade if it lacks the fix for " + sig.Bug.Issue + ", which is in " + fixed + ".",
+			Do: "Check the version, and upgrade if it lacks the fix for " + sig.Bug.Issue +
+				", which is in " + fixed + ".",
 		})
 	}
 }

@@ -111,15 +111,17 @@ func restartCanCause(c *finding.Candidate) bool {
 	}) {
 		return false
 	}
-	if c.Kind != finding.Signature {
+	restsOnLines := c.Kind == finding.Rule && c.Rule.Layer == rules.APILayer && len(c.Facts()) == 0
+	if c.Kind != finding.Signature && !restsOnLines {
 		return c.Incident == nil || c.Incident.Lead().Reason == nil || c.Incident.Lead().Reason.Passing
 	}
 	return slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
 		if r := set.InnermostReason(m.Text); r != nil {
 			return r.Passing
 		}
-		return c.Signature.IsHarmlessAfterRestart() ||
-			set.LayerOf(c.Signature).IsConnection() && c.Symptom && !rules.HasAPIError(m.Text)
+		sig := cmp.Or(c.Signature, set.Signature(m.Signature))
+		return sig.IsHarmlessAfterRestart() ||
+			set.LayerOf(sig).IsConnection() && c.Symptom && !rules.HasAPIError(m.Text)
 	})
 }
 

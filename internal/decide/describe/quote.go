@@ -56,7 +56,8 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.
 		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
 		d.Quotation = fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
 		isUnknown := c.Reason == nil && d.EstablishedCause() == "" && c.Signature.Wrapper(ev.Text) != ""
-		d.QuoteWhole = isUnknown && len(e.Msg) > maxEvidenceLen
+		d.QuoteWhole = isUnknown && len(e.Msg) > maxEvidenceLen && len(f.Error) > maxEvidenceLen/2 &&
+			!rules.HasAPIError(ev.Text)
 		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
 			d.Quotation = fmt.Sprintf(`The log shows "%s".`, quote)
 		}

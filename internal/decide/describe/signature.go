@@ -75,6 +75,12 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 	default:
 		listPossibleBugs(d, c.Bugs)
 	}
+	describeRepetition(d, c)
+}
+
+// describeRepetition adds to the summary how often the failure came, and what is unknown about its end.
+func describeRepetition(d *diagnosis.Diagnosis, c *finding.Candidate) {
+	set := c.Scope.Rules
 	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
 	// Neither does it if they are only a part of the occurrence that is reported.
 	if p := c.Recurrence; p != nil && (c.Pattern == diagnosis.Periodic ||

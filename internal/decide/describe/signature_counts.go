@@ -26,9 +26,9 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.C
 			}
 			if t == nil {
 				sig := s.Signature(m.Signature)
-				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity, FromScript: sig.Category == "scripts",
-					Normal: sig.HarmlessNote,
-					First:  diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
+				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity,
+					FromScript: sig.Category == "scripts", Normal: sig.HarmlessNote,
+					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
 				if sig.Bug != nil && !isReportedBug(sig, found) {
 					t.Title = "Resembles a known bug: " + t.Title
 				}

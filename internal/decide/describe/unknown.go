@@ -46,7 +46,8 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 		sentences, d.Remediation = append(sentences, m.Summary), append(d.Remediation, m.Steps...)
 		d.Cause, d.Alternatives = rules.SplitCauses(m)
 	} else if sig := set.SimilarSignature(g.Text, program); sig != nil {
-		sentences = append(sentences, fmt.Sprintf(`No rule matches it, but it is similar to "%s" (%s).`, sig.Title, sig.ID))
+		sentences = append(sentences,
+			fmt.Sprintf(`No rule matches it, but it is similar to "%s" (%s).`, sig.Title, sig.ID))
 		d.Remediation = append(d.Remediation, stepsOfSimilar(set, sig, g.Text)...)
 	} else {
 		sentences = append(sentences, "This error does not match a known problem.")
@@ -66,7 +67,7 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 		}
 		steps = append(steps, st)
 	}
-	return append(steps, diagnosis.Step{Do: "Compare the message with that rule.", Command: "zlog rules show " + sig.ID})
+	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: "zlog rules show " + sig.ID})
 }
 
 // adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.

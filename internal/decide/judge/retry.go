@@ -34,7 +34,7 @@ type retryPolicy struct {
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
-	common   func() bool              // several tunnelers have recovered from it at once, as laptops do when they wake up
+	common   func() bool              // many tunnelers have it briefly, as laptops do when they wake up
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
@@ -251,7 +251,8 @@ func (j *judge) isCommon(byNode map[string][]*event.Match) bool {
 			continue
 		}
 		_, end := j.Span(node)
-		if first := health.Merge(runs[0]); first.Last.Sub(first.From) <= event.Nearby && end.Sub(first.Last) > seriesGap {
+		first := health.Merge(runs[0])
+		if first.Last.Sub(first.From) <= event.Nearby && end.Sub(first.Last) > seriesGap {
 			brief = append(brief, first)
 		}
 	}

@@ -111,7 +111,8 @@ func rejectsAsUntimely(h *hypothesis) answer {
 		for _, m := range f.Lines {
 			if r := h.n.readings[m]; r != nil && r.reason != nil && slices.Contains(reasons, r.reason.ID) {
 				h.Place = f.Observers
-				return yes.because(m, "its timestamps are far from those of the other logs, and it reported %q", r.reason.Summary)
+				return yes.because(m, "its timestamps are far from those of the other logs, and it reported %q",
+					r.reason.Summary)
 			}
 		}
 	}
