@@ -47,7 +47,7 @@ func builtInPack(t *testing.T) *rules.Set {
 func forEachRecord(text string, emit func(*event.Event)) {
 	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
 	for _, s := range sources {
-		s.Read(context.Background(), parser.Options{}, emit)
+		s.Read(context.Background(), parser.Options{IncludeUnstructured: true}, emit)
 	}
 }
 

@@ -72,7 +72,7 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 // NewParseFunc returns a rules.ParseFunc that uses the real parser. If set is not nil, it also applies the set's
 // prefilter.
 func NewParseFunc(ctx context.Context, set *rules.Set) rules.ParseFunc {
-	opt := parser.Options{}
+	opt := parser.Options{IncludeUnstructured: true}
 	if set != nil {
 		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Prefilter(
 			parser.JSONWarningLiterals(),
