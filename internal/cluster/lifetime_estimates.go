@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"sort"
 	"time"
 
 	"zlog/internal/event"
@@ -11,7 +12,8 @@ import (
 // without logging a shutdown, To is the best estimate of the exit rather than its last line.
 type estimatedLifetime struct {
 	ProcessLifetime
-	exitUnknown bool // the process exited at some time between To and the next start
+	exitUnknown  bool // the process exited at some time between To and the next start
+	exitReported bool // To is when the service manager reported the exit
 }
 
 // maxStartupIDDelay is the longest time between the first line of a process and the line that identifies it.
@@ -29,7 +31,8 @@ func (hist *History) estimateLifetimes(n *Node) []estimatedLifetime {
 	var all []estimatedLifetime
 	for i, r := range n.Lifetimes {
 		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
-			if last := n.lastTimeBeforeStartup(r.From); r.From.Sub(last) > maxStartupIDDelay {
+			last := n.lastTimeBeforeStartup(r.From)
+			if r.From.Sub(last) > maxStartupIDDelay || !n.reportedExit(n.First, r.From).IsZero() {
 				all = append(
 					all,
 					estimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}},
@@ -43,7 +46,9 @@ func (hist *History) estimateLifetimes(n *Node) []estimatedLifetime {
 		if l.Exit != ExitSilent {
 			continue
 		}
-		if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
+		if exit := n.reportedExit(l.From, next); !exit.IsZero() {
+			l.To, l.exitReported = exit, true
+		} else if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
 			// A client's startup line may not be its first, so it need not have been down before that line.
 			l.exitUnknown = next.Sub(l.To) > time.Minute || !isController(n) && next.After(l.To)
 		} else if lost.Sub(l.To) > maxExitDetectionDelay {
@@ -51,6 +56,19 @@ func (hist *History) estimateLifetimes(n *Node) []estimatedLifetime {
 		}
 	}
 	return all
+}
+
+// reportedExit returns when the service manager last reported an exit between two startups, or the zero time. Only a
+// report shortly before the second counts, because a journal may cover other services too.
+func (n *Node) reportedExit(from, next time.Time) time.Time {
+	from = event.Later(from, next.Add(-event.Nearby))
+	end := sort.Search(len(n.matches), func(i int) bool { return n.matches[i].At.After(next) })
+	for i := end - 1; i >= 0 && n.matches[i].At.After(from); i-- {
+		if n.matches[i].Effect == effect.ServiceExited {
+			return n.matches[i].At
+		}
+	}
+	return time.Time{}
 }
 
 // lastTimeBeforeStartup returns the time of the last known line before a process began to start up. start is the time

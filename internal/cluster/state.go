@@ -222,7 +222,8 @@ func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, a
 			st.Certainty = "inferred"
 			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
 		}
-		if r.Exit == ExitClean || !r.To.Before(at) || !next.From.After(at) {
+		hasExited := r.To.Before(at) || r.exitReported && r.To.Equal(at)
+		if r.Exit == ExitClean || !hasExited || !next.From.After(at) {
 			continue
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}

@@ -68,6 +68,7 @@ signatures:
     symptom: true
     program: deployment
     operation: stay running
+    effect: service-exited
     texts:
       - Main process exited, code=exited, status=1/FAILURE # systemd 252
     harmless: # ziti-edge-tunnel exits with status 1 on a normal stop
@@ -107,6 +108,7 @@ signatures:
     symptom: true
     program: deployment
     operation: stay running
+    effect: service-exited
     texts:
       - Main process exited, code=exited, status=2/INVALIDARGUMENT # systemd 252
     meaning: >-
@@ -135,6 +137,7 @@ signatures:
     severity: critical
     program: deployment
     operation: stay running
+    effect: service-exited
     texts:
       - Main process exited, code=killed, status=9/KILL # systemd 252
     harmless:

@@ -47,6 +47,7 @@ const (
 	SeesLeader       Effect = "sees-leader"
 	SnapshotApplied  Effect = "snapshot-applied"
 	SnapshotReceived Effect = "snapshot-received"
+	ServiceExited    Effect = "service-exited"
 	ServiceStarted   Effect = "service-started"
 	StartFailed      Effect = "start-failed"
 	Started          Effect = "started"
