@@ -112,8 +112,8 @@ network:
     - id: not-listening
       name: address-refuses-connections
       claim: 'nothing listened at the address that {place} advertises'
-      headline: '{subject} kept running, but connections to the {ports} are refused'
-      resolved-headline: '{subject} kept running, but connections to the {ports} were refused for {duration}'
+      headline: '{subject} is running, but connections to the {ports} are refused'
+      resolved-headline: '{subject} was running, but connections to the {ports} were refused for {duration}'
       summary: >-
         {others} dialed {address|its address}, where nothing accepted connections. Either {place} advertises an address
         other than the one on which it listens, or a firewall rejects that port.
