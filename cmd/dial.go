@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -37,7 +38,8 @@ func dialCommand(e *env) *cobra.Command {
 	f := c.Flags()
 	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")
 	groupFlags(f, outputGroup, "service")
-	hideFlags(f, "node", "only", "skip", "baseline")
+	f.Lookup("node").Usage = "`NAME` trace only the dials of this client"
+	hideFlags(f, "only", "skip", "baseline")
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
@@ -57,6 +59,9 @@ func dialCommand(e *env) *cobra.Command {
 		a.Service, a.ClipDials = service, true
 		o, err := e.analyzeWithProgress(cc.Context(), a, sources, bad)
 		if err != nil {
+			return err
+		}
+		if err := validateNodeName(o, cmp.Or(o.History.Inventory.NodeName(in.node), in.node)); err != nil {
 			return err
 		}
 		if service == "" {

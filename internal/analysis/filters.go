@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
 	"zlog/internal/inventory"
 	"zlog/rules"
 )
@@ -18,10 +19,32 @@ type filter struct {
 	*Analyzer
 	inventory    *inventory.Inventory
 	since, until time.Time
+	client       *diagnosis.Subject  // Node, if it is a client
+	clientRuns   []diagnosis.DialRun // the dials of Node, if it is a client without a log
 }
 
 func (a *Analyzer) newFilter(inv *inventory.Inventory, since, until time.Time) *filter {
-	return &filter{a, inv, since, until}
+	return &filter{Analyzer: a, inventory: inv, since: since, until: until}
+}
+
+// selectClient prepares the filter if Node is a client. A trace of dials is reduced to those of that client.
+func (f *filter) selectClient(network *dial.Network) {
+	client := network.Client(cmp.Or(f.inventory.NodeName(f.Node), f.Node))
+	if client == nil {
+		return
+	}
+	f.client = client
+	if f.ClipDials {
+		network.KeepDialsOf(client)
+	}
+	if !client.Logged {
+		f.clientRuns = network.Runs(client)
+	}
+}
+
+// concernsNode reports whether d concerns Node, or a service that Node failed to dial at the time.
+func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {
+	return d.Concerns(cmp.Or(f.inventory.NodeName(f.Node), f.Node)) || slices.ContainsFunc(f.clientRuns, d.Covers)
 }
 
 // selects reports whether a finding passes --only, --skip and --node.
@@ -29,16 +52,7 @@ func (f *filter) selects(d *diagnosis.Diagnosis) bool {
 	wanted := slices.ContainsFunc(d.IDLists(f.Rules.AllIDs), func(ids []string) bool {
 		return (len(f.Only) == 0 || matchesAny(f.Only, ids)) && !matchesAny(f.Skip, ids)
 	})
-	return wanted && (f.Node == "" || concerns(d, cmp.Or(f.inventory.NodeName(f.Node), f.Node)))
-}
-
-// concerns reports whether a node logged d, is at fault in its incident or is affected by it.
-func concerns(d *diagnosis.Diagnosis, node string) bool {
-	return slices.Contains(d.Nodes, node) || slices.Contains(d.Place, node) ||
-		d.Map != nil && slices.ContainsFunc(d.Map.Elements, func(e diagnosis.MapElement) bool {
-			return e.Name == node && e.Role.IsNode() &&
-				(e.State == diagnosis.MapFailed || e.State == diagnosis.MapAffected)
-		})
+	return wanted && (f.Node == "" || f.concernsNode(d))
 }
 
 // applyTimeRange removes the findings that --since and --until exclude.

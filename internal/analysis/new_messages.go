@@ -85,7 +85,7 @@ func (a *Analyzer) surveyMessages(
 			if e.Time.IsZero() || at.After(until) || e.Program == "" || e.Lines > 1 || len(e.Text) > 4<<10 {
 				return
 			}
-			key := typeOf(e)
+			key := MessageType(e)
 			known, last := types[key], at
 			if known != nil {
 				last = event.Later(known.last, at)
@@ -109,11 +109,11 @@ func (a *Analyzer) surveyMessages(
 	})
 }
 
-// typeOf returns the key of a message: its function and first words, and the end of its error. The rest of a message
-// tends to have names, which would make every service a new type.
-func typeOf(e *event.Event) string {
+// MessageType returns the key of a message: its function and first words, and the end of its error. The rest of a
+// message tends to have names, which would make every service a new type.
+func MessageType(e *event.Event) string {
 	const keyWords = 3
-	words := strings.Fields(bracketed.ReplaceAllString(rules.Template(e), ""))
+	words := strings.Fields(values.ReplaceAllString(rules.Template(e), ""))
 	key := e.Func[strings.LastIndexByte(e.Func, '/')+1:] + " " + strings.Join(words[:min(len(words), keyWords)], " ")
 	if e.Level >= event.LevelWarning {
 		key += " " + strings.Join(words[max(0, len(words)-keyWords):], " ")
@@ -121,7 +121,8 @@ func typeOf(e *event.Event) string {
 	return key
 }
 
-var bracketed = regexp.MustCompile(`\[[^\]]*\]|\([^) ]*\)`)
+// values matches what is in brackets or follows an equals sign.
+var values = regexp.MustCompile(`\[[^\]]*\]|\([^) ]*\)|=[^\s\[(]+`)
 
 // newAround returns the types that are new at an onset. The routine lines of a restart count as one.
 func newAround(types []*messageType, onset time.Time, history *cluster.History) (lines []diagnosis.Evidence) {

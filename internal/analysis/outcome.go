@@ -24,6 +24,10 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		}},
 	}
 	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
+	filter := a.newFilter(history.Inventory, sess.from, sess.to)
+	if a.Node != "" {
+		filter.selectClient(sess.network)
+	}
 	clusters, whole := sess.buildScopes(history, all, unknown)
 	res.Excerpt, out.scopes = whole.Excerpt, clusters
 
@@ -32,7 +36,6 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	views.Go(func() {
 		res.Wanted, missingLogs = history.WantedInputs(), history.MissingLogLimitations()
 	})
-	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
@@ -50,6 +53,9 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		},
 	}, res)
 	if res.Verdict == diagnosis.Healthy && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
+		if filter.client != nil {
+			sess.network.KeepDialsOf(filter.client)
+		}
 		res.Unrecovered = sess.network.Unrecovered(history.End())
 	}
 	res.RestoreLineNumbers()

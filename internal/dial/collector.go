@@ -29,7 +29,8 @@ type Network struct {
 	names       *inventory.Names
 	kinds       map[*event.Match]*kind // by the model of their series
 	correlated  bool
-	failed      bool // at least one dial failed
+	failed      bool               // at least one dial failed
+	onlyClient  *diagnosis.Subject // see KeepDialsOf
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID

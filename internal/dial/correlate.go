@@ -13,7 +13,6 @@ func (n *Network) correlate() {
 		return
 	}
 	n.correlated = true
-	n.outcomesOf, n.successesOf = map[string][]*observation{}, map[string][]time.Time{}
 	n.nameServices()
 	n.useServiceNames()
 	fillServices(n.orderedLogs...)
@@ -26,6 +25,12 @@ func (n *Network) correlate() {
 	n.identifyClients()
 	n.identifyRouters()
 	n.findLinkEnds()
+	n.indexByService()
+}
+
+// indexByService sets byService, and clears what was derived from it.
+func (n *Network) indexByService() {
+	n.outcomesOf, n.successesOf = map[string][]*observation{}, map[string][]time.Time{}
 	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
@@ -142,13 +147,17 @@ func (l *processLog) clientKey() string { return "log " + l.source + " " + l.str
 
 // identifyClients merges the names that refer to the same client, and sets the client of each observation.
 func (n *Network) identifyClients() {
-	circuits := map[uint64]string{}
+	circuits, identities := map[uint64]string{}, map[string]bool{}
 	for _, l := range n.orderedLogs {
 		if l.client != "" {
 			n.names.Clients.Union(l.clientKey(), "name "+l.client)
 			n.names.Clients.Union(l.clientKey(), "machine "+strings.ToLower(l.client)) // often its hostname too
 		}
 		for _, k := range l.observations {
+			if k.client != "" && !identities[k.client] {
+				identities[k.client] = true
+				n.names.Clients.Union("name "+k.client, "machine "+strings.ToLower(k.client))
+			}
 			if k.peer != "" && k.clientID != "" {
 				n.names.Clients.Union("machine "+strings.ToLower(k.peer), "id "+k.clientID)
 			}

@@ -359,13 +359,13 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 		succeeded[k.clientKey] = true
 		attributed = attributed || k.clientKey != ""
 	}
-	for _, l := range n.orderedLogs {
+	for _, l := range n.possibleClients() {
 		if (l.intercepts || l.steps["client"]) && (d.client == nil || !succeeded[n.names.Clients.Find(l.clientKey())]) {
 			d.client = l
 		}
 	}
 	switch {
-	case d.client == nil && len(d.successes) > 0 && d.successes[len(d.successes)-1].event:
+	case d.client == nil && len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].event):
 		d.Step = stepNone
 	case d.client == nil:
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
@@ -387,7 +387,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 // blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the
 // service.
 func (n *Network) blameClientAccess(d *Dial) bool {
-	for _, l := range n.orderedLogs {
+	for _, l := range n.possibleClients() {
 		if _, hosts := l.hosts[d.Service]; l.authFailure != nil && !hosts {
 			d.Step, d.Why, d.client = "client-login", "not-logged-in", l
 			d.originLines = append(d.originLines, l.authFailure)
@@ -395,7 +395,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 			return true
 		}
 	}
-	for _, l := range n.orderedLogs {
+	for _, l := range n.possibleClients() {
 		if sees, known := l.hasAccess[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
 			d.Step, d.Why, d.client = "intercept", "not-offered", l
 			d.captures["client"] = n.nameOf(l)

@@ -1,0 +1,62 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// A Subject is a node, a client, a service or a circuit that the user can ask about.
+type Subject struct {
+	Kind    string
+	Name    string
+	IDs     []string // the opaque identifiers, for which Name can be shown
+	Aliases []string // its other names and its addresses
+	Logged  bool     // its log was provided, and Name is the name of its node
+}
+
+// CircuitKind is the Kind of a circuit. The other kinds are those of an Entity.
+const CircuitKind = "circuit"
+
+// Words returns everything by which a log may refer to s.
+func (s *Subject) Words() []string { return slices.Concat([]string{s.Name}, s.IDs, s.Aliases) }
+
+// IsCalled reports whether a word identifies s, ignoring case.
+func (s *Subject) IsCalled(word string) bool {
+	return slices.ContainsFunc(s.Words(), func(w string) bool { return strings.EqualFold(w, word) })
+}
+
+// Compact sorts the identifiers of s, and removes those that are empty or repeated.
+func (s *Subject) Compact() {
+	seen := map[string]bool{"": true, s.Name: true}
+	isRepeated := func(word string) bool {
+		repeated := seen[word]
+		seen[word] = true
+		return repeated
+	}
+	s.IDs = slices.DeleteFunc(slices.Sorted(slices.Values(s.IDs)), isRepeated)
+	s.Aliases = slices.DeleteFunc(slices.Sorted(slices.Values(s.Aliases)), isRepeated)
+}
+
+// A DialRun is a sequence of dials that all succeeded or all failed.
+type DialRun struct {
+	From, To time.Time
+	Dials    int
+	Failed   bool
+	Services []string
+	Source   string // the most telling line of a failure
+	Line     int
+}
+
+// Concerns reports whether a node, client or service logged d, is at fault in its incident or is affected by it.
+func (d *Diagnosis) Concerns(name string) bool {
+	isAffected := func(e MapElement) bool { return e.Name == name && (e.State == MapFailed || e.State == MapAffected) }
+	return slices.Contains(d.Nodes, name) || slices.Contains(d.Place, name) ||
+		d.Map != nil && slices.ContainsFunc(d.Map.Elements, isAffected)
+}
+
+// Covers reports whether some dials failed while d affected their service.
+func (d *Diagnosis) Covers(run DialRun) bool {
+	return run.Failed && slices.ContainsFunc(run.Services, d.Concerns) &&
+		len(Overlapping(d.Occurrences, run.From, run.To)) > 0
+}
