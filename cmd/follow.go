@@ -156,6 +156,14 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 	}
 	announced := map[string]bool{}
 	cfg.Observe = func(r *diagnosis.Result) { e.warnHiddenFindings(r, announced) }
+	if isTTY(e.out) && !slices.Contains(outs, output{format: "json"}) {
+		screen := &followScreen{w: e.out, options: e.textOptions(), resumes: cfg.StateFile != ""}
+		cfg.Print = screen.print
+		cfg.Observe = func(r *diagnosis.Result) {
+			e.warnHiddenFindings(r, announced)
+			screen.observe(r)
+		}
+	}
 
 	var metricsFiles []string
 	for _, out := range outs {

@@ -39,6 +39,7 @@ type env struct {
 	temp              fileio.TempFiles // removed when the command ends
 	state             *runState
 	noPager           bool
+	previewsPipe      bool // show the answer so far while an open pipe pauses
 	noColor           bool
 	quiet, verbose    bool
 	readsLogs         bool     // the command's output can contain names and addresses from logs

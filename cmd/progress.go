@@ -84,6 +84,14 @@ func (m *progressMeter) showOpenPipe() {
 	}
 }
 
+// printAbove writes lines in place of the meter, and draws it again below them.
+func (m *progressMeter) printAbove(lines string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	fmt.Fprint(m.w, "\r\x1b[K", lines)
+	m.draw(time.Now())
+}
+
 func (m *progressMeter) draw(now time.Time) { m.show(now, m.statusLine(now.Sub(m.start))) }
 
 func (m *progressMeter) show(now time.Time, text string) {
@@ -103,7 +111,7 @@ func (m *progressMeter) updateDownload(done, all, wire int64) {
 func (m *progressMeter) statusLine(took time.Duration) string {
 	done := m.total
 	if m.pipeTimer != nil && m.name == "-" && took >= openPipeDelay {
-		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to stop and diagnose", report.FormatBytes(done))
+		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to diagnose, or use -f", report.FormatBytes(done))
 	}
 	s := "reading " + report.FormatBytes(done)
 	if m.size >= done && m.size > 0 {

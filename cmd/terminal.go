@@ -153,6 +153,9 @@ func (e *env) openStdin(paths []string) io.Reader {
 	if err != nil {
 		return e.in
 	}
+	if isTTY(e.err) {
+		p.KeepCopy(maxPreviewBytes)
+	}
 	e.state.pipe.Store(p)
 	return p
 }

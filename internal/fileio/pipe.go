@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"sync"
 
 	"github.com/muesli/cancelreader"
 )
@@ -17,6 +18,10 @@ type Pipe struct {
 	reader  cancelreader.CancelReader
 	head    [len(noJournalEntries)]byte
 	headLen int
+
+	mu      sync.Mutex
+	copied  []byte
+	maxCopy int
 }
 
 // NewPipe wraps f. It fails if reads from f cannot be canceled.
@@ -33,10 +38,27 @@ func (p *Pipe) Read(b []byte) (int, error) {
 	n, err := p.reader.Read(b)
 	n = max(n, 0)
 	p.headLen += copy(p.head[p.headLen:], b[:n])
+	p.mu.Lock()
+	if len(p.copied)+n <= p.maxCopy {
+		p.copied = append(p.copied, b[:n]...)
+	} else {
+		p.copied, p.maxCopy = nil, 0
+	}
+	p.mu.Unlock()
 	if errors.Is(err, cancelreader.ErrCanceled) {
 		err = io.EOF
 	}
 	return n, err
+}
+
+// KeepCopy makes p keep its input until that exceeds limit bytes. Call it before the first Read.
+func (p *Pipe) KeepCopy(limit int) { p.maxCopy = limit }
+
+// Copy returns the input so far, or nil if it has exceeded the limit. It may be called during a Read.
+func (p *Pipe) Copy() []byte {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.copied
 }
 
 // EmptyJournal reports whether the input starts with journalctl's notice that there are no entries.

@@ -6,11 +6,48 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // WriteIncidentChange writes a change to an incident as exactly one line: time, kind, severity, title, nodes and
 // summary. kind is "open", "update" or "resolved". why describes what changed or what resolved the incident.
 func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
+	head, text := describeChange(kind, why, d)
+	p := termWriter{color: color}
+	p.line(append(head, span{"  " + text, plain})...)
+	_, err := w.Write(p.buf.Bytes())
+	return err
+}
+
+// WriteWrappedChange is like WriteIncidentChange, for a terminal. It adds the first of the steps.
+func WriteWrappedChange(
+	w io.Writer, kind, why string, d *diagnosis.Diagnosis, steps []diagnosis.Step, o TextOptions,
+) error {
+	head, text := describeChange(kind, why, d)
+	tw := newTermWriter(o)
+	tw.line(head...)
+	tw.wrapped(span{"  ", plain}, text, plain)
+	tw.firstStep(steps)
+	return tw.flush(w, o)
+}
+
+// WriteCurrentState writes the headline and the first step of an answer for input that continues, and then a hint.
+func WriteCurrentState(w io.Writer, a *summary.Answer, hint string, o TextOptions) error {
+	tw := newTermWriter(o)
+	tw.headline(a.Status, a.Headline, a.Subtitle)
+	tw.firstStep(a.Steps)
+	tw.wrapped(span{}, hint, dim)
+	return tw.flush(w, o)
+}
+
+func (tw *termWriter) firstStep(steps []diagnosis.Step) {
+	if len(steps) > 0 {
+		tw.stepList("First step", steps[:1])
+		tw.line()
+	}
+}
+
+func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text string) {
 	at := d.Last
 	if kind == "open" && at.IsZero() {
 		at = d.First
@@ -36,9 +73,6 @@ func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, 
 	if kind == "resolved" {
 		st = green
 	}
-	p := termWriter{color: color}
-	p.line(span{when + " ", plain}, span{fmt.Sprintf("%-8s %-8s", strings.ToUpper(kind), d.Severity), st},
-		span{"  " + strings.Join(parts, " · "), plain})
-	_, err := w.Write(p.buf.Bytes())
-	return err
+	head = []span{{when + " ", plain}, {fmt.Sprintf("%-8s %-8s", strings.ToUpper(kind), d.Severity), st}}
+	return head, strings.Join(parts, " · ")
 }
