@@ -4,11 +4,16 @@ package cmd
 
 import (
 	"path/filepath"
+	"slices"
 	"syscall"
 	"testing"
 	"time"
 
+	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/diagnosis"
 	"zlog/internal/loggen"
+	"zlog/tui"
 )
 
 // BenchmarkNetwork runs zlog diagnose as a process, and ripgrep for comparison, on the logs of simulated networks. Each
@@ -46,4 +51,37 @@ func BenchmarkNetwork(b *testing.B) {
 			})
 		})
 	}
+}
+
+// BenchmarkFocus compares focusing with a plain filter in the TUI, on a network of about 260 MB. blocked-ms is how long
+// the key keeps the screen from being redrawn.
+func BenchmarkFocus(b *testing.B) {
+	const day = 24 * time.Hour
+	_, l, last := loadTUI(b, false, nil, generateNetwork(b, loggen.Network{
+		Controllers: 3, Routers: 8, Clients: 40, Hosts: 6, Duration: 7 * day, DialInterval: 1400 * time.Millisecond,
+		OutageFrom: day, OutageUntil: day + time.Hour,
+	}))
+	run := func(name string, keys ...string) {
+		b.Run(name, func(b *testing.B) {
+			var blocked time.Duration
+			for b.Loop() {
+				b.StopTimer()
+				s := newTUIDriver(b, l, last, tui.Options{})
+				s.resize(160, 45)
+				s.press(keys...)
+				b.StartTimer()
+				start := time.Now()
+				_, cmd := s.m.Update(tea.KeyMsg{Type: tea.KeyEnter})
+				blocked = max(blocked, time.Since(start))
+				s.runCmd(cmd)
+			}
+			b.ReportMetric(float64(blocked.Milliseconds()), "blocked-ms")
+		})
+	}
+	run("filter", "f", "refused")
+	for _, kind := range []string{"service", "router", "tunneler"} {
+		i := slices.IndexFunc(last.Subjects, func(s diagnosis.Subject) bool { return s.Kind == kind })
+		run(kind, "a", last.Subjects[i].Name)
+	}
+	run("changes", ":", "changes")
 }

@@ -31,7 +31,7 @@ var updateScreens = flag.Bool("update", false, "rewrite the golden screens of te
 
 // tuiDriver runs the TUI model without a terminal, by sending it messages and reading its view.
 type tuiDriver struct {
-	t *testing.T
+	t testing.TB
 	m tea.Model
 }
 
@@ -60,7 +60,7 @@ func (d *tuiDriver) runCmd(cmd tea.Cmd) {
 func (d *tuiDriver) resize(w, h int) { d.send(tea.WindowSizeMsg{Width: w, Height: h}) }
 
 func (d *tuiDriver) press(names ...string) {
-	special := map[string]tea.KeyType{"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "space": tea.KeySpace, "down": tea.KeyDown, "home": tea.KeyHome}
+	special := map[string]tea.KeyType{"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "space": tea.KeySpace, "down": tea.KeyDown, "home": tea.KeyHome, "right": tea.KeyRight}
 	for _, n := range names {
 		if k, ok := special[n]; ok {
 			msg := tea.KeyMsg{Type: k}
@@ -81,7 +81,7 @@ func testEnv(stdin io.Reader) *env {
 }
 
 // startTestLoader starts loading paths as zlog tui does. stop cancels and closes the loader.
-func startTestLoader(t *testing.T, follow bool, stdin io.Reader, paths ...string) (l *loader.Loader, stop func()) {
+func startTestLoader(t testing.TB, follow bool, stdin io.Reader, paths ...string) (l *loader.Loader, stop func()) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e, in, c := testEnv(stdin), &inputFlags{}, &cobra.Command{}
@@ -96,7 +96,7 @@ func startTestLoader(t *testing.T, follow bool, stdin io.Reader, paths ...string
 }
 
 // loadTUI reads logs to the end, and returns a TUI that shows them, their loader and its last update.
-func loadTUI(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*tuiDriver, *loader.Loader, tui.Update) {
+func loadTUI(t testing.TB, follow bool, stdin io.Reader, paths ...string) (*tuiDriver, *loader.Loader, tui.Update) {
 	t.Helper()
 	l, stop := startTestLoader(t, follow, stdin, paths...)
 	t.Cleanup(stop)
@@ -110,7 +110,7 @@ func loadTUI(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*tuiD
 }
 
 // newTUIDriver returns a TUI that shows the logs that l has loaded.
-func newTUIDriver(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Options) *tuiDriver {
+func newTUIDriver(t testing.TB, l *loader.Loader, last tui.Update, opt tui.Options) *tuiDriver {
 	t.Helper()
 	updates := make(chan tui.Update, 1)
 	updates <- last

@@ -258,9 +258,9 @@ func TestTUI_Mouse(t *testing.T) {
 	s.waitFor("line 1 of 681")
 	s.press("\x1b[<65;10;10M") // scroll
 	s.waitFor("line 4 of 681")
-	s.press("\x1b[<0;10;9M\x1b[<0;10;9m") // click a row
+	s.press("\x1b[<0;10;5M\x1b[<0;10;5m") // click a row
 	s.waitFor("line 1 of 681")
-	s.press("\x1b[<0;10;9M\x1b[<0;10;9m") // click it again
+	s.press("\x1b[<0;10;5M\x1b[<0;10;5m") // click it again
 	s.waitFor("Line details")
 	s.press("\x03")
 	s.checkCleanExit()

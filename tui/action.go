@@ -53,8 +53,8 @@ func both(a, b func(*Model) bool) func(*Model) bool {
 
 // actions returns all key bindings, in order of precedence.
 func actions() []action {
-	return slices.Concat(openActions(), compareActions(), logActions(), exportActions(), timeActions(), pageActions(),
-		moveActions(), globalActions())
+	return slices.Concat(openActions(), compareActions(), investigateActions(), logActions(), exportActions(),
+		timeActions(), pageActions(), moveActions(), globalActions())
 }
 
 // openActions returns the actions that open the selected row or go back.
@@ -125,7 +125,7 @@ func openActions() []action {
 		{
 			name:       "all-evidence",
 			key:        newBinding("Space", "all evidence", " "),
-			footerRank: 3,
+			footerRank: 5,
 			enabled: both(onPage(viewAnswer), func(m *Model) bool {
 				d := m.answer.finding
 				return d != nil && (len(d.Evidence) > 1 || len(d.Explains) > 0)
@@ -165,6 +165,26 @@ func compareActions() []action {
 			run:          ask,
 			hidden:       true,
 		},
+	}
+}
+
+// investigateActions returns the actions that answer the questions after the first one.
+func investigateActions() []action {
+	analyzed := func(m *Model) bool { return m.resultVersion > 0 }
+	return []action{
+		{name: "reasoning", key: newBinding("R", "why", "R"), footerRank: 3,
+			enabled:      func(m *Model) bool { return m.answer.finding != nil },
+			disabledHint: "needs a finding", run: (*Model).showReasoning},
+		{name: "changes", key: newBinding("C", "what changed", "C"), footerRank: 3,
+			enabled: (*Model).hasTimeRange, disabledHint: "needs timestamps", run: (*Model).showChanges},
+		{name: "about", key: newBinding("a", "focus", "a"), footerRank: 4,
+			enabled: analyzed, disabledHint: "not until the analysis finishes",
+			run: func(m *Model) tea.Cmd { return m.openPrompt(promptFocus) }},
+		{name: "about-line", key: newBinding("A", "focus on this line's circuit, service or node", "A"),
+			enabled: analyzed, disabledHint: "not until the analysis finishes", run: (*Model).focusOnLine},
+		{name: "go-to", key: newBinding("t", "go to time", "t"), footerRank: 5,
+			enabled: (*Model).hasTimeRange, disabledHint: "needs timestamps",
+			run: func(m *Model) tea.Cmd { return m.openPrompt(promptTime) }},
 	}
 }
 
@@ -277,7 +297,7 @@ func exportActions() []action {
 	accepts := func(m *Model) bool { return m.opt.Accept != nil && m.ignorePattern() != "" }
 	answered := func(m *Model) bool { return m.resultVersion > 0 }
 	return []action{
-		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 2, run: (*Model).openCopyMenu},
+		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 4, run: (*Model).openCopyMenu},
 		{name: "copy-this", key: newBinding("Y", "copy row", "Y"), footerRank: 8,
 			enabled: (*Model).hasRowUnderCursor, disabledHint: hintNeedsRow, run: (*Model).copyCurrent},
 		{name: "ignore", key: newBinding("i", "ignore", "i"), footerRank: 6,

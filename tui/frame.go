@@ -50,7 +50,8 @@ func (m *Model) frame() []string {
 	}
 	lines := m.headlineRows()
 	lines = append(lines, m.tabs(len(lines)))
-	if m.compare == nil {
+	showsList := m.prompt != nil && m.prompt.kind == promptList
+	if m.compare == nil && !showsList {
 		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}
 	bottom := m.bottomLines()
@@ -59,7 +60,7 @@ func (m *Model) frame() []string {
 	var over []string
 	if m.prompt != nil {
 		room := max(body*2/3, 2)
-		if m.prompt.kind == promptHelp {
+		if m.prompt.kind == promptHelp || showsList {
 			room = body
 		}
 		over = m.prompt.drawPanel(m, m.w, room)
@@ -112,7 +113,7 @@ func (m *Model) headline() string {
 // headlineRows returns the headline, on two rows if it is too long for one and the screen has room.
 func (m *Model) headlineRows() []string {
 	line := m.headline()
-	if width(line) <= m.w || m.h < 24 {
+	if width(line) <= m.w || m.h < 24 || m.isLogCramped() {
 		return []string{truncate(line, m.w)}
 	}
 	first := width(wrap(stripANSI(line), m.w)[0])

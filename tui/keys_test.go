@@ -39,6 +39,11 @@ var keyTests = map[string]struct {
 	"compare":             {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptCompare }},
 	"compare-here":        {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptCompare }},
 	"search":              {[]string{"2"}, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptSearch }},
+	"reasoning":           {nil, shows("── Reasoning")},
+	"changes":             {nil, shows("no message can be called new")},
+	"about":               {nil, shows("controller ctrl1")},
+	"about-line":          {[]string{"2"}, shows("ctrl1: leads")},
+	"go-to":               {nil, shows("Go to a time")},
 	"next-match":          {[]string{"2", "g", "/", "quorum", "enter"}, cursorAtRow(19)},
 	"previous-match":      {[]string{"2", "g", "/", "quorum", "enter"}, cursorAtRow(59)},
 	"same-message":        {[]string{"2", "g", "e"}, cursorAtRow(19)},
@@ -106,6 +111,9 @@ var keyTests = map[string]struct {
 	"redraw":        {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.clearScreenMsg") }},
 }
 
+func shows(text string) func(*testScreen) bool {
+	return func(s *testScreen) bool { return strings.Contains(s.text(), text) }
+}
 func onView(v pageID) func(*testScreen) bool {
 	return func(s *testScreen) bool { return s.m.view == v }
 }

@@ -29,6 +29,12 @@ func (l *logPage) filterStatus(m *Model) string {
 	return t
 }
 
+// minLogRows is the number of rows that hold log lines on a screen of 24 rows.
+const minLogRows = 16
+
+// isLogCramped reports whether the Log page is showing, and needs the rows that the lanes would take.
+func (m *Model) isLogCramped() bool { return m.view == viewLog && m.h < 32 }
+
 // draw renders the log rows, with an explanation of the current record below or beside them.
 func (l *logPage) draw(m *Model, w, h int) []string {
 	var out []string
@@ -46,12 +52,12 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	switch {
 	case m.hideExplanation || h < 13:
 		return append(out, l.drawRows(m, w, h, y)...)
-	case w >= 140:
+	case w >= 200:
 		side := min(w/3, 80)
 		left := l.drawRows(m, w-side-3, h, y)
 		return append(out, m.joinColumns(left, w-side-3, m.explanation(l.currentID(m), side, h), side, h)...)
 	}
-	low := max(5, h/4)
+	low := max(2, min(h-minLogRows, 6))
 	if l.rowCount(m)+3 <= h-9 {
 		low = max(low, 9)
 	}
@@ -135,8 +141,20 @@ type outage struct {
 	text     string
 }
 
-// minGap is the shortest time without log lines that is shown as a gap.
-const minGap = time.Minute
+// minGap returns the shortest time without log lines that is shown as a gap: twice the 98th percentile of a sample of
+// the pauses between lines, and at least a minute.
+func (m *Model) minGap() time.Duration {
+	const samples = 2000
+	if log := m.opt.Log; m.unusualGap == 0 {
+		pauses := []time.Duration{0}
+		for row := 1; row < log.Len(); row += 1 + log.Len()/samples {
+			pauses = append(pauses, log.CorrectedTime(log.At(row)).Sub(log.CorrectedTime(log.At(row-1))))
+		}
+		slices.Sort(pauses)
+		m.unusualGap = max(time.Minute, 2*pauses[(len(pauses)-1)*98/100])
+	}
+	return m.unusualGap
+}
 
 // outages returns the periods during which a node was down, sorted by start time. They are cached per result.
 func (m *Model) outages() []outage {
@@ -170,6 +188,9 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 		return nil
 	}
 	for _, s := range m.outages() {
+		if l.query != nil && s.from.Sub(a) > time.Minute { // between filtered lines, it may be days away
+			continue
+		}
 		if !s.from.Before(a) && (b.IsZero() || s.from.Before(b)) {
 			out = append(out, wrapped(s.text))
 		}
@@ -177,7 +198,8 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 	if b.IsZero() {
 		return out
 	}
-	if d := b.Sub(a); d >= minGap && l.query == nil && len(out) == 0 && (formatDay(a) == "") == (formatDay(b) == "") {
+	sameClock := (formatDay(a) == "") == (formatDay(b) == "")
+	if d := b.Sub(a); d >= m.minGap() && l.query == nil && len(out) == 0 && sameClock {
 		out = append(out, wrapped("no log lines for "+textutil.Duration(d)))
 	}
 	if formatDay(a) != formatDay(b) && m.spansDays() {
@@ -227,6 +249,7 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 		left += m.renderInNodeColor(node, fitWidth(sanitize(node), nw)) + " "
 	}
 	room := w - 1 - width(left)
+	e = m.withNames(e)
 	text := m.fitMessage(e, room)
 	if l.scrollX > 0 {
 		text = truncate(skipCells(m.formatMessage(e), l.scrollX), room)

@@ -35,6 +35,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 	log := m.opt.Log
 	here := log.Row(l.currentID(m))
 	last := log.CorrectedTime(log.At(here))
+	minGap := m.minGap()
 	best := log.Next(here, step, func(e *event.Event) bool {
 		quiet := !e.Time.IsZero() && !last.IsZero() && e.Time.Sub(last).Abs() >= minGap
 		if !e.Time.IsZero() {

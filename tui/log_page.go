@@ -216,7 +216,8 @@ func (l *logPage) openSelected(m *Model) tea.Cmd {
 // filterBy sets the log filter to q, or clears it if q is nil. Esc restores the previous filter.
 func (m *Model) filterBy(q *query) tea.Cmd {
 	previous := m.log.query
-	if previous == nil && q == nil || previous != nil && q != nil && previous.text == q.text {
+	isSame := previous != nil && q != nil && previous.text == q.text && previous.records == nil
+	if isSame || previous == nil && q == nil {
 		return nil
 	}
 	m.pushUndo(func(m *Model) tea.Cmd { return m.log.applyFilter(m, previous) })

@@ -57,6 +57,9 @@ type Model struct {
 	// Caches for values that every redraw needs.
 	cachedIncidents *incidentList
 	cachedPhrases   map[string]bool
+	cachedNames     map[string]string // by ID
+	survey          *survey
+	unusualGap      time.Duration // 0 until it is computed
 	cachedStates    []diagnosis.State
 	statesTime      time.Time
 	statesVersion   int
@@ -156,6 +159,11 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		if msg.seq == m.log.filterJob.seq {
 			m.log.emptyingTerm = msg.term
 		}
+	case surveyMsg:
+		if msg.survey != nil && msg.prompt == m.prompt {
+			m.survey = msg.survey
+			return m.listChanges(m.cursorTime, 0)
+		}
 	case compareLoadedMsg:
 		return m.handleCompareMsg(msg)
 	case noteMsg:
@@ -225,6 +233,8 @@ func (m *Model) applyUpdate(u Update) {
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
 	m.result, m.cachedSummary, m.cachedIncidents, m.cachedPhrases = r, nil, nil, nil
+	m.cachedNames = nil
+	m.unusualGap = 0
 	m.resultVersion++
 	m.log.evidenceCache = nil
 	m.answer.learn(m)

@@ -175,7 +175,10 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 		Open: func(string) error { return nil }, Args: []string{"logs/"}})
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1, NodeOf: func(string, string) string { return "ctrl1" },
-		Events: []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
+		Events:   []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
+		Subjects: []diagnosis.Subject{{Kind: "controller", Name: "ctrl1", Logged: true}},
+		Dials:    func(*diagnosis.Subject) []diagnosis.DialRun { return nil },
+		Changes:  func(_, _ time.Time) []diagnosis.Moment { return nil },
 		States: func(time.Time) []diagnosis.State {
 			return []diagnosis.State{{Node: "ctrl1", Role: "leader", Certainty: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
 		}}})
@@ -199,7 +202,7 @@ func (s *testScreen) runCmd(cmd tea.Cmd) {
 		for _, c := range msg {
 			s.runCmd(c)
 		}
-	case noteMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg:
+	case noteMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg:
 		s.send(msg)
 	default:
 		s.sent = append(s.sent, fmt.Sprintf("%T", msg))

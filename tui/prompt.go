@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/diagnosis"
+
 	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/sahilm/fuzzy"
@@ -22,11 +24,15 @@ const (
 	promptIgnore             // the reason for ignoring a finding
 	promptCompare            // an incident or path to compare with
 	promptOpen               // the path of more logs
+	promptTime               // a time to go to
+	promptFocus              // fuzzy search for a subject
+	promptList               // see lineList
 )
 
 var promptLabels = map[promptKind]string{
 	promptSearch: "search /", promptFilter: "filter ", promptPalette: ":", promptHelp: "search help: ",
 	promptIgnore: "reason: ", promptCompare: "compare with: ", promptOpen: "add logs: ",
+	promptTime: "go to: ", promptFocus: "focus on: ", promptList: "arrows move; type to narrow: ",
 }
 
 // prompt is the input line at the bottom of the screen, with its suggestions.
@@ -38,7 +44,8 @@ type prompt struct {
 	cur           int    // index into items; -1 selects the typed text
 	warning       string // parse error or warning about the typed text
 	counts        matchCounts
-	ignorePattern string // for promptIgnore
+	ignorePattern string   // for promptIgnore
+	list          lineList // for promptList
 }
 
 // promptItem is one choice in the list above a prompt.
@@ -46,6 +53,12 @@ type promptItem struct {
 	name, key, desc string
 	enabled         bool
 	run             func(*Model) tea.Cmd
+
+	// These are for a lineList.
+	source  string
+	line    int
+	at      time.Time
+	isQuote bool // name ends with the message of the line
 }
 
 // openPrompt opens a prompt of the given kind. The filter prompt starts with the current filter.
@@ -63,6 +76,8 @@ func (m *Model) openPrompt(kind promptKind) tea.Cmd {
 	case promptPalette, promptHelp:
 		p.allItems, p.cur = m.paletteItems(kind == promptHelp), 0
 		p.filterItems()
+	case promptFocus:
+		p.allItems = m.focusChoices()
 	case promptCompare:
 		p.allItems, p.cur = m.compareChoices(), 0
 		p.filterItems()
@@ -114,6 +129,10 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		return nil
 	case key == "enter":
 		return p.submit(m)
+	case key == "left" && p.list.resize != nil:
+		return p.list.resize(m, -1)
+	case key == "right" && p.list.resize != nil:
+		return p.list.resize(m, 1)
 	case promptMoveKeys[key] != 0 && len(p.items) > 0:
 		p.step(promptMoveKeys[key])
 		return nil
@@ -128,7 +147,7 @@ func (p *prompt) step(d int) { p.cur = max(p.minCursor(), min(p.cur+d, len(p.ite
 
 // minCursor returns the lowest cursor position: 0 if an item must be chosen, or -1 if the typed text is valid too.
 func (p *prompt) minCursor() int {
-	if p.kind == promptPalette || p.kind == promptHelp {
+	if p.kind == promptPalette || p.kind == promptHelp || p.kind == promptList || p.kind == promptFocus {
 		return 0
 	}
 	return -1
@@ -137,7 +156,9 @@ func (p *prompt) minCursor() int {
 // refreshSuggestions updates the suggestions after the typed text has changed.
 func (p *prompt) refreshSuggestions(m *Model) tea.Cmd {
 	switch p.kind {
-	case promptPalette, promptHelp, promptCompare:
+	case promptList:
+		p.narrowList()
+	case promptPalette, promptHelp, promptCompare, promptFocus:
 		p.filterItems()
 	case promptFilter, promptSearch:
 		return p.previewQuery(m)
@@ -146,6 +167,9 @@ func (p *prompt) refreshSuggestions(m *Model) tea.Cmd {
 }
 
 func (p *prompt) submit(m *Model) tea.Cmd {
+	if p.kind == promptList {
+		return p.openListItem(m)
+	}
 	text := p.input.Value()
 	if p.cur >= 0 && p.cur < len(p.items) && p.kind != promptFilter && p.kind != promptSearch {
 		p.stop()
@@ -162,6 +186,12 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 	case promptCompare:
 		m.prompt = nil
 		return m.loadComparisonLogs(strings.TrimSpace(text))
+	case promptTime:
+		m.prompt = nil
+		return m.goToTypedTime(strings.TrimSpace(text))
+	case promptFocus:
+		m.prompt = nil
+		return m.focusOn(diagnosis.Subject{Kind: diagnosis.CircuitKind, Name: strings.TrimSpace(text)})
 	case promptOpen:
 		m.prompt = nil
 		return m.restartWithLogs(strings.TrimSpace(text))
@@ -209,6 +239,10 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 	switch p.kind {
 	case promptFilter, promptSearch:
 		return p.drawPreview(m, w, h)
+	case promptList:
+		return p.drawList(m, w, h)
+	case promptTime:
+		return p.drawTimeHint(m, w)
 	case promptIgnore:
 		return []string{
 			m.heading("Ignore", "Enter: add to .zlogignore", w),
@@ -221,6 +255,8 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 	switch p.kind {
 	case promptCompare:
 		title, right = "Compare with", "or type the path to other logs"
+	case promptFocus:
+		title, right = "Focus on", "type a name, an ID or an address"
 	case promptHelp:
 		title, right, n = "Keys: "+pageNames[m.view], "Enter: run, Esc: close", h-1
 	}
@@ -230,7 +266,9 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 	for i := top; i < min(top+n, len(p.items)); i++ {
 		c := p.items[i]
 		t := c.name
-		if p.kind != promptCompare {
+		if p.kind == promptFocus {
+			t = fitWidth(c.key, 11) + c.name + "  " + m.styles.dim.Render(c.desc)
+		} else if p.kind != promptCompare {
 			t = fitWidth(c.key, 10) + fitWidth(c.name, 18) + " " + c.desc
 		}
 		if !c.enabled {
@@ -258,6 +296,9 @@ func (p *prompt) filterItems() {
 		p.items = append(p.items, p.allItems[hit.Index])
 	}
 	rank := func(c promptItem) int { // prefix matches first, then enabled items
+		if p.kind == promptFocus && c.name == text {
+			return -1
+		}
 		n := 0
 		if !strings.HasPrefix(c.name, text) {
 			n = 2
@@ -307,7 +348,7 @@ func (m *Model) paletteItems(notes bool) []promptItem {
 		for _, n := range [][2]string{
 			{"filter, search", `word  this|that  !not  "exact text"`},
 			{"filter, search", "key=value  /regex/  ~fuzzy"},
-			{"filter, search", "ctrl2  error  20:00-20:05 (quote to match as text)"},
+			{"filter, search", "name or ID  error  20:00-20:05 (quote for text)"},
 			{"filter, search", "level=error  node!=ctrl1  rule:raft-*  source:ctrl1*"},
 			{"filter, search", "since:10m (last 10 minutes)  until:19:40"},
 			{"timeline", s.leader + " leader  " + s.follower + " running  " + s.disconnected + " connection down"},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/textutil"
 	"zlog/rules"
@@ -16,14 +17,15 @@ import (
 // query is a parsed filter or search. A record matches if it satisfies every term.
 //
 //	word  this|that  !not  "exact text"  key=value  /regex/  ~fuzzy
-//	ctrl2  error  20:00:50-20:00:58    (a node, a level, a time range; quote them to match text)
-//	level>=warn  node=ctrl2,ctrl3  rule:raft-*  source:ctrl1*  since:10m  until:19:40
+//	ctrl2  error  20:00:50-20:00:58    (a name, a level, a time range; quote them to match text)
+//	about=wiki  level>=warn  node=ctrl2,ctrl3  rule:raft-*  source:ctrl1*  since:10m  until:19:40
 type query struct {
 	text      string
 	terms     []term
 	warnings  []string       // about possible typos
 	highlight *regexp.Regexp // finds the text to highlight; nil if no term matches text
 	day       time.Time      // the date that times of day refer to
+	records   []uint32       // if not nil, only these can match
 }
 
 // term is one condition of a query. It tests a record's metadata, its raw line or the rules that match it.
@@ -33,7 +35,9 @@ type term struct {
 	negated      bool
 	matchMeta    func(h *recordMeta) bool
 	matchLine    func(line, low []byte) bool
-	requiredText []byte // lower-case text that every match contains, or nil
+	requiredText []byte   // lower-case text that every match contains, or nil
+	isVerbatim   bool     // matchLine needs the line neither decoded nor in lower case
+	ownNodes     []string // their records count as satisfying matchLine
 	rule         string
 	highlight    string // regular expression for the text to highlight
 }
@@ -46,11 +50,14 @@ type recordMeta struct {
 	day  time.Time
 }
 
-// knownNames holds the node and source names that a query can refer to.
-type knownNames struct{ nodes, sources []string }
+// knownNames holds the names that a query can refer to.
+type knownNames struct {
+	nodes, sources []string
+	subjects       []diagnosis.Subject
+}
 
 func (m *Model) knownNames() knownNames {
-	var n knownNames
+	n := knownNames{subjects: m.latest.Subjects}
 	for i := range m.result.Nodes {
 		n.nodes = append(n.nodes, m.result.Nodes[i].Name)
 	}
@@ -256,16 +263,12 @@ func parseTextTerm(s string) (term, error) {
 	return t, nil
 }
 
-// parseImplicitTerm parses s as node names, a level or a time range, and reports whether it is one of those.
+// parseImplicitTerm parses s as names, a level or a time range, and reports whether it is one of those.
 func parseImplicitTerm(s string, known knownNames) (term, bool) {
-	parts := strings.Split(s, "|")
-	if !slices.ContainsFunc(parts, func(p string) bool { return !slices.Contains(known.nodes, p) }) {
-		return term{
-			description: "logged by " + strings.Join(parts, " or "),
-			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(parts, h.node()) },
-		}, true
+	if t, ok := parseSubjectTerm(s, known); ok {
+		return t, true
 	}
-	if l := event.ParseLevel(s); l != event.LevelUnknown && len(parts) == 1 && s == strings.ToLower(s) {
+	if l := event.ParseLevel(s); l != event.LevelUnknown && s == strings.ToLower(s) {
 		desc := map[event.Level]string{event.LevelWarning: "warning or above", event.LevelError: "error or above"}[l]
 		if desc == "" {
 			desc = "this level or above"
@@ -316,6 +319,30 @@ func timePrecision(s string) time.Duration {
 		return time.Second
 	}
 	return time.Minute
+}
+
+// scan returns the conditions of q other than its rule: terms. They are not safe for concurrent use.
+func (q *query) scan(m *Model) Scan {
+	keep, nodeOf := q.metaFilter(m), m.latest.NodeOf
+	if nodeOf == nil || !slices.ContainsFunc(q.terms, func(t term) bool { return t.ownNodes != nil }) {
+		return Scan{Keep: keep, Need: q.requiredText(), Match: q.lineFilter()}
+	}
+	var source, stream, node string // of the record whose lines are being tested
+	bound := query{terms: slices.Clone(q.terms)}
+	for i, t := range q.terms {
+		if t.ownNodes != nil {
+			bound.terms[i].matchLine = func(line, low []byte) bool {
+				return slices.Contains(t.ownNodes, node) || t.matchLine(line, low)
+			}
+		}
+	}
+	return Scan{Match: bound.lineFilter(), Keep: func(e *event.Event) bool {
+		if e.Source != source || e.Stream != stream {
+			source, stream = e.Source, e.Stream
+			node = nodeOf(source, stream)
+		}
+		return keep == nil || keep(e)
+	}}
 }
 
 // metaFilter returns a predicate for the terms that test record metadata, or nil if there are none.
@@ -382,11 +409,14 @@ func (q *query) lineFilter() func([]byte) bool {
 		return nil
 	}
 	var low []byte
+	decodes := slices.ContainsFunc(tests, func(t term) bool { return !t.isVerbatim })
 	return func(line []byte) bool {
-		if bytes.IndexByte(line, '\\') >= 0 { // reports show decoded text, so a term may match either form
-			line = slices.Concat(line, []byte("\n"), []byte(jsonEscapes.Replace(string(line))))
+		if decodes {
+			if bytes.IndexByte(line, '\\') >= 0 { // reports show decoded text, so a term may match either form
+				line = slices.Concat(line, []byte("\n"), []byte(jsonEscapes.Replace(string(line))))
+			}
+			low = textutil.AppendLower(low[:0], line)
 		}
-		low = textutil.AppendLower(low[:0], line)
 		for i := range tests {
 			if tests[i].matchLine(line, low) == tests[i].negated {
 				return false

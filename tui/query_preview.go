@@ -67,15 +67,8 @@ func (p *prompt) startCounting(m *Model, queries []*query) tea.Cmd {
 		if q == nil || len(q.rulePatterns()) > 0 { // a rule: term would have to read the logs again
 			continue
 		}
-		scan, msg := Scan{
-			Keep:  q.metaFilter(m),
-			Need:  q.requiredText(),
-			Match: q.lineFilter(),
-		}, countMsg{
-			seq:   seq,
-			index: i,
-			next:  next,
-		}
+		scan := q.scan(m)
+		msg := countMsg{seq: seq, index: i, next: next}
 		next = func() tea.Msg {
 			if ctx.Err() != nil || log.Scan(ctx, scan, func(ids []uint32, _, _ int64) { msg.n += len(ids) }) != nil {
 				return nil
@@ -113,7 +106,7 @@ func (p *prompt) addSuggestions(m *Model, q *query) {
 	}
 	last := q.terms[len(q.terms)-1]
 	before := strings.TrimSuffix(q.text, last.text)
-	if last.matchMeta != nil && !strings.ContainsAny(last.text, `="`) {
+	if (last.matchMeta != nil || last.ownNodes != nil) && !strings.ContainsAny(last.text, `="`) {
 		add(before+`"`+last.text+`"`, "as literal text")
 	}
 	if m.log.rowCount(m) == 0 || p.kind == promptSearch {
@@ -200,7 +193,7 @@ func (l *logPage) findEmptyingTerm(m *Model) tea.Cmd {
 	var scans []Scan
 	for i := range q.terms[:len(q.terms)-1] {
 		part := &query{terms: q.terms[:i+1], day: q.day}
-		scans = append(scans, Scan{Keep: part.metaFilter(m), Need: part.requiredText(), Match: part.lineFilter()})
+		scans = append(scans, part.scan(m))
 	}
 	return func() tea.Msg {
 		for i, s := range scans {

@@ -61,6 +61,11 @@ func elideMiddle(s string, w int) string {
 		return truncate(s, w)
 	}
 	head := firstWords(s, w/3+1)
+	if strings.HasSuffix(head, " to") || strings.HasSuffix(head, " not") { // keep the verb that follows
+		if verb := strings.Fields(s[len(head):]); len(verb) > 0 && width(head+verb[0]) < w*2/3 {
+			head += " " + verb[0]
+		}
+	}
 	end := skipCells(s, width(s)-(w-width(head)-2))
 	if i := strings.IndexByte(end, ' '); i >= 0 && i <= max(maxWordDropped, len(end)/2) {
 		end = end[i:]

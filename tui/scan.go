@@ -6,8 +6,6 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
-
-	"zlog/internal/event"
 )
 
 // jobKind identifies which scan a scanProgressMsg belongs to.
@@ -82,9 +80,10 @@ func (j *scanJob) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	ctx, cancel := context.WithCancel(context.Background())
 	j.cancel, j.running, j.err, j.done, j.query, j.startedAt = cancel, true, nil, 0, q, time.Now()
 	ch := make(chan scanProgressMsg)
-	head, keep := scanProgressMsg{kind: kind, seq: j.seq, next: ch}, q.metaFilter(m)
+	head := scanProgressMsg{kind: kind, seq: j.seq, next: ch}
+	scan := q.scan(m)
 	return func() tea.Msg {
-		go m.scan(ctx, head, q, keep, ch)
+		go m.scan(ctx, head, q, scan, ch)
 		return receive(ch)()
 	}
 }
@@ -102,9 +101,7 @@ func receive[M any](ch <-chan M) tea.Cmd {
 // scan sends the records that match q to ch, in copies of the message head, until it finishes or ctx is done. It runs
 // in its own goroutine and closes ch. Partial results are sent only when their number has doubled, which bounds the
 // cost of sorting them.
-func (m *Model) scan(
-	ctx context.Context, head scanProgressMsg, q *query, keep func(*event.Event) bool, ch chan<- scanProgressMsg,
-) {
+func (m *Model) scan(ctx context.Context, head scanProgressMsg, q *query, scan Scan, ch chan<- scanProgressMsg) {
 	defer close(ch)
 	log := m.opt.Log
 	var all []uint32
@@ -139,9 +136,9 @@ func (m *Model) scan(
 		}
 	}
 	if err == nil && ruleMatches != nil {
-		err = m.scanRecords(ctx, q, keep, ruleMatches, found)
+		err = m.scanRecords(ctx, scan, ruleMatches, found)
 	} else if err == nil {
-		err = log.Scan(ctx, Scan{Keep: keep, Need: q.requiredText(), Match: q.lineFilter()}, found)
+		err = log.Scan(ctx, scan, found)
 	}
 	if err != nil && ctx.Err() == nil {
 		msg := head
@@ -153,11 +150,11 @@ func (m *Model) scan(
 	}
 }
 
-// findRuleMatches returns the records that match the rule: terms of q, or nil if q has no such terms.
+// findRuleMatches returns the records that match the rule: terms of q, or q.records if it has no such terms.
 func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error) {
 	rules := q.rulePatterns()
 	if len(rules) == 0 {
-		return nil, nil
+		return q.records, nil
 	}
 	ids := []uint32{}
 	for _, p := range rules {
@@ -172,16 +169,9 @@ func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error)
 	return ids, nil
 }
 
-// scanRecords tests the records in ids against the terms of q other than its rule: terms, and passes the matches to
-// found.
-func (m *Model) scanRecords(
-	ctx context.Context,
-	q *query,
-	keep func(*event.Event) bool,
-	ids []uint32,
-	found func([]uint32, int64, int64),
-) error {
-	match, need := q.lineFilter(), q.requiredText()
+// scanRecords passes those of the records in ids that satisfy scan to found.
+func (m *Model) scanRecords(ctx context.Context, scan Scan, ids []uint32, found func([]uint32, int64, int64)) error {
+	keep, need, match := scan.Keep, scan.Need, scan.Match
 	total := int64(len(ids))
 	for at := 0; at < len(ids); at += 256 {
 		if err := ctx.Err(); err != nil {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -470,5 +471,20 @@ func TestFollow_ContinuesWithFilter(t *testing.T) {
 	s.press("esc")
 	if got := s.text(); !strings.Contains(got, "Waiting for input.") {
 		t.Errorf("an empty live log:\n%s", got)
+	}
+}
+
+func TestLog_MarksOnlyUnusualGaps(t *testing.T) {
+	s := newTestScreen(t, 100, 90)
+	at := sampleTime(0).Time
+	events := s.m.opt.Log.(*memoryLog).events
+	for i := range events {
+		if at = at.Add(2 * time.Minute); i == 20 {
+			at = at.Add(time.Hour)
+		}
+		events[i].Time = at
+	}
+	if s.press("2", "g"); strings.Count(s.text(), "no log lines for") != 1 {
+		t.Error(s.text())
 	}
 }

@@ -153,6 +153,9 @@ func (m *Model) drawStrip(w, y int) []string {
 		return nil
 	}
 	lanes := m.visibleLanes()
+	if m.isLogCramped() {
+		lanes = nil
+	}
 	s := &m.strip
 	nw, side := m.laneLabelWidth(), m.roleWidth()
 	s.updateWidthAndRange(m)
@@ -237,6 +240,12 @@ func (m *Model) nodeStatesAtCursor() []diagnosis.State {
 }
 
 func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
+	exits := map[int]bool{} // by column; a restart within one timestamp leaves no span
+	for i := range m.latest.Events {
+		if e := &m.latest.Events[i]; e.Kind == diagnosis.ProcessExited && e.Node == l.Node {
+			exits[s.column(e.Time.Time)] = true
+		}
+	}
 	p := stateWriter{m: m}
 	for c := range s.cols {
 		if c == here {
@@ -244,6 +253,9 @@ func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
 			continue
 		}
 		state := laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
+		if exits[c] {
+			state = "down"
+		}
 		p.writeState(state, m.symbols.stateSymbol(state))
 	}
 	return p.String()
@@ -312,7 +324,7 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 		at = "at " + m.cursorTimeText()
 	}
 	cells := []byte(strings.Repeat(" ", w+24))
-	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 {
+	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 && !m.isLogCramped() {
 		copy(cells[1:nw+1], fmt.Sprintf("+%d more", n))
 	}
 	room := w - 2 - len(at)

@@ -41,7 +41,8 @@ type Log interface {
 }
 
 // Scan selects the records whose metadata satisfies Keep and that have a raw line that contains Need and satisfies
-// Match. Need is in lower case and matches in any case. A nil field imposes no condition.
+// Match. Need is in lower case and matches in any case. A nil field imposes no condition. If Need is nil, Keep
+// is called for a record just before Match is called for its lines.
 type Scan = struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
@@ -58,6 +59,11 @@ type Update struct {
 	States  func(at time.Time) []diagnosis.State // returns each node's state at a given time
 	NodeOf  func(source, stream string) string
 	Err     error // why loading failed
+
+	// These are set together with Result.
+	Subjects []diagnosis.Subject
+	Dials    func(*diagnosis.Subject) []diagnosis.DialRun
+	Changes  func(from, to time.Time) []diagnosis.Moment
 }
 
 // Progress reports how many bytes of a source have been read. Total is 0 if the size is unknown.

@@ -32,6 +32,7 @@ type snapshot struct {
 	sources  []*parser.Source
 	result   *diagnosis.Result
 	entities []diagnosis.Entity
+	subjects []diagnosis.Subject
 	nodeOf   func(source, stream string) string
 	index    *index.Index
 	temp     fileio.TempFiles
@@ -62,6 +63,7 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 		return err
 	}
 	s.result, s.entities = o.Result, o.Entities()
+	s.subjects = o.Subjects()
 	s.result.RenameSources(s.relative)
 	if err := s.buildIndex(ctx, o); err != nil {
 		return err
@@ -135,7 +137,7 @@ func (s *snapshot) close() {
 
 // search returns a page of the records that match a filter expression, in time order, and the number of matches.
 func (s *snapshot) search(ctx context.Context, filter string, offset, limit int) (ids []uint32, total int, err error) {
-	f, err := tui.ParseFilter(filter, s.index, s.result, s.nodeOf)
+	f, err := tui.ParseFilter(filter, s.index, tui.Update{Result: s.result, NodeOf: s.nodeOf, Subjects: s.subjects})
 	if err != nil {
 		return nil, 0, fmt.Errorf("invalid filter: %w", err)
 	}

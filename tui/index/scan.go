@@ -12,7 +12,7 @@ import (
 
 // Query selects records for Scan. A record matches if Keep accepts its Head, and one of its raw lines both contains
 // Need and satisfies Match. Need must be lower case and is matched case-insensitively. Nil fields are ignored. The line
-// passed to Match is valid only during the call.
+// passed to Match is valid only during the call. If Need is nil, Keep sees a record just before Match sees its lines.
 type Query = struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
@@ -59,6 +59,7 @@ type fileSearcher struct {
 	recordEnd   int  // first line after the current record
 	decided     bool // the current record is already in the batch or was rejected
 	batch       []uint32
+	head        event.Event // passed to keep; reused, so that it is not allocated for each record
 }
 
 const scanBlockBytes = 256 << 10
@@ -194,8 +195,8 @@ func (s *fileSearcher) matchLines(b []byte) {
 				s.recordEnd = 1 << 62
 			}
 			if s.keep != nil {
-				h := s.x.head(id)
-				s.decided = !s.keep(&h)
+				s.head = s.x.head(id)
+				s.decided = !s.keep(&s.head)
 			}
 		}
 		s.line++

@@ -312,12 +312,14 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	}
 	st, result := o.History, l.ignored.apply(o.Result)
 	nodeOf, moments := cachedNodeNames(st), o.Timeline()
+	subjects := o.Subjects()
 	l.index.SetClock(st.OffsetOf)
 	if limit == 0 {
 		l.index.Merge()
 	}
 	l.publish(ctx, func(u *tui.Update) {
 		u.Result, u.Share, u.Events, u.States, u.NodeOf = result, share, moments, st.StatesAt, nodeOf
+		u.Subjects, u.Dials, u.Changes = subjects, o.Network.Runs, o.Changes
 	})
 	return nil
 }

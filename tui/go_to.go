@@ -1,0 +1,60 @@
+package tui
+
+import (
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/analysis"
+)
+
+// resolveTime parses a time as --since does. A time of day is on the cursor's day, if the logs cover it there.
+func (m *Model) resolveTime(text string) (time.Time, error) {
+	begin, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
+	if sinceMidnight, ok := parseTimeOfDay(text); ok {
+		if at := m.cursorTime.Truncate(24 * time.Hour).Add(sinceMidnight); !at.Before(begin) && !at.After(end) {
+			return at, nil
+		}
+	}
+	spec, err := analysis.ParseTimeSpec(text)
+	return spec.Resolve(begin, end), err
+}
+
+// drawTimeHint renders how the typed time is read.
+func (p *prompt) drawTimeHint(m *Model, w int) []string {
+	hint := "Type a time such as 14:05, 13 Jun 13:45, yesterday or 2h ago."
+	if at, err := m.resolveTime(strings.TrimSpace(p.input.Value())); err == nil && !at.IsZero() {
+		hint = formatTimestamp(at)
+	}
+	span := m.formatTime(m.result.Timeline.From.Time) + " to " + m.formatTime(m.result.Timeline.To.Time)
+	return []string{m.heading("Go to a time", span, w), " " + hint}
+}
+
+// goToTypedTime moves the cursor of the Time page, or else opens the Log page.
+func (m *Model) goToTypedTime(text string) tea.Cmd {
+	at, err := m.resolveTime(text)
+	switch span := &m.result.Timeline; {
+	case text == "":
+		return nil
+	case err != nil:
+		return m.notifyError(sanitize(err.Error()))
+	case at.Before(span.From.Time):
+		at = span.From.Time
+		m.notify("the logs start at " + m.formatTime(at))
+	case at.After(span.To.Time):
+		at = span.To.Time
+		m.notify("the logs end at " + m.formatTime(at))
+	}
+	if m.view == viewTime && m.compare == nil {
+		return m.goToTime(at)
+	}
+	return m.openLogAt(at)
+}
+
+// openLogAt opens the Log page on the first line at or after a time.
+func (m *Model) openLogAt(at time.Time) tea.Cmd {
+	m.log.stopFollowing(m)
+	m.showPage(viewLog)
+	return m.goToTime(at)
+}
