@@ -28,6 +28,7 @@ type History struct {
 	growing           bool           // the logs are being followed
 	since             time.Time      // where moments start; zero for the start of the logs
 	significant       []*event.Match // the Matches that affect the history; see filterSignificant
+	peerContacts      []*event.Match // the matches that show a working connection to a Raft peer
 	commandNames      []string       // command type names, indexed by appliedEntry.kind
 	memberships       []membership
 	interleaved       map[string][]string // IDs of the interleaved nodes, by source
@@ -184,7 +185,7 @@ func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map
 		s.Matches = append(s.Matches, n.matches...)
 	}
 	sortMatches(s.Matches)
-	s.significant = filterSignificant(s.Matches)
+	s.indexMatches()
 	s.indexNodes()
 	s.resolveIdentities()
 	s.indexPeerMentions()

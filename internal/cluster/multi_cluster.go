@@ -80,7 +80,7 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 	all.index.mentions, all.index.mentioners = mentions, mentioners
 	sortMatches(all.Matches)
 	sortMatches(all.Facts)
-	all.significant = filterSignificant(all.Matches)
+	all.indexMatches()
 	slices.SortStableFunc(all.memberships, func(a, b membership) int { return a.at.Compare(b.at) })
 	slices.SortStableFunc(all.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
 	all.crossClusterFacts = all.separateBootstrapFacts()

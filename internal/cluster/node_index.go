@@ -201,3 +201,13 @@ func (hist *History) Observed(node string, at time.Time) bool {
 	start := hist.NextStart(node, time.Time{})
 	return !start.IsZero() && start.Sub(n.First) <= event.Nearby
 }
+
+// indexMatches selects the subsets of Matches that are searched repeatedly.
+func (hist *History) indexMatches() {
+	hist.significant = filterSignificant(hist.Matches)
+	for _, m := range hist.significant {
+		if m.Effect == effect.PeerConnected || m.Effect == effect.Replicating {
+			hist.peerContacts = append(hist.peerContacts, m)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -171,9 +172,10 @@ func (hist *History) peerBack(l loss) time.Time {
 	if endsInTimeout(l.Span) { // the path failed, rather than the peer's process
 		return time.Time{}
 	}
-	for _, m := range hist.significantMatchesBetween(l.Last, hist.End()) {
-		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) && m.Node != l.node.Name &&
-			hist.Inventory.ControllerName(m.Capture("peer")) == l.Peer {
+	contacts := hist.peerContacts
+	first := sort.Search(len(contacts), func(i int) bool { return !contacts[i].At.Before(l.Last) })
+	for _, m := range contacts[first:] {
+		if m.Node != l.node.Name && hist.Inventory.ControllerName(m.Capture("peer")) == l.Peer {
 			return m.At
 		}
 	}
