@@ -83,7 +83,8 @@ func (p *prompt) openListItem(m *Model) tea.Cmd {
 // drawList renders the items in h rows, the last of which show the selected item in full.
 func (p *prompt) drawList(m *Model, w, h int) []string {
 	out := []string{m.heading(sanitize(p.list.title), "Enter: open, Esc: close", w)}
-	for _, line := range wrap(sanitize(p.list.subtitle), w-1) {
+	subtitle := wrap(sanitize(p.list.subtitle), w-1)
+	for _, line := range subtitle[:min(len(subtitle), h/4)] {
 		out = append(out, m.styles.dim.Render(" "+line))
 	}
 	detailRows := min(7, h/3)
