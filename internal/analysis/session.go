@@ -102,6 +102,14 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) {
 	set := sess.analyzer.Rules
 	var traced, others []*event.Match
+	var copies []event.Match
+	// withEffect returns a copy of a match that both findings and dial tracing need. It is valid until the next event.
+	withEffect := func(m *event.Match, e effect.Effect) *event.Match {
+		copies = append(copies, *m)
+		c := &copies[len(copies)-1]
+		c.Effect = e
+		return c
+	}
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			sess.warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
@@ -118,7 +126,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			}
 		}
 		explained := false
-		traced, others = traced[:0], others[:0]
+		traced, others, copies = traced[:0], others[:0], copies[:0]
 		for _, m := range matcher.Match(e) {
 			if record.IsTraced(m) {
 				if traced = append(traced, m); set.IsSuccess(m.Signature) {
@@ -145,13 +153,6 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			sess.unknown.Add(e)
 		}
 	}
-}
-
-// withEffect returns a copy of a match that both findings and dial tracing need.
-func withEffect(m *event.Match, e effect.Effect) *event.Match {
-	c := *m
-	c.Effect = e
-	return &c
 }
 
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.

@@ -27,6 +27,9 @@ func alignClocks(ns []*Node, network Network) {
 		rank[n] = i
 	}
 	for i, n := range ns {
+		if !n.hasRaftEvents() {
+			continue
+		}
 		for _, o := range n.witnesses {
 			j := rank[o]
 			if j <= i {
@@ -124,6 +127,15 @@ func inheritOffsetsByID(ns []*Node) {
 			n.Offset = o.Offset
 		}
 	}
+}
+
+// hasRaftEvents reports whether n logged anything that estimateOffset can pair.
+func (n *Node) hasRaftEvents() bool {
+	paired := effectSet(effect.PeerConnected, effect.PeerDisconnected, effect.BecameCandidate, effect.VoteRefused)
+	return slices.ContainsFunc(n.streams, func(st *stream) bool {
+		return len(st.applied) > 0 ||
+			slices.ContainsFunc(st.matches, func(m *event.Match) bool { return m.Effect != "" && paired[m.Effect] })
+	})
 }
 
 // minPairs is the number of paired events that must agree before a clock is corrected.

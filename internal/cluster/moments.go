@@ -117,7 +117,8 @@ func foldMoments(in []*moment) []*moment {
 		joined := false
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < foldWindow; i-- {
 			o := out[i]
-			own := o.Node == m.Node || slices.Contains(strings.Split(o.Node, ", "), m.Node)
+			own := o.Node == m.Node ||
+				strings.Contains(o.Node, m.Node) && slices.Contains(strings.Split(o.Node, ", "), m.Node)
 			if o.What != m.What && own && !o.Time.Equal(m.Time.Time) {
 				break
 			}

@@ -36,7 +36,6 @@ type Network struct {
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
 	byService   map[string][]*observation  // by service, in time order; set by correlate
 	outcomesOf  map[string][]*observation  // cache for outcomes
-	successesOf map[string][]time.Time     // cache for Successes
 
 	linkEnds  map[string][2]string                     // the IDs of the routers of each link; set by correlate
 	spans     map[string]health.Spans                  // by node; see UseConnections

@@ -30,7 +30,7 @@ func (n *Network) correlate() {
 
 // indexByService sets byService, and clears what was derived from it.
 func (n *Network) indexByService() {
-	n.outcomesOf, n.successesOf = map[string][]*observation{}, map[string][]time.Time{}
+	n.outcomesOf = map[string][]*observation{}
 	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {

@@ -63,13 +63,20 @@ func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*o
 	return selected
 }
 
-// Successes returns the times, in order, at which dials of a service succeeded.
-func (n *Network) Successes(service string) []time.Time {
-	all := n.outcomes(service)
-	if _, known := n.successesOf[service]; !known {
-		n.successesOf[service] = timesOf(all, true, (*observation).firstTime)
+// Successes returns the times, in order, at which dials of a service succeeded within a period. They include at least
+// the last success before it and the first one after it.
+func (n *Network) Successes(service string, from, to time.Time) (times []time.Time) {
+	for _, o := range n.outcomes(service) {
+		if !o.ok {
+			continue
+		}
+		first, _ := slices.BinarySearch(o.repeats, from.Sub(o.firstTime()))
+		end, _ := slices.BinarySearch(o.repeats, to.Sub(o.firstTime()))
+		near := observation{repeats: o.repeats[max(0, first-1):min(len(o.repeats), max(first, end)+1)]}
+		times = near.appendTimes(times, o.firstTime())
 	}
-	return n.successesOf[service]
+	slices.SortFunc(times, time.Time.Compare)
+	return times
 }
 
 // timesOf returns the sorted times of the dials that succeeded, or of those that failed.
@@ -106,7 +113,7 @@ func (n *Network) SustainedOutages() []health.Outage {
 	n.correlate()
 	var all []health.Outage
 	for _, service := range textutil.SortedKeys(n.byService) {
-		all = append(all, sustained(n.outcomes(service), func() []time.Time { return n.Successes(service) })...)
+		all = append(all, n.sustained(n.outcomes(service), service)...)
 	}
 	byRouter := map[string][]*observation{} // the terminating router stands in for a service that no log names
 	for _, l := range n.orderedLogs {
@@ -118,14 +125,14 @@ func (n *Network) SustainedOutages() []health.Outage {
 	}
 	for _, router := range textutil.SortedKeys(byRouter) {
 		sortByTime(byRouter[router])
-		all = append(all, sustained(byRouter[router], func() []time.Time { return nil })...)
+		all = append(all, n.sustained(byRouter[router], "")...)
 	}
 	slices.SortStableFunc(all, health.ByStart)
 	return all
 }
 
-// sustained returns the long outages among the dials of one subject.
-func sustained(dials []*observation, successes func() []time.Time) []health.Outage {
+// sustained returns the long outages among the dials of one subject. service is "" if it is unknown.
+func (n *Network) sustained(dials []*observation, service string) []health.Outage {
 	const minDials = 6
 	failures := health.FailuresAt(timesOf(dials, false, (*observation).firstTime))
 	track := health.Track{Gap: minIncidentDuration}
@@ -133,7 +140,9 @@ func sustained(dials []*observation, successes func() []time.Time) []health.Outa
 	if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
 		return nil
 	}
-	track.Successes = successes()
+	if service != "" {
+		track.Successes = n.Successes(service, failures[0].From, failures[len(failures)-1].Last)
+	}
 	return slices.DeleteFunc(track.Outages(failures), func(o health.Outage) bool {
 		if !isLong(o) {
 			return true

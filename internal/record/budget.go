@@ -91,7 +91,7 @@ func (s *Store) dropText(budget Budget) {
 		return total > budget.Samples/2
 	})
 	for _, all := range byMessage {
-		if all[0].of.role <= success {
+		if all[0].of.routine {
 			s.keepSamples(all, max(minSamples, allowance/10))
 		} else {
 			s.keepSamples(all, allowance)

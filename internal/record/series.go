@@ -20,6 +20,7 @@ type series struct {
 	message *message
 	number  uint32
 	role    role
+	routine bool           // its lines are rarely quoted
 	model   []*event.Match // its first line, with only the captures that all of its lines share
 	last    *tick
 
@@ -68,6 +69,7 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 			continue
 		}
 		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line), model: cloneLine(line)}
+		of.routine = of.role <= success || of.role == networkState && line[0].Capture("state") == "up"
 		for _, m := range of.model {
 			m.Captures = slices.DeleteFunc(m.Captures, func(c event.Field) bool { return !s.inKey(m, c.Key, level) })
 		}

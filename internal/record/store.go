@@ -83,7 +83,12 @@ func (s *Store) Logs() []*Log { return s.logs }
 func (s *Store) Log(key streams.Key) *Log { return s.byKey[key] }
 
 // Fork returns an empty Store for a source that is read concurrently. share is its part of the input, from 0 to 1.
-func (s *Store) Fork(share float64) *Store { return New(s.traits, s.budget.scale(max(share, 0.25))) }
+// Lines that a fork gives up are unobserved, so it gets more than its share of everything but text.
+func (s *Store) Fork(share float64) *Store {
+	budget := s.budget.scale(max(share, 0.25))
+	budget.Samples = s.budget.scale(max(share, 0.04)).Samples
+	return New(s.traits, budget)
+}
 
 // Merge adds the logs of a fork, which must not be used afterward.
 func (s *Store) Merge(fork *Store) {
@@ -168,7 +173,7 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	if t.startsRun {
 		of.runLength = new(int)
 	}
-	isRoutine := of.message.frequent && of.role <= success
+	isRoutine := of.message.frequent && of.routine
 	if *of.runLength++; line == nil || isRoutine {
 		return
 	}

@@ -275,13 +275,14 @@ func commonSeconds(a, b diagnosis.Fingerprint, stride int64) (sparser, denser in
 	stride = max(stride, a.Stride, b.Stride)
 	within := func(f diagnosis.Fingerprint) (n int) {
 		for _, s := range f.Samples {
-			if s.Time >= from && s.Time <= to && s.Time/1000%stride == 0 {
+			if s.Time >= from && s.Time <= to && s.Time/1000&(stride-1) == 0 { // the stride is a power of two
 				n++
 			}
 		}
 		return n
 	}
-	return min(within(a), within(b)), max(within(a), within(b))
+	inA, inB := within(a), within(b)
+	return min(inA, inB), max(inA, inB)
 }
 
 // A sampleIndex finds the streams that may share lines with another one.

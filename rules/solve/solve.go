@@ -1,8 +1,6 @@
 package solve
 
 import (
-	"slices"
-	"sort"
 	"time"
 
 	"zlog/internal/event"
@@ -22,7 +20,8 @@ const (
 // A solver searches for the choices of nodes and matches for which a variant holds.
 type solver struct {
 	*Logs
-	latestEnds map[string][]time.Time // cache for firstEndingAfter
+	timelines  map[*string]*timeline           // by the first ID of a list in a step
+	runs       map[stepOnNode][][]*event.Match // see runsOf
 	variant    *rules.Variant
 	found      []*Solution
 	shareLimit int      // len(found) at which the current start is exhausted
@@ -36,7 +35,7 @@ type solver struct {
 }
 
 func newSolver(l *Logs) *solver {
-	s := &solver{Logs: l, latestEnds: map[string][]time.Time{}}
+	s := &solver{Logs: l, timelines: map[*string]*timeline{}, runs: map[stepOnNode][][]*event.Match{}}
 	s.resetBudget()
 	return s
 }
@@ -44,6 +43,8 @@ func newSolver(l *Logs) *solver {
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
 func (s *solver) solve(v *rules.Variant) ([]*Solution, []string) {
 	s.variant, s.found, s.missing, s.shareLimit = v, nil, nil, maxSolutions
+	clear(s.timelines)
+	clear(s.runs)
 	s.resetBudget()
 	s.search(0, &Solution{Variant: v})
 	if len(s.found) == 0 && s.exhausted() {
@@ -109,11 +110,16 @@ func (s *solver) search(i int, a *Solution) {
 	case len(st.Absent) > 0:
 		s.searchAbsent(i, st, a)
 	case len(st.Maybe) > 0:
-		ms := s.candidates(st, st.Maybe, a)
-		s.search(i+1, a.extend(&rules.Step{As: st.As}, event.Sample(ms)...))
+		const kept = 3 // and the last
+		var sample []*event.Match
+		s.eachCandidate(st, st.Maybe, a, func(m *event.Match) bool {
+			sample = append(sample[:min(len(sample), kept)], m)
+			return true
+		})
+		s.search(i+1, a.extend(&rules.Step{As: st.As}, sample...))
 		a.restore(saved)
 	case st.Times > 1 || st.Nodes > 1:
-		groups := s.runsMeetingThresholds(st, a)
+		groups := s.runsOf(st, a)
 		for _, ms := range groups {
 			if i == 0 {
 				s.limitSolutionsPerMatch(len(groups))
@@ -124,14 +130,8 @@ func (s *solver) search(i int, a *Solution) {
 			s.search(i+1, a.extend(st, ms...))
 			a.restore(saved)
 		}
-	case len(st.See) == 1:
-		s.eachCandidate(st, st.See, a, try)
 	default:
-		for _, m := range s.candidates(st, st.See, a) {
-			if !try(m) {
-				break
-			}
-		}
+		s.eachCandidate(st, st.See, a, try)
 	}
 	if len(alike) > 0 {
 		s.found = append(s.found, a.extend(st, alike...).clone())
@@ -205,13 +205,10 @@ func (s *solver) candidates(st *rules.Step, ids []string, a *Solution) []*event.
 		out = append(out, m)
 		return true
 	})
-	if len(ids) > 1 {
-		slices.SortStableFunc(out, func(a, b *event.Match) int { return a.At.Compare(b.At) })
-	}
 	return out
 }
 
-// eachCandidate calls yield for each candidate, one signature after another, until yield returns false.
+// eachCandidate calls yield for each candidate, in time order, until yield returns false.
 func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield func(*event.Match) bool) {
 	from, to := s.window(st, a)
 	before, _ := a.named.get(st.Within.Of)
@@ -221,44 +218,22 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield 
 	cost := 1 + len(st.NotAt) + len(st.Bind) + len(st.Where)
 	var room [4]comparison
 	where := room[:0]
-	for _, id := range ids {
-		list := s.byID[id]
-		if !from.IsZero() {
-			list = list[s.firstEndingAfter(id, list, from):]
+	for _, m := range s.timelineOf(ids).from(from) {
+		if s.checks -= cost; s.checks < 0 || !to.IsZero() && m.At.After(to) {
+			return
 		}
-		for _, m := range list {
-			if s.checks -= cost; s.checks < 0 || !to.IsZero() && m.At.After(to) {
-				break
-			}
-			if !from.IsZero() && m.LastAt.Before(from) || !st.Admits(m) || !s.satisfies(st, m, a, &where) {
-				continue
-			}
-			// a run that began earlier is not a recurrence
-			if before != nil && m.Signature == before.Signature && m.At.Before(from) {
-				continue
-			}
-			if !yield(m) {
-				return
-			}
+		ended := !from.IsZero() && m.LastAt.Before(from)
+		if ended || !st.Admits(m) || !s.satisfies(st, m, a, &where) {
+			continue
+		}
+		// a run that began earlier is not a recurrence
+		if before != nil && m.Signature == before.Signature && m.At.Before(from) {
+			continue
+		}
+		if !yield(m) {
+			return
 		}
 	}
-}
-
-// firstEndingAfter returns the index of the first of a signature's matches that lasts at least until the given time.
-func (s *solver) firstEndingAfter(id string, list []*event.Match, until time.Time) int {
-	reached, known := s.latestEnds[id]
-	if !known { // reached[i] is the latest end in list[:i+1]
-		reached = make([]time.Time, len(list))
-		last := time.Time{}
-		for i, m := range list {
-			if m.LastAt.After(last) {
-				last = m.LastAt
-			}
-			reached[i] = last
-		}
-		s.latestEnds[id] = reached
-	}
-	return sort.Search(len(reached), func(i int) bool { return !reached[i].Before(until) })
 }
 
 // satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
@@ -293,88 +268,4 @@ func (s *solver) satisfies(st *rules.Step, m *event.Match, a *Solution, where *[
 		}
 	}
 	return true
-}
-
-// runsMeetingThresholds returns the runs of matches with at least st.Times lines from at least st.Nodes nodes within
-// the duration st.In. Matches are counted separately for each node, if st.At is set, and for each value that st binds.
-func (s *solver) runsMeetingThresholds(st *rules.Step, a *Solution) [][]*event.Match {
-	all := s.candidates(st, st.See, a)
-	groups := map[string][]*event.Match{}
-	var order []string
-	for _, m := range all {
-		k := ""
-		if st.At != "" {
-			k = m.Node
-		}
-		for _, t := range st.Bind {
-			k += "\x00" + m.Capture(t.Name)
-		}
-		if groups[k] == nil {
-			order = append(order, k)
-		}
-		groups[k] = append(groups[k], m)
-	}
-	var out [][]*event.Match
-	for _, k := range order {
-		out = append(out, denseRuns(groups[k], st)...)
-	}
-	return out
-}
-
-// denseRuns returns the maximal runs in which every match lies in a window of length st.In with enough matches and
-// nodes. If st.In is zero, it uses splitAtPauses. The matches must be in time order.
-func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
-	if st.In.Duration == 0 {
-		return splitAtPauses(ms, st)
-	}
-	var out [][]*event.Match
-	count, nodes, end := 0, map[string]int{}, 0 // totals for ms[i:end]
-	begin, until := 0, 0                        // bounds of the current run
-	for i, first := range ms {
-		for end < len(ms) && ms[end].At.Sub(first.At) <= st.In.Duration {
-			count += ms[end].CountWithin(st.In.Duration)
-			nodes[ms[end].Node]++
-			end++
-		}
-		if count >= st.Times && len(nodes) >= st.Nodes {
-			if i >= until {
-				if until > begin {
-					out = append(out, ms[begin:until])
-				}
-				begin = i
-			}
-			until = end
-		}
-		count -= first.CountWithin(st.In.Duration)
-		if nodes[first.Node]--; nodes[first.Node] == 0 {
-			delete(nodes, first.Node)
-		}
-	}
-	if until > begin {
-		out = append(out, ms[begin:until])
-	}
-	return out
-}
-
-// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least st.Times lines from at
-// least st.Nodes nodes.
-func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
-	count, nodes := 0, map[string]bool{}
-	var out [][]*event.Match
-	begin, last := 0, time.Time{}
-	for i, m := range ms {
-		count += m.Count
-		nodes[m.Node] = true
-		if i > begin && m.At.Sub(last) > event.Unrelated {
-			out = append(out, ms[begin:i])
-			begin = i
-		}
-		if m.LastAt.After(last) {
-			last = m.LastAt
-		}
-	}
-	if count < st.Times || len(nodes) < st.Nodes || len(ms) == 0 {
-		return nil
-	}
-	return append(out, ms[begin:])
 }

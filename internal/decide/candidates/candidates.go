@@ -82,8 +82,20 @@ func endsCommand(s *finding.Scope, m *event.Match) bool {
 // bestSignatures returns the most specific signature of each line. A bug that its build cannot have comes last.
 func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 	out := make(map[event.Position]*rules.Signature, len(s.Matches))
+	type key struct {
+		sig  *rules.Signature
+		text *event.Match
+	}
+	ruledOut := map[key]bool{}
 	rank := func(sig *rules.Signature, m *event.Match) int {
-		if s.RulesOutBug(sig, m) && sig.Bug.Unaffected == nil {
+		if sig.Bug == nil || sig.Bug.Unaffected != nil {
+			return sig.Specificity()
+		}
+		k := key{sig, m.Quotable()}
+		if _, known := ruledOut[k]; !known {
+			ruledOut[k] = s.RulesOutBug(sig, m)
+		}
+		if ruledOut[k] {
 			return math.MinInt
 		}
 		return sig.Specificity()
@@ -109,6 +121,9 @@ func stackHeaders(s *finding.Scope, best map[event.Position]*rules.Signature) ma
 		if sig := best[m.Position()]; sig != nil && len(sig.Frames) > 0 {
 			by[event.Position{Source: m.Source, Line: m.Line - 1}] = sig
 		}
+	}
+	if len(by) == 0 {
+		return nil
 	}
 	heads := map[event.Position]*event.Match{}
 	for _, m := range s.Matches {

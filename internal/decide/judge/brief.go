@@ -52,12 +52,12 @@ func joinByNode(episodes []health.Outage) (joined []health.Outage) {
 		}
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
-		slices.SortStableFunc(byNode[node], health.ByStart)
+		slices.SortFunc(byNode[node], health.ByStart)
 		for _, run := range health.SplitAtGaps(byNode[node], event.Nearby) {
 			joined = append(joined, health.Merge(run))
 		}
 	}
-	slices.SortStableFunc(joined, health.ByStart)
+	slices.SortFunc(joined, health.ByStart)
 	return joined
 }
 

@@ -112,7 +112,7 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 		return at, false
 	}
 	for _, name := range g.Services.Names() {
-		successes := n.Dials.Successes(name)
+		successes := n.Dials.Successes(name, g.last, g.last.Add(event.Simultaneous))
 		i, _ := slices.BinarySearchFunc(successes, g.last.Add(event.Simultaneous), time.Time.Compare)
 		intermittent := i > 0 && g.last.Sub(g.start) > event.Nearby &&
 			successes[i-1].After(g.start.Add(g.last.Sub(g.start)/2))

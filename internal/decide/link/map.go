@@ -108,9 +108,10 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 		}
 	}
 	read := map[string]int{} // lines, by node
-	for i := 0; len(g.Services) > 0 && i < len(n.Matches); i++ {
+	end := g.End()
+	for i := 0; len(g.Services) > 0 && i < len(n.Matches) && !n.Matches[i].At.After(end); i++ {
 		line := n.Matches[i]
-		if line.At.After(g.End()) || line.LastAt.Before(g.start) || read[line.Node] >= maxClientLinesRead ||
+		if line.LastAt.Before(g.start) || read[line.Node] >= maxClientLinesRead ||
 			!n.isWarning(line.Signature) || n.Rules.LayerOf(n.Rules.Signature(line.Signature)) != rules.DialLayer {
 			continue
 		}
