@@ -202,7 +202,7 @@ func (hist *History) addConnectionMoments(l *momentList, n *Node) {
 			if minor[c.Key] = len(hist.incidents) > 0 && lost.isRoutine(end); minor[c.Key] {
 				weight = detail
 			}
-			if end.unknown || end.why != "" {
+			if end.Unknown || end.Why != "" {
 				note = "; no reconnect is logged"
 			}
 		}

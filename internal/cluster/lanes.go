@@ -124,15 +124,15 @@ type laneLink struct {
 func (hist *History) downLinks(n *Node) []laneLink {
 	var out []laneLink
 	add := func(lane, peer, why string, from time.Time, end lossEnd) {
-		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.unknown}
-		k.From.Time, k.To.Time = from, event.Later(from, cmp.Or(end.at, n.Last))
+		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.Unknown}
+		k.From.Time, k.To.Time = from, event.Later(from, cmp.Or(end.At, n.Last))
 		if end.incident != nil {
 			k.Incident = end.incident.Finding
 		}
 		out = append(out, laneLink{k, lane})
 	}
 	for _, o := range hist.outages(n) {
-		if end := hist.outageEnd(o); end.at.After(o.from) {
+		if end := hist.outageEnd(o); end.At.After(o.from) {
 			add(n.Name, o.Peer, o.cause(), o.firstLine().At, end)
 			out[len(out)-1].Errors = o.describeErrors()
 		}

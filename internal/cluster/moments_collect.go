@@ -154,11 +154,11 @@ func (hist *History) addOutageMoments(l *momentList) {
 				continue
 			}
 			end, what := hist.outageEnd(o), "lost contact with "+o.Peer
-			switch d := end.at.Sub(o.firstLine().At); {
+			switch d := end.At.Sub(o.firstLine().At); {
 			case d < time.Second:
-			case end.unknown:
+			case end.Unknown:
 				what += " for at least " + formatParsableDuration(d)
-			case end.at.Before(o.to): // the peer was back by then, but followers reconnect only on demand
+			case end.At.Before(o.to): // the peer was back by then, but followers reconnect only on demand
 				what = "could not reach " + o.Peer + " for " + formatParsableDuration(d)
 			default:
 				what += " for " + formatParsableDuration(d)

@@ -87,8 +87,8 @@ func (o *outage) firstLine() *event.Match {
 // dialing when it no longer needs the peer.
 func (hist *History) outageEnd(o *outage) lossEnd {
 	end := hist.endOf(o.loss)
-	if end.at.IsZero() || end.at.After(o.to) {
-		end.at = o.to
+	if end.At.IsZero() || end.At.After(o.to) {
+		end.At = o.to
 	}
 	return end
 }

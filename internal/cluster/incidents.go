@@ -76,45 +76,25 @@ type loss struct {
 
 // A lossEnd is how a loss ended, according to all logs and the incidents.
 type lossEnd struct {
-	at       time.Time // zero if the connection is down when the logs end
-	unknown  bool      // nothing shows or implies a recovery, and at is the last failure
-	why      string    // what implies the recovery; "" if it was logged or is unknown
+	health.LossEnd
 	incident *Incident // the one that accounts for the loss, or nil
 }
 
-// endOf returns how a loss ended. Every view takes the state of a lost connection from here, so it is down when the
-// logs end only if an incident is ongoing or the peer's own log shows that it is not running.
+// endOf returns how a loss ended. Every view takes the state of a lost connection from here.
 func (hist *History) endOf(l loss) lossEnd {
-	end := lossEnd{at: l.Until, incident: hist.incidentOf(l)}
-	endsWithin := func(d time.Duration) bool { return !l.Until.IsZero() && l.Until.Sub(l.Last) <= d }
-	// Followers connect on demand, so their next connection may come days after it became possible.
-	if l.Recovery != nil && (l.Kind != diagnosis.RaftPeer || endsWithin(event.Nearby)) {
-		return end
+	in := hist.incidentOf(l)
+	around := health.LossContext{PeerBack: hist.peerBack(l), PeerStayedDown: hist.peerStayedDown(l)}
+	if in != nil {
+		around.Incident = &in.Occurrence
 	}
-	imply := func(at time.Time, why string) {
-		if at = event.Later(at, l.Last); end.at.IsZero() || at.Before(end.at) {
-			end.at, end.why = at, why
-		}
-	}
-	if back := hist.peerBack(l); !back.IsZero() {
-		imply(back, l.Peer+" was back")
-	}
-	in := end.incident
-	if in != nil && in.Status == diagnosis.Resolved {
-		imply(in.End(), "the incident ended")
-	}
-	accounted := in != nil && in.Status != diagnosis.UnknownStatus || hist.peerStayedDown(l)
-	if end.why == "" && !accounted && !endsWithin(health.MaxRedialPause) {
-		end.at, end.unknown = l.Last, true
-	}
-	return end
+	return lossEnd{l.Conclude(around), in}
 }
 
 // isRoutine reports whether a loss was restored at once, or within a minute on a node that no incident involved, as
 // happens when a laptop wakes up or a peer restarts.
 func (l loss) isRoutine(end lossEnd) bool {
 	involved := end.incident != nil && end.incident.Parts[l.node.Name] != ""
-	d := end.at.Sub(l.Time)
+	d := end.At.Sub(l.Time)
 	return l.Recovery != nil && (d < minTimelineOutage || d <= event.Nearby && !involved)
 }
 
@@ -213,11 +193,11 @@ func (hist *History) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
 	if end.incident != nil {
 		link.Incident = end.incident.Finding
 	}
-	if end.at.IsZero() || at.Before(end.at) || !end.unknown && end.why == "" {
+	if end.At.IsZero() || at.Before(end.At) || !end.Unknown && end.Why == "" {
 		return
 	}
 	link.Up, link.Why = "unknown", "lost at "+timeSeenFrom(l.Time, at)+", and no reconnect is logged"
-	if end.why != "" {
-		link.Why += "; " + end.why + " at " + timeSeenFrom(end.at, at)
+	if end.Why != "" {
+		link.Why += "; " + end.Why + " at " + timeSeenFrom(end.At, at)
 	}
 }
