@@ -18,6 +18,7 @@ import (
 	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/internal/textutil"
+	"zlog/internal/timespec"
 )
 
 // bundleFlags holds the flags that only the bundle command has.
@@ -132,7 +133,7 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 	if bf.issue {
 		opts.MaxSize = bf.maxSize
 	}
-	if opts.Time, err = analysis.ParseTime(bf.timestamp); err != nil {
+	if opts.Time, err = timespec.ParseAbsolute(bf.timestamp); err != nil {
 		return opts, fmt.Errorf("--time %w", err)
 	}
 	names, err := findRuleFiles(in.rules, true)

@@ -9,11 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
 	"zlog/internal/report"
+	"zlog/internal/timespec"
 )
 
 // briefFormat is the output format that only the report command supports, because it needs another pass over the logs.
@@ -55,7 +55,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 		if briefSize < report.MinBriefSize {
 			return fmt.Errorf("--brief-size %d: must be at least %d", briefSize, report.MinBriefSize)
 		}
-		at, err := analysis.ParseTime(timestamp)
+		at, err := timespec.ParseAbsolute(timestamp)
 		if err != nil {
 			return fmt.Errorf("--time %w", err)
 		}

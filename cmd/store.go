@@ -17,6 +17,7 @@ import (
 	"zlog/internal/inventory"
 	"zlog/internal/logstore"
 	"zlog/internal/textutil"
+	"zlog/internal/timespec"
 )
 
 // storeFlags select a log store to read instead of files.
@@ -133,7 +134,7 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyze
 		return nil, e.explainQuery(q)
 	}
 	opt := in.loadOptions()
-	opt.Temp, opt.UpToNow = &e.temp, a.Until == analysis.TimeSpec{}
+	opt.Temp, opt.UpToNow = &e.temp, a.Until == timespec.Spec{}
 	if m := newProgressMeter(e.err, nil, nil); m != nil {
 		opt.Progress = func(done, total int64) { m.updateDownload(done, total, received.Load()) }
 		opt.Finished = m.stop

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
+	"zlog/internal/timespec"
 )
 
 func timelineCommand(e *env) *cobra.Command {
@@ -126,7 +127,7 @@ func parseAtFlag(o *analysis.Outcome, s string) (time.Time, error) {
 	if s == "end" {
 		return o.History.End(), nil
 	}
-	w, err := analysis.ParseTimeSpec(s)
+	w, err := timespec.Parse(s)
 	if err != nil {
 		return time.Time{}, fmt.Errorf("--at %w", err)
 	}

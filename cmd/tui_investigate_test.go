@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/search/query"
 	"zlog/tui"
 )
 
@@ -61,9 +62,9 @@ func TestTUI_NameAndIDSelectTheSameLines(t *testing.T) {
 	s, l, last := loadTUI(t, false, nil, backendStopped)
 	const id = "LcNSEjToDlUf7ld5WkBW38" // of jenkins
 	count := func(filter string) (n int) {
-		f, err := tui.ParseFilter(filter, l.Log(), last)
+		f, err := query.Parse(filter, query.NamesIn(last.Result, last.Subjects))
 		if err == nil {
-			err = l.Log().Scan(t.Context(), f.Scan, func(ids []uint32, _, _ int64) { n += len(ids) })
+			err = l.Log().Scan(t.Context(), f.Scan(l.Log(), last.NodeOf), func(ids []uint32, _, _ int64) { n += len(ids) })
 		}
 		if err != nil {
 			t.Fatal(err)

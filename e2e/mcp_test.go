@@ -115,7 +115,7 @@ func TestMCP(t *testing.T) {
 	bin := buildZlog(t)
 	for name, test := range map[string]func(*testing.T, string){
 		"investigation": testMCPInvestigation, "dial": testMCPDial, "bad requests": testMCPBadRequests,
-		"planted secrets": testMCPPlantedSecrets, "search": testMCPSearch, "references": testMCPReferences,
+		"planted secrets": testMCPPlantedSecrets, "search": testMCPSearch, "references": testMCPReferences, "names": testMCPNames,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, bin) })
 	}
@@ -203,6 +203,20 @@ func testMCPSearch(t *testing.T, bin string) {
 		if got := a.call("search_logs", `{"filter":%q}`, filter).Total; got != want {
 			t.Errorf("%s has %d matches, want %d", filter, got, want)
 		}
+	}
+}
+
+func testMCPNames(t *testing.T, bin string) {
+	a := connect(t, bin, "--level", "off", "../testdata/networks/site-uplink-down")
+	count := func(filter string) int { return a.call("search_logs", `{"filter":%q}`, filter).Total }
+	const name = "er-syd"
+	for _, other := range []string{"H858Vm0r63", "198.51.100.185", "er-syd.ziti.northwind.example"} {
+		if count(`"`+other+`"`) >= count(name) || count(other) != count(name) {
+			t.Errorf("%s selects %d lines, and %s %d", other, count(other), name, count(name))
+		}
+	}
+	if count(name+` "198.51.100.185" !"`+name+`" node!=`+name) == 0 {
+		t.Error("the name selects no line that has only the address")
 	}
 }
 

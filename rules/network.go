@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/multimatch"
 	"zlog/internal/textutil"
 )
@@ -65,7 +66,7 @@ func (c Class) Layer() Layer { return map[Class]Layer{Resource: HostLayer, Trust
 func (dg *Diagnosis) EffectiveLayer() Layer { return cmp.Or(dg.Layer, RaftLayer) }
 
 // entityKinds are the kinds of thing that a Mention can name.
-var entityKinds = []string{"controller", "router", "tunneler", "service", "backend", "identity-provider"}
+var entityKinds = []string{"controller", "router", "tunneler", "service", "backend", "identity-provider", "circuit"}
 
 // network holds what the rules say about a network as a whole.
 type network struct {
@@ -75,6 +76,7 @@ type network struct {
 	// node names that come from a file such as router.log, and say only what the node is
 	GenericNames []string    `yaml:"generic-names"`
 	Mentions     []Mention   `yaml:"mentions"`
+	Identifiers  []Mention   `yaml:"identifiers"` // mentions that only searches use
 	Faults       []FaultText `yaml:"faults"`
 }
 
@@ -111,7 +113,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 			d.fail(at, "category %s: unknown layer %q", t.Name, t.Value)
 		}
 	}
-	for _, m := range more.Mentions {
+	for _, m := range slices.Concat(more.Mentions, more.Identifiers) {
 		if _, err := regexp.Compile(m.Pattern); err != nil {
 			d.fail(at, "mentions: %v", err)
 		} else if !slices.Contains(entityKinds, m.Kind) {
@@ -121,6 +123,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	// Lookups take the first entry, so those of a later file take precedence.
 	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
 	n.Mentions, n.Units = append(n.Mentions, more.Mentions...), slices.Concat(more.Units, n.Units)
+	n.Identifiers = append(n.Identifiers, more.Identifiers...)
 	n.Ports, n.GenericNames = slices.Concat(more.Ports, n.Ports), append(n.GenericNames, more.GenericNames...)
 }
 
@@ -187,12 +190,37 @@ func (s *Set) References(text string) []Reference {
 		if m.Hint != "" && !slices.ContainsFunc(hits, func(h multimatch.Hit) bool { return h.Owner == i }) {
 			continue
 		}
-		if get := cachedExpr(m.Pattern).namedGroups(text); get != nil {
-			out = append(out,
-				Reference{m.Kind, get("name"), get("id"), get("host"), get("port"), get("ip"), get("channel")})
+		out = m.appendReference(out, text)
+	}
+	return out
+}
+
+// Identifiers returns the addresses and circuits in a line. An address without a name or an ID is that of its writer.
+func (s *Set) Identifiers(text string) (out []Reference) {
+	for _, m := range s.network.Identifiers {
+		if strings.Contains(text, m.Hint) {
+			out = m.appendReference(out, jsonEscapes.Replace(text))
 		}
 	}
 	return out
+}
+
+// CircuitIn returns the ID of the circuit that a line is about, or "".
+func (s *Set) CircuitIn(text string) string {
+	for _, ref := range s.Identifiers(text) {
+		if ref.Kind == diagnosis.CircuitKind {
+			return ref.ID
+		}
+	}
+	return ""
+}
+
+func (m *Mention) appendReference(refs []Reference, text string) []Reference {
+	get := cachedExpr(m.Pattern).namedGroups(text)
+	if get == nil {
+		return refs
+	}
+	return append(refs, Reference{m.Kind, get("name"), get("id"), get("host"), get("port"), get("ip"), get("channel")})
 }
 
 // newHintFinder returns a finder for the hints of the mentions, whose owners are their indexes.

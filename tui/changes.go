@@ -14,6 +14,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/search/query"
 	"zlog/internal/textutil"
 )
 
@@ -166,7 +167,7 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 		m.log.applyFilter(m, nil)
 		m.openLine(e.Source, e.Line)
 		text := `"` + longestFixedText(e.Msg) + `"` // the nearest filter that the user can edit
-		return m.log.applyFilter(m, &query{text: text, terms: []term{{text: text}}, records: ids})
+		return m.log.applyFilter(m, &query.Query{Text: text, Terms: []query.Term{{Text: text}}, Records: ids})
 	}
 	return item, true
 }

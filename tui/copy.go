@@ -221,7 +221,7 @@ func (m *Model) copyReopenCommand() tea.Cmd {
 		args = append(args, "--at", m.formatLocation(source, line))
 	}
 	if m.log.query != nil {
-		args = append(args, "--filter", m.log.query.text)
+		args = append(args, "--filter", m.log.query.Text)
 	}
 	for i := range args {
 		args[i] = shellQuote(args[i])

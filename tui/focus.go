@@ -2,7 +2,6 @@ package tui
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/search/query"
 	"zlog/internal/textutil"
 )
 
@@ -26,21 +26,18 @@ func (m *Model) subjectsOfLine() []diagnosis.Subject {
 	}
 	e := m.opt.Log.Events([]uint32{id})[0]
 	var found, own []diagnosis.Subject
-	if circuit := circuitID.FindStringSubmatch(e.Text); circuit != nil {
-		found = append(found, diagnosis.Subject{Kind: diagnosis.CircuitKind, Name: circuit[1]})
+	if circuit := m.latest.CircuitIn(e.Text); circuit != "" {
+		found = append(found, diagnosis.Subject{Kind: diagnosis.CircuitKind, Name: circuit})
 	}
 	for _, s := range m.latest.Subjects {
 		if s.Logged && s.Name == m.nodeName(e.Source, e.Stream) {
 			own = append(own, s)
-		} else if subjectTerm([]diagnosis.Subject{s}).matchLine([]byte(e.Text), nil) {
+		} else if query.Mentions(e.Text, s.Words()...) {
 			found = append(found, s)
 		}
 	}
 	return append(found, own...)
 }
-
-// circuitID matches the ID of a circuit, in a field or in the notation c/ID.
-var circuitID = regexp.MustCompile(`(?:\bcircuit(?:Id|_id)?"?[=:]["\[]?|[\[{]c/)([\w.-]{6,})`)
 
 // focusChoices returns an item for each subject, starting with those of the selected line.
 func (m *Model) focusChoices() (items []promptItem) {
@@ -67,13 +64,9 @@ func (m *Model) focusOnLine() tea.Cmd {
 
 // focusOn filters the log by a subject, and lists its history. The few lines of a circuit are their own history.
 func (m *Model) focusOn(s diagnosis.Subject) tea.Cmd {
-	t := subjectTerm([]diagnosis.Subject{s})
-	if t.text = "about=" + s.Name; strings.Contains(s.Name, " ") {
-		t.text = `about="` + s.Name + `"`
-	}
 	m.showPage(viewLog)
 	m.log.showDetails, m.log.selecting = false, false
-	cmd := m.filterBy(&query{text: t.text, terms: []term{t}})
+	cmd := m.filterBy(query.About(s))
 	if s.Kind == diagnosis.CircuitKind {
 		return cmd
 	}
@@ -124,7 +117,7 @@ func (m *Model) dialItems(s *diagnosis.Subject, runs []diagnosis.DialRun) (items
 // incidentItems returns an item for each occurrence of the incidents that concern a subject.
 func (m *Model) incidentItems(s *diagnosis.Subject, runs []diagnosis.DialRun) (items []promptItem) {
 	for _, d := range summary.Findings(m.result) {
-		if !d.Concerns(s.Name) && !slices.ContainsFunc(runs, d.Covers) {
+		if !d.Concerns(s) && !slices.ContainsFunc(runs, d.Covers) {
 			continue
 		}
 		headline := summary.ForFinding(m.result, d).Headline
@@ -142,9 +135,8 @@ func (m *Model) incidentItems(s *diagnosis.Subject, runs []diagnosis.DialRun) (i
 
 // eventItems returns an item for each event of the timeline that happened on a subject or mentions it.
 func (m *Model) eventItems(s *diagnosis.Subject) (items []promptItem) {
-	name := [][]byte{[]byte(s.Name)}
 	for _, e := range m.latest.Events {
-		if text := e.Node + ": " + e.What; !e.IsIncident() && mentionsAny([]byte(text), name) {
+		if text := e.Node + ": " + e.What; !e.IsIncident() && query.Mentions(text, s.Name) {
 			items = append(items, m.timedItem(m.symbols.bullet+" "+text, e.Source, e.Line, e.Time.Time))
 		}
 	}

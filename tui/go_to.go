@@ -4,20 +4,21 @@ import (
 	"strings"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	"zlog/internal/search/query"
+	"zlog/internal/timespec"
 
-	"zlog/internal/analysis"
+	tea "github.com/charmbracelet/bubbletea"
 )
 
 // resolveTime parses a time as --since does. A time of day is on the cursor's day, if the logs cover it there.
 func (m *Model) resolveTime(text string) (time.Time, error) {
 	begin, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
-	if sinceMidnight, ok := parseTimeOfDay(text); ok {
+	if sinceMidnight, ok := query.ParseTimeOfDay(text); ok {
 		if at := m.cursorTime.Truncate(24 * time.Hour).Add(sinceMidnight); !at.Before(begin) && !at.After(end) {
 			return at, nil
 		}
 	}
-	spec, err := analysis.ParseTimeSpec(text)
+	spec, err := timespec.Parse(text)
 	return spec.Resolve(begin, end), err
 }
 

@@ -22,7 +22,7 @@ func (l *logPage) status(m *Model) string {
 // filterStatus describes the filter's result, as in "12 of 4,813 lines, 2 terms".
 func (l *logPage) filterStatus(m *Model) string {
 	t := textutil.Thousands(len(l.filterJob.ids)) + " of " + plural(m.opt.Log.Len(), "line") + ", " +
-		plural(len(l.query.terms), "term")
+		plural(len(l.query.Terms), "term")
 	if l.filterJob.running && !l.filterJob.isRerun {
 		t += " (" + strconv.Itoa(l.filterJob.percent()) + "%)"
 	}
@@ -72,13 +72,13 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 func (l *logPage) queryHeader(m *Model) string {
 	var parts []string
 	if l.query != nil {
-		text := truncate(sanitize(l.query.text), m.w/2)
+		text := truncate(sanitize(l.query.Text), m.w/2)
 		parts = append(parts, m.styles.accent.Render("filter ")+text+m.styles.dim.Render("  "+l.filterStatus(m)))
 	} else if l.disabledQuery != nil {
-		parts = append(parts, m.styles.dim.Render("filter off (x): "+sanitize(l.disabledQuery.text)))
+		parts = append(parts, m.styles.dim.Render("filter off (x): "+sanitize(l.disabledQuery.Text)))
 	}
 	if l.activeSearch != nil {
-		text := truncate(sanitize(l.activeSearch.text), m.w/2)
+		text := truncate(sanitize(l.activeSearch.Text), m.w/2)
 		parts = append(parts, m.styles.accent.Render("search ")+text+m.styles.dim.Render("  "+l.searchStatus(m)))
 	}
 	return strings.Join(parts, "  ")
@@ -319,7 +319,7 @@ func (l *logPage) emptyMessage(m *Model, w int) []string {
 			text += "“" + l.emptyingTerm + "” excludes all remaining lines. "
 		}
 		text += "Press f to edit the filter or x to turn it off."
-		if doubt := l.query.warningText(m); doubt != "" {
+		if doubt := sanitize(l.query.Warning(m.knownNames())); doubt != "" {
 			text += "\n" + m.symbols.danger + " " + doubt
 		}
 	case len(m.latest.Loading) > 0 || m.resultVersion == 0:

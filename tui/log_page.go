@@ -4,6 +4,8 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/search/query"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
@@ -22,11 +24,11 @@ type logPage struct {
 	marks           map[uint32]bool
 	searchJob       scanJob
 	filterJob       scanJob
-	query           *query  // the filter, or nil
-	emptyingTerm    string  // the term that made the filter match nothing
-	disabledQuery   *query  // the filter that x turned off
-	activeSearch    *search // nil if there is no search
-	selecting       bool    // the rows from selectionStart to the cursor are selected
+	query           *query.Query // the filter, or nil
+	emptyingTerm    string       // the term that made the filter match nothing
+	disabledQuery   *query.Query // the filter that x turned off
+	activeSearch    *search      // nil if there is no search
+	selecting       bool         // the rows from selectionStart to the cursor are selected
 	selectionStart  uint32
 	savedID         uint32 // cursor record and viewport offset before the filter was set
 	savedOffset     int
@@ -214,9 +216,9 @@ func (l *logPage) openSelected(m *Model) tea.Cmd {
 }
 
 // filterBy sets the log filter to q, or clears it if q is nil. Esc restores the previous filter.
-func (m *Model) filterBy(q *query) tea.Cmd {
+func (m *Model) filterBy(q *query.Query) tea.Cmd {
 	previous := m.log.query
-	isSame := previous != nil && q != nil && previous.text == q.text && previous.records == nil
+	isSame := previous != nil && q != nil && previous.Text == q.Text && previous.Records == nil
 	if isSame || previous == nil && q == nil {
 		return nil
 	}
@@ -224,7 +226,7 @@ func (m *Model) filterBy(q *query) tea.Cmd {
 	return m.log.applyFilter(m, q)
 }
 
-func (l *logPage) applyFilter(m *Model, q *query) tea.Cmd {
+func (l *logPage) applyFilter(m *Model, q *query.Query) tea.Cmd {
 	l.filterJob.stop()
 	if l.query == nil {
 		l.savedID, l.savedOffset = l.id, l.cur-l.top

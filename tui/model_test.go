@@ -175,10 +175,11 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 		Open: func(string) error { return nil }, Args: []string{"logs/"}})
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1, NodeOf: func(string, string) string { return "ctrl1" },
-		Events:   []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
-		Subjects: []diagnosis.Subject{{Kind: "controller", Name: "ctrl1", Logged: true}},
-		Dials:    func(*diagnosis.Subject) []diagnosis.DialRun { return nil },
-		Changes:  func(_, _ time.Time) []diagnosis.Moment { return nil },
+		Events:    []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
+		Subjects:  []diagnosis.Subject{{Kind: "controller", Name: "ctrl1", Logged: true}},
+		CircuitIn: func(string) string { return "" },
+		Dials:     func(*diagnosis.Subject) []diagnosis.DialRun { return nil },
+		Changes:   func(_, _ time.Time) []diagnosis.Moment { return nil },
 		States: func(time.Time) []diagnosis.State {
 			return []diagnosis.State{{Node: "ctrl1", Role: "leader", Certainty: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
 		}}})

@@ -140,7 +140,7 @@ func (p *plainSession) filter(text string) {
 	p.runTeaCmd(p.m.filterBy(q))
 	if q != nil {
 		p.printWrapped("%s.", p.m.log.filterStatus(p.m))
-		if doubt := q.warningText(p.m); doubt != "" {
+		if doubt := sanitize(q.Warning(p.m.knownNames())); doubt != "" {
 			p.printWrapped("%s", doubt)
 		}
 	}

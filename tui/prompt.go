@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/search/query"
 
 	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
@@ -91,9 +92,9 @@ func (m *Model) initialFilterText() string {
 	l := m.log
 	text := ""
 	if l.query != nil {
-		text = l.query.text
+		text = l.query.Text
 	} else if l.disabledQuery != nil {
-		text = l.disabledQuery.text
+		text = l.disabledQuery.Text
 	}
 	if m.view == viewLog && l.selecting && l.rowCount(m) > 0 {
 		from, to := l.selection(m)
@@ -207,7 +208,7 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 	p.stop()
 	m.prompt = nil
 	if q != nil {
-		if doubt := q.warningText(m); doubt != "" {
+		if doubt := sanitize(q.Warning(m.knownNames())); doubt != "" {
 			_ = m.notifyError(doubt)
 		}
 	}
@@ -367,7 +368,7 @@ func (m *Model) paletteItems(notes bool) []promptItem {
 
 // matchCounts holds the live match counts of the query being typed. A count is -1 until it is known.
 type matchCounts struct {
-	query         *query
+	query         *query.Query
 	seq           int
 	cancel        context.CancelFunc
 	total         int   // lines that match the whole query

@@ -6,6 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/search/query"
+	"zlog/internal/textutil"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
@@ -30,12 +33,12 @@ func (p *prompt) previewQuery(m *Model) tea.Cmd {
 		return nil
 	}
 	p.counts.query = q
-	p.warning = q.warningText(m)
+	p.warning = sanitize(q.Warning(m.knownNames()))
 	p.addSuggestions(m, q)
-	queries := []*query{q}
-	for _, t := range q.terms {
+	queries := []*query.Query{q}
+	for _, t := range q.Terms {
 		p.counts.perTerm = append(p.counts.perTerm, -1)
-		queries = append(queries, &query{terms: []term{t}, day: q.day})
+		queries = append(queries, &query.Query{Terms: []query.Term{t}, Day: q.Day})
 	}
 	for _, c := range p.items {
 		p.counts.perSuggestion = append(p.counts.perSuggestion, -1)
@@ -46,7 +49,7 @@ func (p *prompt) previewQuery(m *Model) tea.Cmd {
 		queries = append(queries, other)
 	}
 	if p.kind == promptSearch {
-		queries = append(queries, q.asPhrase())
+		queries = append(queries, q.AsPhrase())
 	}
 	return p.startCounting(m, queries)
 }
@@ -58,16 +61,16 @@ const (
 )
 
 // startCounting returns a command that counts the matches of the queries, one per message. The next key cancels it.
-func (p *prompt) startCounting(m *Model, queries []*query) tea.Cmd {
+func (p *prompt) startCounting(m *Model, queries []*query.Query) tea.Cmd {
 	ctx, cancel := context.WithCancel(context.Background())
 	p.counts.cancel = cancel
 	seq, log := p.counts.seq, m.opt.Log
 	var next tea.Cmd
 	for i, q := range slices.Backward(queries) {
-		if q == nil || len(q.rulePatterns()) > 0 { // a rule: term would have to read the logs again
+		if q == nil || len(q.RulePatterns()) > 0 { // a rule: term would have to read the logs again
 			continue
 		}
-		scan := q.scan(m)
+		scan := m.scanFor(q)
 		msg := countMsg{seq: seq, index: i, next: next}
 		next = func() tea.Msg {
 			if ctx.Err() != nil || log.Scan(ctx, scan, func(ids []uint32, _, _ int64) { msg.n += len(ids) }) != nil {
@@ -100,30 +103,30 @@ func (p *prompt) handleCount(_ *Model, msg countMsg) tea.Cmd {
 }
 
 // addSuggestions suggests variants of q: its last term as literal text, and terms taken from the selected log line.
-func (p *prompt) addSuggestions(m *Model, q *query) {
+func (p *prompt) addSuggestions(m *Model, q *query.Query) {
 	add := func(text, desc string) {
 		p.items = append(p.items, promptItem{name: strings.TrimSpace(text), desc: desc, enabled: true})
 	}
-	last := q.terms[len(q.terms)-1]
-	before := strings.TrimSuffix(q.text, last.text)
-	if (last.matchMeta != nil || last.ownNodes != nil) && !strings.ContainsAny(last.text, `="`) {
-		add(before+`"`+last.text+`"`, "as literal text")
+	last := q.Terms[len(q.Terms)-1]
+	before := strings.TrimSuffix(q.Text, last.Text)
+	if last.IsInterpreted() && !strings.ContainsAny(last.Text, `="`) {
+		add(before+`"`+last.Text+`"`, "as literal text")
 	}
 	if m.log.rowCount(m) == 0 || p.kind == promptSearch {
 		return
 	}
 	e := m.opt.Log.Events([]uint32{m.log.currentID(m)})[0]
 	if !e.Time.IsZero() {
-		add(q.text+" since:"+formatClockSeconds(e.Time), "from the selected line onward")
+		add(q.Text+" since:"+formatClockSeconds(e.Time), "from the selected line onward")
 	}
 	for _, f := range e.Fields {
-		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && isPrintableASCII(value) &&
+		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && textutil.IsPrintableASCII(value) &&
 			!strings.ContainsAny(value, `"{[`) &&
 			len(p.items) < 4 {
 			if strings.Contains(value, " ") {
 				value = `"` + value + `"`
 			}
-			add(q.text+" "+f.Key+"="+value, "same as the selected line")
+			add(q.Text+" "+f.Key+"="+value, "same as the selected line")
 		}
 	}
 }
@@ -157,12 +160,12 @@ func (p *prompt) drawPreview(m *Model, w, h int) []string {
 		left := fitWidth(sanitize(text), min(max(w/3, 16), 40)) + " "
 		return left + fitWidth(sanitize(label), w-2-width(left)-width(right)) + right
 	}
-	for i, t := range p.counts.query.terms {
-		label := t.description
-		if t.negated {
+	for i, t := range p.counts.query.Terms {
+		label := t.Description
+		if t.Negated {
 			label = "exclude: " + label
 		}
-		out = append(out, "  "+row(t.text, label, p.counts.perTerm[i]))
+		out = append(out, "  "+row(t.Text, label, p.counts.perTerm[i]))
 	}
 	if p.warning != "" {
 		out = append(out, m.styles.warning.Render(truncate(m.symbols.danger+" "+p.warning, w)))
@@ -187,13 +190,13 @@ type emptyFilterMsg struct {
 // findEmptyingTerm returns a command that finds the first filter term that excludes all remaining lines.
 func (l *logPage) findEmptyingTerm(m *Model) tea.Cmd {
 	q, seq, log := l.query, l.filterJob.seq, m.opt.Log
-	if q == nil || len(q.terms) < 2 || len(q.rulePatterns()) > 0 {
+	if q == nil || len(q.Terms) < 2 || len(q.RulePatterns()) > 0 {
 		return nil
 	}
 	var scans []Scan
-	for i := range q.terms[:len(q.terms)-1] {
-		part := &query{terms: q.terms[:i+1], day: q.day}
-		scans = append(scans, part.scan(m))
+	for i := range q.Terms[:len(q.Terms)-1] {
+		part := &query.Query{Terms: q.Terms[:i+1], Day: q.Day}
+		scans = append(scans, m.scanFor(part))
 	}
 	return func() tea.Msg {
 		for i, s := range scans {
@@ -207,9 +210,9 @@ func (l *logPage) findEmptyingTerm(m *Model) tea.Cmd {
 			})
 			cancel()
 			if !some {
-				return emptyFilterMsg{seq, q.terms[i].text}
+				return emptyFilterMsg{seq, q.Terms[i].Text}
 			}
 		}
-		return emptyFilterMsg{seq, q.terms[len(q.terms)-1].text}
+		return emptyFilterMsg{seq, q.Terms[len(q.Terms)-1].Text}
 	}
 }

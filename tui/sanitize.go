@@ -20,13 +20,3 @@ func sanitizeLines(s string) []string {
 	}
 	return lines
 }
-
-// isPrintableASCII reports whether s consists of printable ASCII characters.
-func isPrintableASCII(s string) bool {
-	for i := range len(s) {
-		if s[i] < 0x20 || s[i] >= 0x7f {
-			return false
-		}
-	}
-	return true
-}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/search/query"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
@@ -24,7 +26,7 @@ type scanJob struct {
 	seq         int
 	cancel      context.CancelFunc
 	err         error
-	query       *query
+	query       *query.Query
 	startedAt   time.Time
 	isRerun     bool // rescanning a log that grew; ids is kept until the scan finishes
 	stale       bool // the log grew during the scan
@@ -72,7 +74,7 @@ func (j *scanJob) rerun(m *Model, kind jobKind) tea.Cmd {
 func (j *scanJob) percent() int { return int(100 * j.done / max(j.total, 1)) }
 
 // start cancels any running scan and starts one for q. The previous matches remain until new ones arrive.
-func (j *scanJob) start(m *Model, kind jobKind, q *query) tea.Cmd {
+func (j *scanJob) start(m *Model, kind jobKind, q *query.Query) tea.Cmd {
 	j.stop()
 	if q == nil {
 		return nil
@@ -81,7 +83,7 @@ func (j *scanJob) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	j.cancel, j.running, j.err, j.done, j.query, j.startedAt = cancel, true, nil, 0, q, time.Now()
 	ch := make(chan scanProgressMsg)
 	head := scanProgressMsg{kind: kind, seq: j.seq, next: ch}
-	scan := q.scan(m)
+	scan := m.scanFor(q)
 	return func() tea.Msg {
 		go m.scan(ctx, head, q, scan, ch)
 		return receive(ch)()
@@ -101,7 +103,7 @@ func receive[M any](ch <-chan M) tea.Cmd {
 // scan sends the records that match q to ch, in copies of the message head, until it finishes or ctx is done. It runs
 // in its own goroutine and closes ch. Partial results are sent only when their number has doubled, which bounds the
 // cost of sorting them.
-func (m *Model) scan(ctx context.Context, head scanProgressMsg, q *query, scan Scan, ch chan<- scanProgressMsg) {
+func (m *Model) scan(ctx context.Context, head scanProgressMsg, q *query.Query, scan Scan, ch chan<- scanProgressMsg) {
 	defer close(ch)
 	log := m.opt.Log
 	var all []uint32
@@ -151,10 +153,10 @@ func (m *Model) scan(ctx context.Context, head scanProgressMsg, q *query, scan S
 }
 
 // findRuleMatches returns the records that match the rule: terms of q, or q.records if it has no such terms.
-func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error) {
-	rules := q.rulePatterns()
+func (m *Model) findRuleMatches(ctx context.Context, q *query.Query) ([]uint32, error) {
+	rules := q.RulePatterns()
 	if len(rules) == 0 {
-		return q.records, nil
+		return q.Records, nil
 	}
 	ids := []uint32{}
 	for _, p := range rules {

@@ -6,6 +6,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"zlog/internal/search/query"
 )
 
 // blockingLog is a Log whose scans block until gate is closed.
@@ -41,7 +43,7 @@ func TestFilter_FinishesOnGrowingLog(t *testing.T) {
 	u := s.m.latest
 	u.Live = true
 	s.m.applyUpdate(u)
-	q, err := parseQuery("level>=error", knownNames{})
+	q, err := query.Parse("level>=error", query.Names{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +88,7 @@ func TestStop_CancelsScans(t *testing.T) {
 	before := runtime.NumGoroutine()
 	s := newTestScreen(t, 80, 24)
 	log := newBlockingLog(s)
-	q, err := parseQuery("level>=error", knownNames{})
+	q, err := query.Parse("level>=error", query.Names{})
 	if err != nil {
 		t.Fatal(err)
 	}

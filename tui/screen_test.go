@@ -9,54 +9,13 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/fuzzseed"
+	"zlog/internal/search/query"
 )
 
 // typeText presses one key for each rune of text.
 func (s *testScreen) typeText(text string) {
 	for _, r := range text {
 		s.press(string(r))
-	}
-}
-
-func TestFieldFilters(t *testing.T) {
-	for _, test := range []struct {
-		filter, line string
-		want         bool
-	}{
-		{"peerId=ctrl3", `{"level":"info","msg":"x","peerId":"ctrl3"}`, true},
-		{"peerid=CTRL3", `{"level":"info","msg":"x","peerId":"ctrl3"}`, true},
-		{"peerId=ctrl3", `time="…" level=info msg="x" peerId=ctrl3`, true},
-		{"peerId=ctrl3", `[   0.123]    INFO ziti/controller: {peerId=[ctrl3]} x`, true},
-		{"peerId=ctrl3", `{"msg":"{\"peerId\":\"ctrl3\"}"}`, true},
-		{"peerId=ctrl3", `{"peerId":"ctrl30"}`, false},
-		{"peerId=ctrl3", `{"xpeerId":"ctrl3"}`, false},
-		{"peerId=ctrl3", `{"peerId":"ctrl1","to":"ctrl3"}`, false},
-		{"peerId=ctrl*", `{"peerId":"ctrl30"}`, true},
-		{"peerId!=ctrl3", `{"peerId":"ctrl3"}`, false},
-		{"!peerId=ctrl3", `{"peerId":"ctrl3"}`, false},
-		{"peerId!=ctrl3", `{"peerId":"ctrl1"}`, true},
-		{"term=2", `{"term":2,"votes":3}`, true},
-		{"term=2", `{"term":21}`, false},
-		{"fields.time=5", `{"fields":{"time":5}}`, true},
-		{`error="connection refused"`, `{"error":"connection refused"}`, true},
-		{`error="connection refused" term=2`, `{"error":"connection refused","term":2}`, true},
-		{`error="connection refused" term=2`, `{"error":"connection refused","term":3}`, false},
-		{"address=tls:127.0.1.2:6262", `{"address":"tls:127.0.1.2:6262"}`, true},
-		{"peer=*", `{"peer":"x"}`, true},
-		{"peer=*", `{"level":"info"}`, false},
-	} {
-		q, err := parseQuery(test.filter, knownNames{})
-		if err != nil || q.terms[0].description != "field match" {
-			t.Errorf("%s: %v, %+v", test.filter, err, q)
-			continue
-		}
-		if got := q.lineFilter()([]byte(test.line)); got != test.want {
-			t.Errorf("%s of %s: %t", test.filter, test.line, got)
-		}
-		if need := string(q.requiredText()); test.want && !strings.Contains(strings.ToLower(test.line), need) {
-			t.Errorf("%s needs %q, which %s lacks", test.filter, need, test.line)
-		}
 	}
 }
 
@@ -82,11 +41,11 @@ func TestFilter_WarnsAboutTypos(t *testing.T) {
 		}
 	}
 	for _, fine := range []string{"peerId=ctrl2", "term=2", "tls:127.0.0.1", "node=ctrl*", "source:ctrl1*", "error=x", "rate=1"} {
-		q, err := parseQuery(fine, knownNames{})
+		q, err := query.Parse(fine, query.Names{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := q.warningText(newTestScreen(t, 80, 24).m); got != "" {
+		if got := q.Warning(newTestScreen(t, 80, 24).m.knownNames()); got != "" {
 			t.Errorf("%s: unexpected warning: %s", fine, got)
 		}
 	}
@@ -383,7 +342,7 @@ func TestFilter_PreviewsMatchCounts(t *testing.T) {
 	s.press("esc", "f")
 	s.typeText("ctrl1")
 	s.press("down", "enter")
-	if q := s.m.log.query; q == nil || q.text != `"ctrl1"` {
+	if q := s.m.log.query; q == nil || q.Text != `"ctrl1"` {
 		t.Errorf("the suggestion was not applied: %+v", q)
 	}
 }
@@ -426,25 +385,8 @@ func TestSelection_CopyAndFilter(t *testing.T) {
 	}
 	s.press("g", "v", "j", "j", "f", "enter")
 	if n := len(s.m.log.filterJob.ids); n != 3 {
-		t.Errorf("f keeps %d lines of the selected time, want 3: %s", n, s.m.log.query.text)
+		t.Errorf("f keeps %d lines of the selected time, want 3: %s", n, s.m.log.query.Text)
 	}
-}
-
-// FuzzQuery checks that no input panics, and that every line a query matches contains the query's required text.
-func FuzzQuery(f *testing.F) {
-	for _, s := range []string{"level>=warn node=x", `a="b c" d!=e*`, "\xff=\xfe", `"`, "!", "=", "a=*", "since:", "a.b=[(", "\\", "rule:[", "x=\"", "(?i"} {
-		fuzzseed.Add(f, s, `{"level":"warn","a":"b c","msg":"x"}`)
-	}
-	f.Fuzz(func(t *testing.T, s, line string) {
-		q, err := parseQuery(s, knownNames{})
-		if err != nil || q == nil {
-			return
-		}
-		_ = q.warningText(New(Options{Log: noLog{}}))
-		if match := q.lineFilter(); match != nil && match([]byte(line)) && !strings.Contains(strings.ToLower(line), string(q.requiredText())) {
-			t.Errorf("%q keeps %q, which lacks %q", s, line, q.requiredText())
-		}
-	})
 }
 
 func TestFollow_ContinuesWithFilter(t *testing.T) {

@@ -9,23 +9,24 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/search/query"
 	"zlog/internal/textutil"
 )
 
 // search is the state of an active search. Searches use the filter syntax.
 type search struct {
-	*query
-	pendingStep int    // direction in which to jump once matches arrive; 0 for none
-	skipCurrent bool   // the first jump skips a match on the cursor's line
-	fallback    *query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
+	*query.Query
+	pendingStep int          // direction in which to jump once matches arrive; 0 for none
+	skipCurrent bool         // the first jump skips a match on the cursor's line
+	fallback    *query.Query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
 }
 
 // highlightMatches highlights the matches in text, which must not be styled yet.
 func (srch *search) highlightMatches(m *Model, text string) string {
-	if srch.query.highlight == nil {
+	if srch.Query.Highlight == nil {
 		return text
 	}
-	return srch.query.highlight.ReplaceAllStringFunc(text, func(s string) string {
+	return srch.Query.Highlight.ReplaceAllStringFunc(text, func(s string) string {
 		if s == "" {
 			return ""
 		}
@@ -36,10 +37,10 @@ func (srch *search) highlightMatches(m *Model, text string) string {
 // highlightRow highlights the matches in text. If the match is not visible, because the row truncates or omits that
 // part of the raw line, it appends an excerpt of raw that contains the match.
 func (srch *search) highlightRow(m *Model, text, raw string, room int) string {
-	if srch.query.highlight == nil || srch.query.highlight.MatchString(text) {
+	if srch.Query.Highlight == nil || srch.Query.Highlight.MatchString(text) {
 		return srch.highlightMatches(m, text)
 	}
-	at := srch.query.highlight.FindStringIndex(raw)
+	at := srch.Query.Highlight.FindStringIndex(raw)
 	if at == nil || at[0] == at[1] {
 		return text
 	}
@@ -58,12 +59,12 @@ func (srch *search) highlightRow(m *Model, text, raw string, room int) string {
 
 // highlightCursorRow renders text in the cursor style, with the matches highlighted.
 func (srch *search) highlightCursorRow(m *Model, text string) string {
-	if srch.query.highlight == nil {
+	if srch.Query.Highlight == nil {
 		return m.styles.cursor.Render(text)
 	}
 	var b strings.Builder
 	at := 0
-	for _, hit := range srch.query.highlight.FindAllStringIndex(text, -1) {
+	for _, hit := range srch.Query.Highlight.FindAllStringIndex(text, -1) {
 		if hit[0] < hit[1] {
 			b.WriteString(m.styles.cursor.Render(text[at:hit[0]]) + m.styles.hit.Render(text[hit[0]:hit[1]]))
 			at = hit[1]
@@ -142,12 +143,12 @@ func (l *logPage) jumpToNextHit(m *Model, step int, here bool) tea.Cmd {
 			return nil
 		}
 		if l.query != nil {
-			return m.notifyError("no matches in the filtered lines for " + l.activeSearch.text)
+			return m.notifyError("no matches in the filtered lines for " + l.activeSearch.Text)
 		}
-		text := "no matches for " + l.activeSearch.text
-		if q := l.activeSearch.query; m.spansDays() &&
-			slices.ContainsFunc(q.terms, func(t term) bool { return t.description == timeRangeTerm }) {
-			text += " on " + q.day.Format("2 Jan") + "; put a time in quotes to search all days"
+		text := "no matches for " + l.activeSearch.Text
+		if q := l.activeSearch.Query; m.spansDays() &&
+			slices.ContainsFunc(q.Terms, func(t query.Term) bool { return t.Description == query.TimeRangeTerm }) {
+			text += " on " + q.Day.Format("2 Jan") + "; put a time in quotes to search all days"
 		}
 		return m.notifyError(text)
 	}
@@ -162,14 +163,14 @@ func (l *logPage) jumpToNextHit(m *Model, step int, here bool) tea.Cmd {
 }
 
 // searchFor starts a search for q from the cursor, or ends the search if q is nil. Esc restores the previous search.
-func (m *Model) searchFor(q *query) tea.Cmd {
+func (m *Model) searchFor(q *query.Query) tea.Cmd {
 	previous := m.log.activeSearch
 	if previous != nil || q != nil {
 		m.pushUndo(func(m *Model) tea.Cmd {
 			if previous == nil {
 				return m.log.startSearch(m, nil)
 			}
-			return m.log.startSearch(m, previous.query)
+			return m.log.startSearch(m, previous.Query)
 		})
 	}
 	cmd := m.log.startSearch(m, q)
@@ -215,17 +216,17 @@ func longestFixedText(msg string) string {
 	return best
 }
 
-func (l *logPage) startSearch(m *Model, q *query) tea.Cmd {
+func (l *logPage) startSearch(m *Model, q *query.Query) tea.Cmd {
 	l.searchJob.stop()
 	l.searchJob.ids, l.activeSearch = nil, nil
 	if q == nil {
 		return nil
 	}
-	l.activeSearch = &search{query: q}
-	if phrase := q.asPhrase(); phrase != nil {
-		l.activeSearch.query, l.activeSearch.fallback = phrase, q
+	l.activeSearch = &search{Query: q}
+	if phrase := q.AsPhrase(); phrase != nil {
+		l.activeSearch.Query, l.activeSearch.fallback = phrase, q
 	}
-	return l.searchJob.start(m, jobSearch, l.activeSearch.query)
+	return l.searchJob.start(m, jobSearch, l.activeSearch.Query)
 }
 
 // retrySearchAsWords searches for the separate words once it is certain that the phrase does not occur.
@@ -235,20 +236,7 @@ func (l *logPage) retrySearchAsWords(m *Model) tea.Cmd {
 		len(l.hits()) > 0 {
 		return nil
 	}
-	l.activeSearch.query, l.activeSearch.fallback = l.activeSearch.fallback, nil
+	l.activeSearch.Query, l.activeSearch.fallback = l.activeSearch.fallback, nil
 	m.notify("the exact phrase was not found; searching for lines that match every term")
-	return l.searchJob.start(m, jobSearch, l.activeSearch.query)
-}
-
-// asPhrase returns a query for the text of q as one phrase, or nil if q is a single term or uses operators.
-func (q *query) asPhrase() *query {
-	usesOperator := func(t term) bool { return t.negated || strings.ContainsAny(t.text, `"|=<>~`) || t.text[0] == '/' }
-	if len(q.terms) < 2 || slices.ContainsFunc(q.terms, usesOperator) {
-		return nil
-	}
-	phrase, err := parseQuery(`"`+q.text+`"`, knownNames{})
-	if err != nil {
-		return nil
-	}
-	return phrase
+	return l.searchJob.start(m, jobSearch, l.activeSearch.Query)
 }

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // styles holds the text styles. They use the terminal's 16 colors, so that both light and dark backgrounds work. Color
@@ -152,7 +153,7 @@ func (sym *symbols) severity(v diagnosis.Severity) string {
 // toASCII transliterates s if the terminal is limited to ASCII. A character without a substitute becomes one ? per
 // cell.
 func (m *Model) toASCII(s string) string {
-	if !m.opt.ASCII || isPrintableASCII(s) {
+	if !m.opt.ASCII || textutil.IsPrintableASCII(s) {
 		return s
 	}
 	s = asciiReplacer.Replace(s)

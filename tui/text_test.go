@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"zlog/internal/fuzzseed"
+	"zlog/internal/search/query"
 	"zlog/internal/textutil"
 )
 
@@ -111,8 +112,8 @@ func TestFilters(t *testing.T) {
 			if s.m.log.query == nil {
 				t.Fatalf("no filter is on: %s", s.text())
 			}
-			if got := len(s.m.log.filterJob.ids); got != test.want || len(s.m.log.query.terms) != test.terms {
-				t.Errorf("%d rows and %d terms, want %d and %d", got, len(s.m.log.query.terms), test.want, test.terms)
+			if got := len(s.m.log.filterJob.ids); got != test.want || len(s.m.log.query.Terms) != test.terms {
+				t.Errorf("%d rows and %d terms, want %d and %d", got, len(s.m.log.query.Terms), test.want, test.terms)
 			}
 			if !strings.Contains(s.text(), " of 60 lines, ") {
 				t.Errorf("the screen does not say how much is kept:\n%s", s.text())
@@ -124,30 +125,8 @@ func TestFilters(t *testing.T) {
 		})
 	}
 	for _, bad := range []string{"level>=loud", "since:yesterday", `"open`, "level<>warn", "/[/"} {
-		if _, err := parseQuery(bad, knownNames{}); err == nil {
+		if _, err := query.Parse(bad, query.Names{}); err == nil {
 			t.Errorf("%s was accepted, want an error", bad)
-		}
-	}
-}
-
-func TestQuery_TextAndRegexpTerms(t *testing.T) {
-	for text, want := range map[string]bool{"no quorum": true, "NO QUORUM": true, "(quorum|leader)": true, "quo.um": false, "/quo.um/": true, `q[u]orum`: true, "(": false,
-		"leader|quorum": true, "leader|member": false, "!leader": true, "there !quorum": false, "~qrm": true} {
-		q, err := parseQuery(text, knownNames{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := q.lineFilter()([]byte("there is no quorum")); got != want {
-			t.Errorf("%q found: %t", text, got)
-		}
-	}
-}
-
-func TestQuery_PastedLineIsLiteral(t *testing.T) {
-	for _, line := range []string{`{"level":"error","msg":"a|b !c (d","peer":"x"}`, `time="2026-11-27T04:16:52Z" level=warning msg="[edge] defaulted to 30m0s"`} {
-		q, err := parseQuery(line, knownNames{})
-		if err != nil || len(q.terms) != 1 || !q.lineFilter()([]byte("prefix: "+line)) || q.lineFilter()([]byte("another")) {
-			t.Errorf("%s: %v", line, err)
 		}
 	}
 }
@@ -220,14 +199,4 @@ func (r *blockingReader) Read(b []byte) (int, error) {
 	n := copy(b, r.left)
 	r.left = r.left[n:]
 	return n, nil
-}
-
-func BenchmarkFuzzyWord(b *testing.B) {
-	line := []byte(strings.Repeat(`{"file":"github.com/openziti/ziti/controller/raft/raft.go:737","level":"info","msg":"leader changed"} `, 3))
-	q, _ := parseQuery("~ldrchg", knownNames{})
-	match := q.lineFilter()
-	b.SetBytes(int64(len(line)))
-	for b.Loop() {
-		match(line)
-	}
 }

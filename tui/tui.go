@@ -20,6 +20,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/search/index"
 )
 
 // Log provides the merged records of all sources. A record's ID is stable, but its row, which is its position in the
@@ -40,14 +41,8 @@ type Log interface {
 	Scan(ctx context.Context, q Scan, found func(ids []uint32, done, total int64)) error
 }
 
-// Scan selects the records whose metadata satisfies Keep and that have a raw line that contains Need and satisfies
-// Match. Need is in lower case and matches in any case. A nil field imposes no condition. If Need is nil, Keep
-// is called for a record just before Match is called for its lines.
-type Scan = struct {
-	Keep  func(*event.Event) bool
-	Need  []byte
-	Match func(line []byte) bool
-}
+// Scan selects records.
+type Scan = index.Query
 
 // Update is a snapshot of the loading and analysis state. Each Update replaces the previous one.
 type Update struct {
@@ -61,9 +56,10 @@ type Update struct {
 	Err     error // why loading failed
 
 	// These are set together with Result.
-	Subjects []diagnosis.Subject
-	Dials    func(*diagnosis.Subject) []diagnosis.DialRun
-	Changes  func(from, to time.Time) []diagnosis.Moment
+	Subjects  []diagnosis.Subject
+	Dials     func(*diagnosis.Subject) []diagnosis.DialRun
+	CircuitIn func(line string) string
+	Changes   func(from, to time.Time) []diagnosis.Moment
 }
 
 // Progress reports how many bytes of a source have been read. Total is 0 if the size is unknown.

@@ -20,6 +20,7 @@ import (
 	"zlog/internal/fileio"
 	"zlog/internal/panics"
 	"zlog/internal/record"
+	"zlog/internal/timespec"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -35,7 +36,7 @@ type Analyzer struct {
 	ZitiVersion  string        // assumed for the controllers and routers whose logs do not show their version
 	NoPrefilter  bool          // parse every record instead of using the prefilter; for tests
 
-	Since, Until TimeSpec
+	Since, Until timespec.Spec
 	Node         string
 	Only, Skip   []string            // diagnosis IDs or glob patterns
 	Ongoing      bool                // omit resolved findings
@@ -68,6 +69,7 @@ type Outcome struct {
 	Rules    *rules.Set       // the rules that produced Result
 
 	commands map[string][]parser.Command // by source
+	record   *record.Store
 	scopes   []*finding.Scope
 }
 

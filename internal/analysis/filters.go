@@ -44,7 +44,8 @@ func (f *filter) selectClient(network *dial.Network) {
 
 // concernsNode reports whether d concerns Node, or a service that Node failed to dial at the time.
 func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {
-	return d.Concerns(cmp.Or(f.inventory.NodeName(f.Node), f.Node)) || slices.ContainsFunc(f.clientRuns, d.Covers)
+	node := &diagnosis.Subject{Name: cmp.Or(f.inventory.NodeName(f.Node), f.Node)}
+	return d.Concerns(node) || slices.ContainsFunc(f.clientRuns, d.Covers)
 }
 
 // selects reports whether a finding passes --only, --skip and --node.

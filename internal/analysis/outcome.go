@@ -24,6 +24,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		}},
 	}
 	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
+	out.record = sess.History.Record
 	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	if a.Node != "" {
 		filter.selectClient(sess.network)

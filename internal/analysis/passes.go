@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/streams"
+	"zlog/internal/timespec"
 	"zlog/parser"
 )
 
@@ -73,10 +74,10 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 // absoluteRange returns the ends of the time range that do not depend on the logs.
 func (a *Analyzer) absoluteRange() (s settled) {
 	if a.Since.IsAbsolute() {
-		s.from = a.Since.at
+		s.from = a.Since.Resolve(time.Time{}, time.Time{})
 	}
 	if a.Until.IsAbsolute() {
-		s.to = a.Until.at
+		s.to = a.Until.Resolve(time.Time{}, time.Time{})
 	}
 	return s
 }
@@ -114,7 +115,7 @@ func statedYear(sources []diagnosis.Source) time.Time {
 // settleTimeRange resolves Since and Until on the common clock of the lines that were added so far.
 func (sess *Session) settleTimeRange() settled {
 	a, s := sess.analyzer, sess.settled
-	if a.Since.IsAbsolute() && a.Until == (TimeSpec{}) && (!a.ClipDials || a.Since == TimeSpec{}) {
+	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) && (!a.ClipDials || a.Since == timespec.Spec{}) {
 		return s
 	}
 	history := sess.buildHistory()

@@ -1,10 +1,12 @@
 package analysis
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/inventory"
 )
 
 // Subjects returns the nodes, clients and services that the logs mention, with all their identifiers.
@@ -22,7 +24,47 @@ func (o *Outcome) Subjects() []diagnosis.Subject {
 		all[i].Aliases = append(all[i].Aliases, client.Aliases...)
 		all[i].Compact()
 	}
+	o.addAddresses(all)
 	return all
+}
+
+// addAddresses gives each subject the addresses that the logs show for it and for no other.
+func (o *Outcome) addAddresses(all []diagnosis.Subject) {
+	owners := map[string]*diagnosis.Subject{} // by any identifier; nil if several have it
+	claim := func(word string, s *diagnosis.Subject) {
+		if earlier, known := owners[word]; known && earlier != s {
+			s = nil
+		}
+		owners[word] = s
+	}
+	for i := range all {
+		for _, word := range all[i].Words() {
+			if all[i].Kind != diagnosis.ServiceKind {
+				claim(word, &all[i])
+			}
+		}
+	}
+	for _, l := range o.record.Logs() {
+		writer := o.History.NodeOf(l.Source, l.Stream)
+		for text := range l.Texts {
+			for _, ref := range o.Rules.Identifiers(text) {
+				address, owner := cmp.Or(ref.IP, ref.Host), owners[cmp.Or(ref.Name, ref.ID, writer)]
+				// An unknown client still shows that an address is shared.
+				counts := owner != nil || ref.Kind == string(inventory.Tunneler)
+				if counts && address != "" && !inventory.IsLoopback(address) {
+					claim(address, owner)
+				}
+			}
+		}
+	}
+	for word, s := range owners {
+		if s != nil {
+			s.Aliases = append(s.Aliases, word)
+		}
+	}
+	for i := range all {
+		all[i].Compact()
+	}
 }
 
 // Changes returns the restarts, reloads and edits of the data model within a period.

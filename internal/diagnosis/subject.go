@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -15,8 +16,11 @@ type Subject struct {
 	Logged  bool     // its log was provided, and Name is the name of its node
 }
 
-// CircuitKind is the Kind of a circuit. The other kinds are those of an Entity.
-const CircuitKind = "circuit"
+// The kinds of Subject that are not nodes.
+const (
+	CircuitKind = "circuit"
+	ServiceKind = "service"
+)
 
 // Words returns everything by which a log may refer to s.
 func (s *Subject) Words() []string { return slices.Concat([]string{s.Name}, s.IDs, s.Aliases) }
@@ -48,15 +52,29 @@ type DialRun struct {
 	Line     int
 }
 
-// Concerns reports whether a node, client or service logged d, is at fault in its incident or is affected by it.
-func (d *Diagnosis) Concerns(name string) bool {
-	isAffected := func(e MapElement) bool { return e.Name == name && (e.State == MapFailed || e.State == MapAffected) }
-	return slices.Contains(d.Nodes, name) || slices.Contains(d.Place, name) ||
-		d.Map != nil && slices.ContainsFunc(d.Map.Elements, isAffected)
+// Concerns reports whether a subject logged d, is at fault in its incident or is affected by it. A service and a node
+// may have the same name.
+func (d *Diagnosis) Concerns(s *Subject) bool {
+	isService := s.Kind == ServiceKind
+	if !isService && slices.Contains(d.Nodes, s.Name) {
+		return true
+	}
+	hasNamesake := false
+	for _, e := range cmp.Or(d.Map, &IncidentMap{}).Elements {
+		switch {
+		case e.Name != s.Name:
+		case e.Role.IsNode() == isService:
+			hasNamesake = true
+		case e.State == MapFailed || e.State == MapAffected:
+			return true
+		}
+	}
+	return !hasNamesake && slices.Contains(d.Place, s.Name)
 }
 
 // Covers reports whether some dials failed while d affected their service.
 func (d *Diagnosis) Covers(run DialRun) bool {
-	return run.Failed && slices.ContainsFunc(run.Services, d.Concerns) &&
+	isAffected := func(name string) bool { return d.Concerns(&Subject{Kind: ServiceKind, Name: name}) }
+	return run.Failed && slices.ContainsFunc(run.Services, isAffected) &&
 		len(Overlapping(d.Occurrences, run.From, run.To)) > 0
 }

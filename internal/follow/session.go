@@ -12,6 +12,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/logstore"
 	"zlog/internal/textutil"
+	"zlog/internal/timespec"
 )
 
 const (
@@ -90,7 +91,7 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 	s := &Session{cfg: cfg, ledger: NewLedger(), lastError: map[string]string{}}
 	if cfg.Store != nil {
 		// The store applies the time range.
-		cfg.Analysis.Since, cfg.Analysis.Until = analysis.TimeSpec{}, analysis.TimeSpec{}
+		cfg.Analysis.Since, cfg.Analysis.Until = timespec.Spec{}, timespec.Spec{}
 	}
 	s.reading = cfg.Analysis.NewSession()
 	s.sources = newSourceSet(cfg, s.reading, s.addEvent, s.warn)

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
 	"zlog/internal/textutil"
+	"zlog/internal/timespec"
 	"zlog/parser"
 )
 
@@ -90,7 +91,7 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 // timestamps.
 func (l *Logs) Attach(a *analysis.Analyzer) {
 	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.unassessedReasons}
-	a.Since, a.Until = analysis.TimeSpec{}, analysis.TimeSpec{}
+	a.Since, a.Until = timespec.Spec{}, timespec.Spec{}
 }
 
 // annotate adds the store's line counts and the gaps in the download to a source.

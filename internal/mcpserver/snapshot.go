@@ -18,9 +18,9 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/fileio"
 	"zlog/internal/report/summary"
+	"zlog/internal/search/index"
+	"zlog/internal/search/query"
 	"zlog/parser"
-	"zlog/tui"
-	"zlog/tui/index"
 )
 
 // snapshot is a redacted copy of the logs in a temporary directory, with its diagnosis and index. Sources are named
@@ -137,16 +137,17 @@ func (s *snapshot) close() {
 
 // search returns a page of the records that match a filter expression, in time order, and the number of matches.
 func (s *snapshot) search(ctx context.Context, filter string, offset, limit int) (ids []uint32, total int, err error) {
-	f, err := tui.ParseFilter(filter, s.index, tui.Update{Result: s.result, NodeOf: s.nodeOf, Subjects: s.subjects})
+	q, err := query.Parse(filter, query.NamesIn(s.result, s.subjects))
 	if err != nil {
 		return nil, 0, fmt.Errorf("invalid filter: %w", err)
 	}
-	ruled, err := s.matchRules(ctx, f.Rules)
+	q = cmp.Or(q, &query.Query{})
+	ruled, err := s.matchRules(ctx, q.RulePatterns())
 	if err != nil {
 		return nil, 0, err
 	}
 	var matched []bool // by record ID
-	err = s.index.Scan(ctx, f.Scan, func(found []uint32, _, _ int64) {
+	err = s.index.Scan(ctx, q.Scan(s.index, s.nodeOf), func(found []uint32, _, _ int64) {
 		for _, id := range found {
 			if ruled == nil || ruled[id] {
 				matched = append(matched, make([]bool, max(0, int(id)+1-len(matched)))...)

@@ -103,3 +103,17 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 		}
 	}
 }
+
+// Texts yields the lines whose text was kept: the first of each series, and the samples.
+func (l *Log) Texts(yield func(string) bool) {
+	for _, of := range l.series {
+		if !yield(of.model[0].Text) {
+			return
+		}
+	}
+	for _, x := range l.samples {
+		if !yield(x.line[0].Text) {
+			return
+		}
+	}
+}

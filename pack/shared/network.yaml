@@ -70,6 +70,26 @@ network:
     - {kind: backend, hint: 'getaddrinfo(', pattern: '\]:? getaddrinfo\((?:(?:tcp|udp):)?(?P<host>[\w.-]+)[:,](?P<port>\d+)'}
     - {kind: identity-provider, hint: jwks, pattern: 'jwks endpoint: Get "https?://(?P<host>[\w.-]+)(?::(?P<port>\d+))?'}
 
+  # Addresses and circuits, for searches only: a proxy or NAT makes them too uncertain for a diagnosis. An address
+  # without a name or an ID belongs to the node that logged it.
+  identifiers:
+    - {kind: circuit, hint: circuit, pattern: '\bcircuit(?:Id|_id)?"?[=:]["\[]?(?P<id>[\w.-]{6,})'}
+    - {kind: circuit, hint: c/, pattern: '[\[{]c/(?P<id>[\w.-]{6,})'}
+    # u{reconnecting}->i{ctrl1/28DV} … read tcp 10.0.0.6:35873->192.0.2.4:6262. The order depends on the log format.
+    - {kind: controller, hint: 'u{reconnecting}', pattern: 'u\{reconnecting\}->i\{(?P<id>[^/}]+).* tcp (?:\S+->)?\[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
+    - {kind: controller, hint: 'u{reconnecting}', pattern: 'dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: .*u\{reconnecting\}->i\{(?P<id>[^/}]+)'}
+    - {kind: controller, hint: 'u{reconnecting}', pattern: 'u\{reconnecting\}->i\{(?P<id>[^/}]+)[^}]*\} @\w+:(?P<host>[\w.-]+):'}
+    # error dialing peer tls:ctrl2.example:6262: dial tcp 192.0.2.5:6262: i/o timeout
+    - {kind: controller, hint: 'dial tcp', pattern: '(?:dialing peer \w+:|https://)(?P<name>[\w.-]+)\S* dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
+    # dial tcp 192.0.2.7:6000: i/o timeout … key=default->tls:AAKapMd4Jq->default
+    - {kind: router, hint: 'dialing link', pattern: 'dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: .*\bkey\W{1,3}[\w.-]+->\w+:(?P<id>[\w.-]+?)->'}
+    - {kind: router, hint: 'dialing link', pattern: '\bkey\W{1,3}[\w.-]+->\w+:(?P<id>[\w.-]+?)->.*dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
+    # logical=ziti-sdk[router=tls:er1.example:3022]. A host is usually named after its router.
+    - {kind: router, hint: 'router=tls:', pattern: 'router=tls:(?P<host>(?P<name>[\w-]+)[\w.-]*):'}
+    # ch{edge}->u{classic}->i{ziti-sdk-c[0]@laptop/vsDm} … read tcp 192.0.2.7:3022->198.51.100.8:47657
+    - {kind: router, hint: ' tcp ', pattern: '\bu\{\w+\}.*(?:read|write) tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+->'}
+    - {kind: tunneler, hint: 'ch{edge}', pattern: '->i\{ziti-sdk-c\[\d+\]@(?P<name>[^/}]+).* tcp \S+->\[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
+
   # Faults that follow from which connections fail, and how. {place} is the nodes at fault, {subject} the same
   # with their kinds, {others} their peers, {other-nodes} the same with their kinds, {ports} the ports involved,
   # {numbered-ports} the same with a number, and {error} the most frequent error. {host} and {port} are an address

@@ -8,9 +8,9 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/fileio"
+	"zlog/internal/search/index"
 	"zlog/parser"
 	"zlog/tui"
-	"zlog/tui/index"
 )
 
 // indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete

@@ -20,9 +20,9 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/fileio"
 	"zlog/internal/panics"
+	"zlog/internal/search/index"
 	"zlog/parser"
 	"zlog/tui"
-	"zlog/tui/index"
 )
 
 // Options says what to load.
@@ -319,6 +319,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	}
 	l.publish(ctx, func(u *tui.Update) {
 		u.Result, u.Share, u.Events, u.States, u.NodeOf = result, share, moments, st.StatesAt, nodeOf
+		u.CircuitIn = o.Rules.CircuitIn
 		u.Subjects, u.Dials, u.Changes = subjects, o.Network.Runs, o.Changes
 	})
 	return nil

@@ -1,4 +1,5 @@
-package analysis
+// Package timespec parses the times that a user types, in flags, filters and prompts.
+package timespec
 
 import (
 	"fmt"
@@ -7,10 +8,10 @@ import (
 	"time"
 )
 
-// TimeSpec is the value of a flag such as --since: an absolute time, a time of day, a named day, or a duration before
+// Spec is the value of a flag such as --since: an absolute time, a time of day, a named day, or a duration before
 // the end of the logs. Only an absolute time can be resolved before the logs are read. The zero value means that no
 // time was given.
-type TimeSpec struct {
+type Spec struct {
 	at          time.Time     // an absolute time, or a time of day on the zero date
 	before      time.Duration // duration before the end of the logs
 	isTimeOfDay bool          // at is a time of day
@@ -20,7 +21,7 @@ type TimeSpec struct {
 
 // namedTimes are the keywords that journalctl accepts. They are relative to the end of the logs rather than the current
 // time, so they also work for old logs.
-var namedTimes = map[string]TimeSpec{"now": {before: time.Nanosecond}, "today": {day: 1}, "yesterday": {day: 2}}
+var namedTimes = map[string]Spec{"now": {before: time.Nanosecond}, "today": {day: 1}, "yesterday": {day: 2}}
 
 var timeLayouts = []string{
 	time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00",
@@ -31,12 +32,12 @@ var timeLayouts = []string{
 // yearlessLayouts are the dates in zlog's answers and in journalctl's output.
 var yearlessLayouts = []string{"2 Jan 15:04:05", "2 Jan 15:04", "2 Jan", "Jan _2 15:04:05", "Jan _2 15:04"}
 
-// ParseTimeSpec parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
+// Parse parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
 // a duration before the end of the logs. It also accepts journalctl's forms: "yesterday", "2 hours ago", "-2h" and
 // "@1763840000", and every time that zlog prints, such as "13 Jun 13:45", "≥09:12:40" and the uptime "+2m5s".
-func ParseTimeSpec(s string) (TimeSpec, error) {
+func Parse(s string) (Spec, error) {
 	if s == "" {
-		return TimeSpec{}, nil
+		return Spec{}, nil
 	}
 	s = strings.TrimSuffix(strings.TrimPrefix(s, "≥"), " UTC")
 	if uptime, err := time.ParseDuration(s); err == nil && s[0] == '+' {
@@ -44,31 +45,31 @@ func ParseTimeSpec(s string) (TimeSpec, error) {
 	}
 	for _, layout := range yearlessLayouts {
 		if t, err := time.Parse(layout, s); err == nil {
-			return TimeSpec{at: t, isYearless: true}, nil
+			return Spec{at: t, isYearless: true}, nil
 		}
 	}
 	if w, ok := namedTimes[s]; ok {
 		return w, nil
 	}
 	if d, err := parseAgo(s); err == nil && d > 0 {
-		return TimeSpec{before: d}, nil
+		return Spec{before: d}, nil
 	}
 	for _, layout := range timeLayouts {
 		// zone abbreviations other than UTC are ambiguous
 		if t, err := time.Parse(layout, s); err == nil &&
 			(t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
-			return TimeSpec{at: t}, nil
+			return Spec{at: t}, nil
 		}
 	}
 	for _, layout := range []string{"15:04:05", "15:04"} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return TimeSpec{at: t, isTimeOfDay: true}, nil
+			return Spec{at: t, isTimeOfDay: true}, nil
 		}
 	}
 	if n, err := strconv.ParseInt(strings.TrimPrefix(s, "@"), 10, 64); err == nil && s[0] == '@' {
-		return TimeSpec{at: time.Unix(n, 0).UTC()}, nil
+		return Spec{at: time.Unix(n, 0).UTC()}, nil
 	}
-	return TimeSpec{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
+	return Spec{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
 		"or a duration before the end of the logs such as 10m", s)
 }
 
@@ -112,9 +113,9 @@ func parseDuration(s string) (time.Duration, error) {
 	return time.ParseDuration(s)
 }
 
-// ParseTime is like ParseTimeSpec, but accepts only absolute times. It returns the zero time for "".
-func ParseTime(s string) (time.Time, error) {
-	w, err := ParseTimeSpec(s)
+// ParseAbsolute is like Parse, but accepts only absolute times. It returns the zero time for "".
+func ParseAbsolute(s string) (time.Time, error) {
+	w, err := Parse(s)
 	if err == nil && !w.IsAbsolute() {
 		err = fmt.Errorf("%q: want a date and a time", s)
 	}
@@ -122,13 +123,13 @@ func ParseTime(s string) (time.Time, error) {
 }
 
 // IsAbsolute reports whether the time can be resolved without reading the logs.
-func (s TimeSpec) IsAbsolute() bool {
+func (s Spec) IsAbsolute() bool {
 	return s.before == 0 && !s.isTimeOfDay && !s.isYearless && s.day == 0
 }
 
 // Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
 // within the logs or, if there is none, to the day on which they end.
-func (s TimeSpec) Resolve(begin, end time.Time) time.Time {
+func (s Spec) Resolve(begin, end time.Time) time.Time {
 	switch {
 	case s.before > 0:
 		return end.Add(-s.before)
@@ -152,5 +153,5 @@ func (s TimeSpec) Resolve(begin, end time.Time) time.Time {
 	return at
 }
 
-// At returns a TimeSpec for the absolute time t.
-func At(t time.Time) TimeSpec { return TimeSpec{at: t} }
+// At returns a Spec for the absolute time t.
+func At(t time.Time) Spec { return Spec{at: t} }

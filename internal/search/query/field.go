@@ -1,10 +1,12 @@
-package tui
+package query
 
 import (
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+
+	"zlog/internal/textutil"
 )
 
 // fieldMatcher matches a field such as peerId=ctrl3 in a raw line of any log format.
@@ -41,7 +43,7 @@ func parseField(t token) (fieldMatcher, bool) {
 
 // requiredText returns lower-case text that every matching line contains, or nil.
 func (f *fieldMatcher) requiredText() []byte {
-	if f.negated || !isPrintableASCII(f.value) {
+	if f.negated || !textutil.IsPrintableASCII(f.value) {
 		return nil
 	}
 	best := ""
@@ -68,7 +70,7 @@ var filterKeys = []struct{ name, want string }{
 
 // checkKeyTypo adds a warning if key looks like a misspelling of a built-in filter key. sign is the operator typed
 // after key, and taken describes how the term was interpreted instead.
-func (q *query) checkKeyTypo(key, sign, taken string) {
+func (q *Query) checkKeyTypo(key, sign, taken string) {
 	for _, k := range filterKeys {
 		if isLikelyTypo(strings.ToLower(key), k.name) {
 			q.warnings = append(q.warnings, "“"+key+sign+"” is treated as "+taken+"; did you mean "+k.want+"?")
@@ -106,24 +108,23 @@ func isLikelyTypo(a, b string) bool {
 	return at == len(a) && a[0] == b[0]
 }
 
-// warningText describes likely mistakes in q: misspelled keys and unknown nodes or sources. It returns "" if there are
+// Warning describes likely mistakes in q: misspelled keys and unknown nodes or sources. It returns "" if there are
 // none.
-func (q *query) warningText(m *Model) string {
+func (q *Query) Warning(known Names) string {
 	out := slices.Clone(q.warnings)
-	known := m.knownNames()
-	for _, t := range q.terms {
-		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.text, "!"), "node"))
-		if hasKey(strings.TrimPrefix(t.text, "!"), "node") && op != "" && len(known.nodes) > 0 {
+	for _, t := range q.Terms {
+		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.Text, "!"), "node"))
+		if hasKey(strings.TrimPrefix(t.Text, "!"), "node") && op != "" && len(known.Nodes) > 0 {
 			for _, n := range strings.Split(v, ",") {
-				if !slices.ContainsFunc(known.nodes, func(name string) bool { return matchGlob(n, name) }) {
-					out = append(out, "unknown node “"+n+"”; known nodes: "+sanitize(strings.Join(known.nodes, ", ")))
+				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchGlob(n, name) }) {
+					out = append(out, "unknown node “"+n+"”; known nodes: "+strings.Join(known.Nodes, ", "))
 				}
 			}
 		}
-		if p := strings.TrimPrefix(t.text, "!"); hasKey(p, "source") && len(known.sources) > 0 {
+		if p := strings.TrimPrefix(t.Text, "!"); hasKey(p, "source") && len(known.Sources) > 0 {
 			_, p = splitOperator(p[len("source"):])
 			matches := func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) }
-			if !slices.ContainsFunc(known.sources, matches) {
+			if !slices.ContainsFunc(known.Sources, matches) {
 				out = append(out, "unknown source “"+p+"”; press 4 for the list")
 			}
 		}

@@ -1,4 +1,4 @@
-package tui
+package query
 
 import (
 	"fmt"
@@ -8,30 +8,31 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/timespec"
 )
 
 // parseKeyedTerm parses a term that starts with level, node, rule, source, since or until. ok is false for any other
 // term.
-func parseKeyedTerm(s string) (t term, ok bool, err error) {
+func parseKeyedTerm(s string) (t Term, ok bool, err error) {
 	switch {
 	case hasKey(s, "level"):
 		t, err = parseLevelTerm(s[len("level"):])
 	case hasKey(s, "node"):
 		op, v := splitOperator(s[len("node"):])
 		list := strings.Split(v, ",")
-		t = term{
-			description: "logged by " + strings.Join(list, " or "),
-			negated:     op == "!=",
+		t = Term{
+			Description: "logged by " + strings.Join(list, " or "),
+			Negated:     op == "!=",
 			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) },
 		}
 	case hasKey(s, "rule"):
 		if _, t.rule = splitOperator(s[len("rule"):]); t.rule == "" {
 			return t, true, fmt.Errorf("rule: needs a rule ID, which may contain *")
 		}
-		t.description = "matched by this rule"
+		t.Description = "matched by this rule"
 	case hasKey(s, "source"):
 		_, v := splitOperator(s[len("source"):])
-		t = term{description: "from this file", matchMeta: func(h *recordMeta) bool {
+		t = Term{Description: "from this file", matchMeta: func(h *recordMeta) bool {
 			return matchGlob(v, h.e.Source) || matchGlob(v, path.Base(h.e.Source))
 		}}
 	case hasKey(s, "since"), hasKey(s, "until"):
@@ -40,7 +41,7 @@ func parseKeyedTerm(s string) (t term, ok bool, err error) {
 		if err != nil {
 			return t, true, err
 		}
-		t = term{description: s[:5] + " this time", matchMeta: func(h *recordMeta) bool {
+		t = Term{Description: s[:5] + " this time", matchMeta: func(h *recordMeta) bool {
 			at := bound(h)
 			if s[0] == 's' {
 				return !h.e.Time.Before(at)
@@ -67,11 +68,11 @@ func splitOperator(s string) (op, value string) {
 	return s[:n], s[n:]
 }
 
-func parseLevelTerm(s string) (term, error) {
+func parseLevelTerm(s string) (Term, error) {
 	op, v := splitOperator(s)
 	want := event.ParseLevel(v)
 	if want == event.LevelUnknown {
-		return term{}, fmt.Errorf("level: want trace, debug, info, warn, error, fatal or panic")
+		return Term{}, fmt.Errorf("level: want trace, debug, info, warn, error, fatal or panic")
 	}
 	holds := map[string]func(event.Level) bool{
 		">=": func(l event.Level) bool { return l >= want },
@@ -84,25 +85,22 @@ func parseLevelTerm(s string) (term, error) {
 		"!=": func(l event.Level) bool { return l != want },
 	}[op]
 	if holds == nil {
-		return term{}, fmt.Errorf("level%s: want =, !=, <, <=, > or >=", op)
+		return Term{}, fmt.Errorf("level%s: want =, !=, <, <=, > or >=", op)
 	}
-	return term{description: "log level", matchMeta: func(h *recordMeta) bool { return holds(h.e.Level) }}, nil
+	return Term{Description: "log level", matchMeta: func(h *recordMeta) bool { return holds(h.e.Level) }}, nil
 }
 
-// parseTimeBound parses a timestamp, a time of day, or a duration before the end of the log.
+// parseTimeBound parses a time in any form that --since takes. A time of day is on Query.Day.
 func parseTimeBound(s string) (func(h *recordMeta) time.Time, error) {
-	if d, err := time.ParseDuration(s); err == nil {
-		return func(h *recordMeta) time.Time { return h.end.Add(-d) }, nil
-	}
-	if d, ok := parseTimeOfDay(s); ok {
+	s = strings.Trim(s, `"`)
+	if d, ok := ParseTimeOfDay(s); ok {
 		return func(h *recordMeta) time.Time { return h.day.Add(d) }, nil
 	}
-	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05.999", "2006-01-02T15:04", "2006-01-02"} {
-		if t, err := time.Parse(layout, s); err == nil {
-			return func(*recordMeta) time.Time { return t }, nil
-		}
+	spec, err := timespec.Parse(s)
+	if err != nil || s == "" {
+		return nil, fmt.Errorf("%q: want a duration such as 10m, a time such as 19:36:20, or a date and time", s)
 	}
-	return nil, fmt.Errorf("%q: want a duration such as 10m, a time such as 19:36:20, or a date and time", s)
+	return func(h *recordMeta) time.Time { return spec.Resolve(h.begin, h.end) }, nil
 }
 
 func matchAnyGlob(patterns []string, name string) bool {

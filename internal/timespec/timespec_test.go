@@ -1,11 +1,11 @@
-package analysis
+package timespec
 
 import (
 	"testing"
 	"time"
 )
 
-func TestParseTimeSpec(t *testing.T) {
+func TestParse(t *testing.T) {
 	at := func(s string) time.Time {
 		x, err := time.Parse(time.RFC3339Nano, s)
 		if err != nil {
@@ -36,19 +36,19 @@ func TestParseTimeSpec(t *testing.T) {
 		"2026-11-22 19:32:20 UTC":       "2026-11-22T19:32:20Z",
 		"@1795375940":                   "2026-11-22T19:32:20Z",
 	} {
-		w, err := ParseTimeSpec(given)
+		w, err := Parse(given)
 		if err != nil {
 			t.Errorf("%s: %v", given, err)
 		} else if got := w.Resolve(begin, end); !got.Equal(at(want)) {
 			t.Errorf("%s is %s, want %s", given, got, want)
 		}
 	}
-	w, _ := ParseTimeSpec("20:00")
+	w, _ := Parse("20:00")
 	if got := w.Resolve(at("2026-11-22T19:00:00Z"), end); !got.Equal(at("2026-11-22T20:00:00Z")) {
 		t.Errorf("20:00 of logs from 19:00 to 19:40 is %s", got)
 	}
 	for _, bad := range []string{"soon", "25:00", "0s", "0d", "--1d", "1.5d", "2 moons ago", "ago", "@", "2026-11-22 19:32:20 CET", "9999d", "2026-13-01"} {
-		if w, err := ParseTimeSpec(bad); err == nil {
+		if w, err := Parse(bad); err == nil {
 			t.Errorf("%q parsed as %v, want an error", bad, w)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // Query selects records for Scan. A record matches if Keep accepts its Head, and one of its raw lines both contains
 // Need and satisfies Match. Need must be lower case and is matched case-insensitively. Nil fields are ignored. The line
 // passed to Match is valid only during the call. If Need is nil, Keep sees a record just before Match sees its lines.
-type Query = struct {
+type Query struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
 	Match func(line []byte) bool

@@ -1,32 +1,30 @@
-package tui
+package query
 
 import (
 	"bytes"
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/event"
 )
 
 // subjectsCalled returns the subjects that a word identifies.
-func (known knownNames) subjectsCalled(word string) (found []diagnosis.Subject) {
-	for _, s := range known.subjects {
+func (known Names) subjectsCalled(word string) (found []diagnosis.Subject) {
+	for _, s := range known.Subjects {
 		if s.IsCalled(word) {
 			found = append(found, s)
 		}
 	}
-	if found == nil && slices.Contains(known.nodes, word) {
+	if found == nil && slices.Contains(known.Nodes, word) {
 		return []diagnosis.Subject{{Name: word, Logged: true}}
 	}
 	return found
 }
 
 // subjectTerm returns a term for the lines that some subjects logged, or that mention one by any of its identifiers.
-func subjectTerm(subjects []diagnosis.Subject) term {
-	t := term{isVerbatim: true}
+func subjectTerm(subjects []diagnosis.Subject) Term {
+	t := Term{isVerbatim: true}
 	var names, patterns []string
 	var words [][]byte
 	for _, s := range subjects {
@@ -41,9 +39,9 @@ func subjectTerm(subjects []diagnosis.Subject) term {
 			}
 		}
 	}
-	t.description = "about " + strings.Join(names, " or ")
+	t.Description = "about " + strings.Join(names, " or ")
 	if t.ownNodes != nil {
-		t.description = "by or " + t.description
+		t.Description = "by or " + t.Description
 	}
 	t.highlight = strings.Join(patterns, "|")
 	t.matchLine = func(line, _ []byte) bool { return mentionsAny(line, words) }
@@ -51,7 +49,7 @@ func subjectTerm(subjects []diagnosis.Subject) term {
 }
 
 // parseSubjectTerm parses about=NAME, or alternatives of which some identify a subject. It reports whether s is either.
-func parseSubjectTerm(s string, known knownNames) (term, bool) {
+func parseSubjectTerm(s string, known Names) (Term, bool) {
 	if name, ok := strings.CutPrefix(s, "about="); ok && strings.Trim(name, `"`) != "" {
 		name = strings.Trim(name, `"`)
 		if found := known.subjectsCalled(name); found != nil {
@@ -63,12 +61,12 @@ func parseSubjectTerm(s string, known knownNames) (term, bool) {
 	var texts []string // a service may be named after an ordinary word, which still matches as text
 	for word := range strings.SplitSeq(s, "|") {
 		subjects = append(subjects, known.subjectsCalled(word)...)
-		if word != "" && !slices.Contains(known.nodes, word) {
+		if word != "" && !slices.Contains(known.Nodes, word) {
 			texts = append(texts, word)
 		}
 	}
 	if subjects == nil || s[0] == '/' {
-		return term{}, false
+		return Term{}, false
 	}
 	t := subjectTerm(subjects)
 	if text, err := parseTextTerm(strings.Join(texts, "|")); texts != nil && err == nil {
@@ -109,28 +107,16 @@ func continuesName(line []byte, i, step int) bool {
 	return letter >= 'a' && letter <= 'z' || line[i] >= '0' && line[i] <= '9'
 }
 
-// possibleID matches the words that are long enough to be a generated ID.
-var possibleID = regexp.MustCompile(`[\w.-]{8,}`)
+// About returns a query for the lines that a subject logged or that mention it.
+func About(s diagnosis.Subject) *Query {
+	t := subjectTerm([]diagnosis.Subject{s})
+	if t.Text = "about=" + s.Name; strings.Contains(s.Name, " ") {
+		t.Text = `about="` + s.Name + `"`
+	}
+	return &Query{Text: t.Text, Terms: []Term{t}}
+}
 
-// withNames returns a copy of e in which the known IDs are replaced by names.
-func (m *Model) withNames(e *event.Event) *event.Event {
-	if m.cachedNames == nil {
-		m.cachedNames = map[string]string{}
-		for _, s := range m.latest.Subjects {
-			for _, id := range s.IDs {
-				m.cachedNames[id] = s.Name
-			}
-		}
-	}
-	if len(m.cachedNames) == 0 {
-		return e
-	}
-	nameOf := func(word string) string { return cmp.Or(m.cachedNames[word], word) }
-	named := *e
-	named.Msg = possibleID.ReplaceAllStringFunc(e.Msg, nameOf)
-	named.Fields = slices.Clone(e.Fields)
-	for i, f := range named.Fields {
-		named.Fields[i].Value = possibleID.ReplaceAllStringFunc(f.Value, nameOf)
-	}
-	return &named
+// Mentions reports whether a text has one of the words, other than as a part of a longer name.
+func Mentions(text string, words ...string) bool {
+	return slices.ContainsFunc(words, func(w string) bool { return mentionsAny([]byte(text), [][]byte{[]byte(w)}) })
 }

@@ -1,0 +1,346 @@
+// Package query implements the filter language of the TUI and the MCP server.
+package query
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// Query is a parsed filter or search. A record matches if it satisfies every term.
+//
+//	word  this|that  !not  "exact text"  key=value  /regex/  ~fuzzy
+//	ctrl2  error  20:00:50-20:00:58    (a name, a level, a time range; quote them to match text)
+//	about=wiki  level>=warn  node=ctrl2,ctrl3  rule:raft-*  source:ctrl1*  since:10m  until:19:40
+type Query struct {
+	Text      string
+	Terms     []Term
+	warnings  []string       // about possible typos
+	Highlight *regexp.Regexp // finds the text to highlight; nil if no term matches text
+	Day       time.Time      // the date that times of day refer to
+	Records   []uint32       // if not nil, only these can match
+}
+
+// Term is one condition of a query. It tests a record's metadata, its raw line or the rules that match it.
+type Term struct {
+	Text         string // as typed
+	Description  string // how the term was interpreted, for the preview
+	Negated      bool
+	matchMeta    func(h *recordMeta) bool
+	matchLine    func(line, low []byte) bool
+	requiredText []byte   // lower-case text that every match contains, or nil
+	isVerbatim   bool     // matchLine needs the line neither decoded nor in lower case
+	ownNodes     []string // their records count as satisfying matchLine
+	rule         string
+	highlight    string // regular expression for the text to highlight
+}
+
+// IsInterpreted reports whether the term was taken for a level, a time or a node rather than for text.
+func (t *Term) IsInterpreted() bool { return t.matchMeta != nil || t.ownNodes != nil }
+
+// recordMeta is the input to a term that tests a record's metadata.
+type recordMeta struct {
+	e          *event.Event
+	node       func() string
+	begin, end time.Time // of the log
+	day        time.Time
+}
+
+// Names holds the names that a query can refer to.
+type Names struct {
+	Nodes, Sources []string
+	Subjects       []diagnosis.Subject
+}
+
+// NamesIn returns the names in a result, and those of some subjects.
+func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject) Names {
+	n := Names{Subjects: subjects}
+	for i := range r.Nodes {
+		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
+	}
+	for i := range r.Sources {
+		n.Sources = append(n.Sources, r.Sources[i].Name)
+	}
+	return n
+}
+
+// Parse parses a query. It returns nil if s has no terms.
+func Parse(s string, known Names) (*Query, error) {
+	s = strings.TrimSpace(strings.ToValidUTF8(s, "\ufffd")) // plain mode may read invalid UTF-8
+	q := &Query{Text: s}
+	if s == "" {
+		return nil, nil
+	}
+	if isPastedLine(s) {
+		q.Terms = []Term{exactTerm(s)}
+		q.Terms[0].highlight = "" // do not highlight the whole line
+	} else {
+		parts, err := tokenize(s)
+		if err != nil {
+			return nil, err
+		}
+		for _, t := range parts {
+			parsed, err := q.parseTerm(t, known)
+			if err != nil {
+				return nil, err
+			}
+			parsed.Text = t.raw
+			q.Terms = append(q.Terms, parsed)
+		}
+	}
+	if len(q.Terms) == 0 {
+		return nil, nil
+	}
+	var patterns []string
+	for _, t := range q.Terms {
+		if t.highlight != "" && !t.Negated {
+			patterns = append(patterns, t.highlight)
+		}
+	}
+	if len(patterns) > 0 {
+		q.Highlight, _ = regexp.Compile("(?i)" + strings.Join(patterns, "|")) // each part is known to be valid
+	}
+	return q, nil
+}
+
+// logLinePrefix matches the start of a log line in the common formats.
+var logLinePrefix = regexp.MustCompile(`^(\{"|time="|\[ *\d+\.\d+\] |\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\S* \S)`)
+
+// isPastedLine reports whether s looks like a whole log line, which is searched for literally.
+func isPastedLine(s string) bool { return logLinePrefix.MatchString(s) || len(s) > 160 }
+
+type token struct {
+	raw     string
+	text    string
+	exact   bool
+	negated bool
+}
+
+// tokenize splits s at spaces that are not inside quotes or a /regex/.
+func tokenize(s string) ([]token, error) {
+	var out []token
+	for s = strings.TrimLeft(s, " "); s != ""; s = strings.TrimLeft(s, " ") {
+		var t token
+		whole := s
+		if s[0] == '!' && len(s) > 1 {
+			t.negated, s = true, s[1:]
+		}
+		end := strings.IndexByte(s, ' ')
+		if end < 0 {
+			end = len(s)
+		}
+		switch {
+		case s[0] == '"':
+			n := strings.IndexByte(s[1:], '"')
+			if n < 0 {
+				return nil, fmt.Errorf(`missing closing quote`)
+			}
+			t.text, t.exact, s = s[1:n+1], true, s[n+2:]
+		case s[0] == '/' && len(s) > 1 && strings.IndexByte(s[1:], '/') > 0:
+			n := strings.IndexByte(s[1:], '/') + 2
+			t.text, s = s[:n], s[n:]
+		default:
+			if at := strings.Index(s, `="`); at >= 0 && at < end { // key="more words"
+				n := strings.IndexByte(s[at+2:], '"')
+				if n < 0 {
+					return nil, fmt.Errorf(`missing closing quote`)
+				}
+				end = at + 3 + n
+			}
+			t.text, s = s[:end], s[end:]
+		}
+		t.raw = strings.TrimSpace(whole[:len(whole)-len(s)])
+		if t.text != "" {
+			out = append(out, t)
+		}
+	}
+	return out, nil
+}
+
+func (q *Query) parseTerm(t token, known Names) (Term, error) {
+	if t.exact {
+		parsed := exactTerm(t.text)
+		parsed.Negated = t.negated
+		return parsed, nil
+	}
+	parsed, ok, err := parseKeyedTerm(t.text)
+	if err != nil || ok {
+		parsed.Negated = parsed.Negated != t.negated
+		return parsed, err
+	}
+	if parsed, ok := parseImplicitTerm(t.text, known); ok {
+		parsed.Negated = t.negated
+		return parsed, nil
+	}
+	if f, ok := parseField(t); ok {
+		q.checkKeyTypo(f.key, "=", "a field match")
+		return Term{
+			Description:  "field match",
+			Negated:      f.negated,
+			requiredText: f.requiredText(),
+			matchLine:    func(line, _ []byte) bool { return f.re.Match(line) },
+			highlight:    regexp.QuoteMeta(f.value),
+		}, nil
+	}
+	if key, _, ok := strings.Cut(t.text, ":"); ok {
+		q.checkKeyTypo(key, ":", "plain text")
+	}
+	parsed, err = parseTextTerm(t.text)
+	parsed.Negated = t.negated
+	return parsed, err
+}
+
+// exactTerm returns a term that matches s literally, ignoring case.
+func exactTerm(s string) Term {
+	text := []byte(strings.ToLower(s))
+	return Term{
+		Text:         `"` + s + `"`,
+		Description:  "exact text",
+		requiredText: text,
+		matchLine:    func(_, low []byte) bool { return containsText(low, text) },
+		highlight:    regexp.QuoteMeta(s),
+	}
+}
+
+// parseTextTerm parses word, this|that, /regex/ and ~fuzzy. A word that contains regular expression metacharacters
+// matches both literally and as a regular expression.
+func parseTextTerm(s string) (Term, error) {
+	if len(s) > 2 && s[0] == '/' && s[len(s)-1] == '/' {
+		re, err := regexp.Compile("(?i)" + s[1:len(s)-1])
+		if err != nil {
+			return Term{}, fmt.Errorf("%s: %s", s, strings.TrimPrefix(err.Error(), "error parsing regexp: "))
+		}
+		return Term{
+			Description: "regular expression",
+			matchLine:   func(line, _ []byte) bool { return re.Match(line) },
+			highlight:   s[1 : len(s)-1],
+		}, nil
+	}
+	if letters, ok := strings.CutPrefix(strings.ToLower(s), "~"); ok && len(letters) > 1 {
+		text := []byte(letters)
+		return Term{
+			Description: "fuzzy match",
+			matchLine:   func(_, low []byte) bool { return matchFuzzyWord(low, text) },
+		}, nil
+	}
+	var alternatives [][]byte
+	var patterns []string
+	for part := range strings.SplitSeq(s, "|") {
+		if part != "" {
+			alternatives = append(alternatives, []byte(strings.ToLower(part)))
+			patterns = append(patterns, regexp.QuoteMeta(part))
+		}
+	}
+	if len(alternatives) == 0 {
+		alternatives, patterns = [][]byte{[]byte(s)}, []string{regexp.QuoteMeta(s)}
+	}
+	t := Term{Description: "word", highlight: strings.Join(patterns, "|")}
+	if len(alternatives) == 1 {
+		t.requiredText = alternatives[0]
+	} else {
+		t.Description = "any of these words"
+	}
+	var re *regexp.Regexp
+	if strings.ContainsAny(s, `\^$*+?()[]{}`) {
+		if re, _ = regexp.Compile("(?i)" + s); re != nil {
+			t.requiredText, t.Description = nil, "text or regular expression"
+			t.highlight += "|" + s
+		}
+	}
+	t.matchLine = func(line, low []byte) bool {
+		for _, w := range alternatives {
+			if containsText(low, w) {
+				return true
+			}
+		}
+		return re != nil && re.Match(line)
+	}
+	return t, nil
+}
+
+// parseImplicitTerm parses s as names, a level or a time range, and reports whether it is one of those.
+func parseImplicitTerm(s string, known Names) (Term, bool) {
+	if t, ok := parseSubjectTerm(s, known); ok {
+		return t, true
+	}
+	if l := event.ParseLevel(s); l != event.LevelUnknown && s == strings.ToLower(s) {
+		desc := map[event.Level]string{event.LevelWarning: "warning or above", event.LevelError: "error or above"}[l]
+		if desc == "" {
+			desc = "this level or above"
+		}
+		return Term{Description: desc, matchMeta: func(h *recordMeta) bool { return h.e.Level >= l }}, true
+	}
+	from, to, ranged := strings.Cut(s, "-")
+	if !ranged {
+		to = from
+	}
+	a, okA := ParseTimeOfDay(from)
+	b, okB := ParseTimeOfDay(to)
+	if !okA || !okB {
+		return Term{}, false
+	}
+	if !ranged {
+		b += timePrecision(to) // 20:00 is the whole minute
+	}
+	return Term{Description: TimeRangeTerm, matchMeta: func(h *recordMeta) bool {
+		day := h.day
+		from, to := day.Add(a), day.Add(b)
+		if b < a {
+			to = to.Add(24 * time.Hour)
+		}
+		return !h.e.Time.Before(from) && (h.e.Time.Before(to) || ranged && h.e.Time.Equal(to))
+	}}, true
+}
+
+// TimeRangeTerm is the description of a term that selects a time of day, on the date in query.day.
+const TimeRangeTerm = "time range"
+
+// ParseTimeOfDay parses 20:00, 20:00:50 or 20:00:50.123 as a duration since midnight.
+func ParseTimeOfDay(s string) (time.Duration, bool) {
+	for _, layout := range []string{"15:04:05", "15:04"} {
+		if t, err := time.Parse(layout, s); err == nil {
+			return t.Sub(t.Truncate(24 * time.Hour)), true
+		}
+	}
+	return 0, false
+}
+
+// timePrecision returns the precision of the time of day s: a minute for 20:00, a second for 20:00:50.
+func timePrecision(s string) time.Duration {
+	switch {
+	case strings.Contains(s, "."):
+		return time.Millisecond
+	case strings.Count(s, ":") == 2:
+		return time.Second
+	}
+	return time.Minute
+}
+
+// RulePatterns returns the patterns of the query's rule: terms.
+func (q *Query) RulePatterns() []string {
+	var out []string
+	for _, t := range q.Terms {
+		if t.rule != "" {
+			out = append(out, t.rule)
+		}
+	}
+	return out
+}
+
+// AsPhrase returns a query for the text of q as one phrase, or nil if q is a single term or uses operators.
+func (q *Query) AsPhrase() *Query {
+	usesOperator := func(t Term) bool { return t.Negated || strings.ContainsAny(t.Text, `"|=<>~`) || t.Text[0] == '/' }
+	if len(q.Terms) < 2 || slices.ContainsFunc(q.Terms, usesOperator) {
+		return nil
+	}
+	phrase, err := Parse(`"`+q.Text+`"`, Names{})
+	if err != nil {
+		return nil
+	}
+	return phrase
+}

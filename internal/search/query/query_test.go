@@ -1,0 +1,98 @@
+package query
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/fuzzseed"
+)
+
+func TestFieldFilters(t *testing.T) {
+	for _, test := range []struct {
+		filter, line string
+		want         bool
+	}{
+		{"peerId=ctrl3", `{"level":"info","msg":"x","peerId":"ctrl3"}`, true},
+		{"peerid=CTRL3", `{"level":"info","msg":"x","peerId":"ctrl3"}`, true},
+		{"peerId=ctrl3", `time="…" level=info msg="x" peerId=ctrl3`, true},
+		{"peerId=ctrl3", `[   0.123]    INFO ziti/controller: {peerId=[ctrl3]} x`, true},
+		{"peerId=ctrl3", `{"msg":"{\"peerId\":\"ctrl3\"}"}`, true},
+		{"peerId=ctrl3", `{"peerId":"ctrl30"}`, false},
+		{"peerId=ctrl3", `{"xpeerId":"ctrl3"}`, false},
+		{"peerId=ctrl3", `{"peerId":"ctrl1","to":"ctrl3"}`, false},
+		{"peerId=ctrl*", `{"peerId":"ctrl30"}`, true},
+		{"peerId!=ctrl3", `{"peerId":"ctrl3"}`, false},
+		{"!peerId=ctrl3", `{"peerId":"ctrl3"}`, false},
+		{"peerId!=ctrl3", `{"peerId":"ctrl1"}`, true},
+		{"term=2", `{"term":2,"votes":3}`, true},
+		{"term=2", `{"term":21}`, false},
+		{"fields.time=5", `{"fields":{"time":5}}`, true},
+		{`error="connection refused"`, `{"error":"connection refused"}`, true},
+		{`error="connection refused" term=2`, `{"error":"connection refused","term":2}`, true},
+		{`error="connection refused" term=2`, `{"error":"connection refused","term":3}`, false},
+		{"address=tls:127.0.1.2:6262", `{"address":"tls:127.0.1.2:6262"}`, true},
+		{"peer=*", `{"peer":"x"}`, true},
+		{"peer=*", `{"level":"info"}`, false},
+	} {
+		q, err := Parse(test.filter, Names{})
+		if err != nil || q.Terms[0].Description != "field match" {
+			t.Errorf("%s: %v, %+v", test.filter, err, q)
+			continue
+		}
+		if got := q.lineFilter()([]byte(test.line)); got != test.want {
+			t.Errorf("%s of %s: %t", test.filter, test.line, got)
+		}
+		if need := string(q.requiredText()); test.want && !strings.Contains(strings.ToLower(test.line), need) {
+			t.Errorf("%s needs %q, which %s lacks", test.filter, need, test.line)
+		}
+	}
+}
+
+// FuzzQuery checks that no input panics, and that every line a query matches contains the query's required text.
+func FuzzQuery(f *testing.F) {
+	for _, s := range []string{"level>=warn node=x", `a="b c" d!=e*`, "\xff=\xfe", `"`, "!", "=", "a=*", "since:", "a.b=[(", "\\", "rule:[", "x=\"", "(?i"} {
+		fuzzseed.Add(f, s, `{"level":"warn","a":"b c","msg":"x"}`)
+	}
+	f.Fuzz(func(t *testing.T, s, line string) {
+		q, err := Parse(s, Names{})
+		if err != nil || q == nil {
+			return
+		}
+		_ = q.Warning(Names{})
+		if match := q.lineFilter(); match != nil && match([]byte(line)) && !strings.Contains(strings.ToLower(line), string(q.requiredText())) {
+			t.Errorf("%q keeps %q, which lacks %q", s, line, q.requiredText())
+		}
+	})
+}
+
+func TestQuery_TextAndRegexpTerms(t *testing.T) {
+	for text, want := range map[string]bool{"no quorum": true, "NO QUORUM": true, "(quorum|leader)": true, "quo.um": false, "/quo.um/": true, `q[u]orum`: true, "(": false,
+		"leader|quorum": true, "leader|member": false, "!leader": true, "there !quorum": false, "~qrm": true} {
+		q, err := Parse(text, Names{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := q.lineFilter()([]byte("there is no quorum")); got != want {
+			t.Errorf("%q found: %t", text, got)
+		}
+	}
+}
+
+func TestQuery_PastedLineIsLiteral(t *testing.T) {
+	for _, line := range []string{`{"level":"error","msg":"a|b !c (d","peer":"x"}`, `time="2026-11-27T04:16:52Z" level=warning msg="[edge] defaulted to 30m0s"`} {
+		q, err := Parse(line, Names{})
+		if err != nil || len(q.Terms) != 1 || !q.lineFilter()([]byte("prefix: "+line)) || q.lineFilter()([]byte("another")) {
+			t.Errorf("%s: %v", line, err)
+		}
+	}
+}
+
+func BenchmarkFuzzyWord(b *testing.B) {
+	line := []byte(strings.Repeat(`{"file":"github.com/openziti/ziti/controller/raft/raft.go:737","level":"info","msg":"leader changed"} `, 3))
+	q, _ := Parse("~ldrchg", Names{})
+	match := q.lineFilter()
+	b.SetBytes(int64(len(line)))
+	for b.Loop() {
+		match(line)
+	}
+}

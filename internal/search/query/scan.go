@@ -1,0 +1,139 @@
+package query
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/search/index"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// A Log has the records that a query is applied to, in time order.
+type Log interface {
+	Len() int
+	At(row int) uint32
+	CorrectedTime(id uint32) time.Time
+}
+
+// Scan returns the conditions of q other than its rule: terms. They are not safe for concurrent use.
+func (q *Query) Scan(log Log, nodeOf func(source, stream string) string) index.Query {
+	keep := q.metaFilter(log, nodeOf)
+	if nodeOf == nil || !slices.ContainsFunc(q.Terms, func(t Term) bool { return t.ownNodes != nil }) {
+		return index.Query{Keep: keep, Need: q.requiredText(), Match: q.lineFilter()}
+	}
+	var source, stream, node string // of the record whose lines are being tested
+	bound := Query{Terms: slices.Clone(q.Terms)}
+	for i, t := range q.Terms {
+		if t.ownNodes != nil {
+			bound.Terms[i].matchLine = func(line, low []byte) bool {
+				return slices.Contains(t.ownNodes, node) || t.matchLine(line, low)
+			}
+		}
+	}
+	return index.Query{Match: bound.lineFilter(), Keep: func(e *event.Event) bool {
+		if e.Source != source || e.Stream != stream {
+			source, stream = e.Source, e.Stream
+			node = nodeOf(source, stream)
+		}
+		return keep == nil || keep(e)
+	}}
+}
+
+// metaFilter returns a predicate for the terms that test record metadata, or nil if there are none.
+func (q *Query) metaFilter(log Log, nodeOf func(source, stream string) string) func(*event.Event) bool {
+	var tests []Term
+	for _, t := range q.Terms {
+		if t.matchMeta != nil {
+			tests = append(tests, t)
+		}
+	}
+	if len(tests) == 0 {
+		return nil
+	}
+	h := &recordMeta{} // reused, so the predicate is not safe for concurrent use
+	if n := log.Len(); n > 0 {
+		h.begin, h.end = log.CorrectedTime(log.At(0)), log.CorrectedTime(log.At(n-1))
+	}
+	q.Day = cmp.Or(q.Day, h.end.Truncate(24*time.Hour))
+	h.day = q.Day
+	h.node = func() string {
+		if nodeOf == nil {
+			return ""
+		}
+		return nodeOf(h.e.Source, h.e.Stream)
+	}
+	return func(e *event.Event) bool {
+		h.e = e
+		for i := range tests {
+			if tests[i].matchMeta(h) == tests[i].Negated {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+// requiredText returns lower-case text that every matching line contains, or nil. Scans search for it first, which is
+// several times faster than testing each line.
+func (q *Query) requiredText() []byte {
+	var best []byte
+	for _, t := range q.Terms {
+		text := rules.LongestUnescaped(string(t.requiredText)) // the scan sees lines before they are decoded
+		if !t.Negated && len(text) > len(best) && textutil.IsPrintableASCII(text) {
+			best = []byte(text)
+		}
+	}
+	return best
+}
+
+// lineFilter returns a predicate for the terms that test the raw line, or nil if there are none.
+func (q *Query) lineFilter() func([]byte) bool {
+	var tests []Term
+	for _, t := range q.Terms {
+		if t.matchLine != nil {
+			tests = append(tests, t)
+		}
+	}
+	if len(tests) == 0 {
+		return nil
+	}
+	var low []byte
+	decodes := slices.ContainsFunc(tests, func(t Term) bool { return !t.isVerbatim })
+	return func(line []byte) bool {
+		if decodes {
+			if bytes.IndexByte(line, '\\') >= 0 { // reports show decoded text, so a term may match either form
+				line = slices.Concat(line, []byte("\n"), []byte(jsonEscapes.Replace(string(line))))
+			}
+			low = textutil.AppendLower(low[:0], line)
+		}
+		for i := range tests {
+			if tests[i].matchLine(line, low) == tests[i].Negated {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+var jsonEscapes = strings.NewReplacer(`\u003e`, ">", `\u003c`, "<", `\u0026`, "&", `\"`, `"`, `\\`, `\`, `\/`, "/")
+
+// containsText reports whether line contains text. A text that ends like an alias, such as name-2, does not match the
+// start of a longer number.
+func containsText(line, text []byte) bool {
+	stem := bytes.TrimRight(text, "0123456789")
+	if n := len(stem); n == len(text) || n < 2 || stem[n-1] != '-' || stem[n-2] < 'a' || stem[n-2] > 'z' {
+		return bytes.Contains(line, text)
+	}
+	for {
+		_, rest, found := bytes.Cut(line, text)
+		if !found || len(rest) == 0 || rest[0] < '0' || rest[0] > '9' {
+			return found
+		}
+		line = rest
+	}
+}

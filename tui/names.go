@@ -1,0 +1,48 @@
+package tui
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/search/query"
+)
+
+func (m *Model) knownNames() query.Names { return query.NamesIn(m.result, m.latest.Subjects) }
+
+// parseQuery parses s using the names in the current result. It returns nil for an empty query.
+func (m *Model) parseQuery(s string) (*query.Query, error) { return query.Parse(s, m.knownNames()) }
+
+// scanFor returns the conditions of q. Its times of day refer to the date of the cursor when it is first used.
+func (m *Model) scanFor(q *query.Query) Scan {
+	q.Day = cmp.Or(q.Day, m.cursorTime.Truncate(24*time.Hour))
+	return q.Scan(m.opt.Log, m.latest.NodeOf)
+}
+
+// possibleID matches the words that are long enough to be a generated ID.
+var possibleID = regexp.MustCompile(`[\w.-]{8,}`)
+
+// withNames returns a copy of e in which the known IDs are replaced by names.
+func (m *Model) withNames(e *event.Event) *event.Event {
+	if m.cachedNames == nil {
+		m.cachedNames = map[string]string{}
+		for _, s := range m.latest.Subjects {
+			for _, id := range s.IDs {
+				m.cachedNames[id] = s.Name
+			}
+		}
+	}
+	if len(m.cachedNames) == 0 {
+		return e
+	}
+	nameOf := func(word string) string { return cmp.Or(m.cachedNames[word], word) }
+	named := *e
+	named.Msg = possibleID.ReplaceAllStringFunc(e.Msg, nameOf)
+	named.Fields = slices.Clone(e.Fields)
+	for i, f := range named.Fields {
+		named.Fields[i].Value = possibleID.ReplaceAllStringFunc(f.Value, nameOf)
+	}
+	return &named
+}
