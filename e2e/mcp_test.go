@@ -207,7 +207,7 @@ func testMCPSearch(t *testing.T, bin string) {
 }
 
 func testMCPNames(t *testing.T, bin string) {
-	a := connect(t, bin, "--level", "off", "../testdata/networks/site-uplink-down")
+	a := connect(t, bin, "--level", "off", "testdata/networks/site-uplink-down")
 	count := func(filter string) int { return a.call("search_logs", `{"filter":%q}`, filter).Total }
 	const name = "er-syd"
 	for _, other := range []string{"H858Vm0r63", "198.51.100.185", "er-syd.ziti.northwind.example"} {

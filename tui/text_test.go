@@ -124,7 +124,7 @@ func TestFilters(t *testing.T) {
 			}
 		})
 	}
-	for _, bad := range []string{"level>=loud", "since:yesterday", `"open`, "level<>warn", "/[/"} {
+	for _, bad := range []string{"level>=loud", "since:teatime", `"open`, "level<>warn", "/[/"} {
 		if _, err := query.Parse(bad, query.Names{}); err == nil {
 			t.Errorf("%s was accepted, want an error", bad)
 		}
