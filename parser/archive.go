@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/evidence"
+
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 )
@@ -102,6 +104,9 @@ func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 		return
 	}
 	kind := detectContainer(head)
+	if kind != containerNone && supportKind(name, nil) == evidence.KindSupportFile { // such as a compressed profile
+		kind = containerNone
+	}
 	if kind != containerNone && unsupportedFormatMessages[kind] == "" && depth >= sr.opt.Limits.Depth {
 		sr.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth",
 			name, sr.opt.Limits.Depth))
@@ -208,6 +213,9 @@ func (sr *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
 			continue
 		}
 		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
+			if errors.Is(err, io.ErrUnexpectedEOF) {
+				err = fmt.Errorf("%w; the archive is incomplete, so get a new copy", err)
+			}
 			sr.fail(name, fmt.Errorf("read %s: entry %d: %w", name, entry, err))
 			return
 		}

@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/evidence"
 	"zlog/internal/textutil"
 )
@@ -27,6 +28,9 @@ var errorWords = textutil.LazyRegexp(`(?i)\b(?:error|fatal|panic|failed to)\b`)
 // a terminal session with log lines or error messages is.
 func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) {
 	head = ToUTF8(head)
+	if kind := supportKind(name, head); kind != "" {
+		return kind, false
+	}
 	kind, other := evidence.Inspect(name, head)
 	if kind == "" {
 		return "", false
@@ -36,6 +40,29 @@ func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) 
 	}
 	return kind, hasRecordWithin(other, len(other)) || errorWords().Match(other) ||
 		kind == evidence.KindConfig && head[0] != '{' && hasRecord(head)
+}
+
+// supportKind returns the kind of a file from a support archive or a diagnostic command, or "".
+func supportKind(name string, head []byte) evidence.Kind {
+	return evidence.SupportKind(name, head, func() bool { return hasTimedRecord(head) })
+}
+
+// hasTimedRecord reports whether any line is a record with a timestamp of its own.
+func hasTimedRecord(head []byte) bool {
+	var c classifier
+	var u unwrapper
+	defer u.release()
+	for line := range bytes.Lines(head) {
+		var w unwrappedLine
+		line = bytes.TrimSpace(line)
+		if c.classify(line).at.clock != event.ClockNone {
+			return true
+		}
+		if len(line) > 0 && u.unwrap(line, &c, &w) != wrapNone && c.classify(w.payload).at.clock != event.ClockNone {
+			return true
+		}
+	}
+	return false
 }
 
 // evidenceKind returns the kind of evidence that a file holds, or "" for a log.
@@ -133,6 +160,12 @@ func (sr *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 		skip(evidence.OtherListNotice)
 	case file.Kind == evidence.KindUnknownForm:
 		skip("skipped: a configuration or certificate inside other text cannot be redacted")
+	case file.Kind == evidence.KindSupportFile:
+		skip("")
+	case file.Kind.IsUnused():
+		skip("skipped: this type of file cannot be redacted")
+	case file.Kind.IsClientState():
+		skip("skipped: the state of a client cannot be redacted; zlog bundle includes a summary of it")
 	case file.Kind == evidence.KindCertificates:
 		skip("skipped: a certificate cannot be redacted; zlog bundle includes a summary of it")
 	case file.Err != nil:

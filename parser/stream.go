@@ -47,6 +47,8 @@ type stream struct {
 	silence       time.Duration
 
 	partials []partialLine // split lines that are still missing fragments
+
+	inIdentityDump bool // see evidence.StartsDump
 }
 
 // hold keeps a record until it is known to be complete.

@@ -24,7 +24,7 @@ func (sr *sourceReader) readZip(name string, r io.Reader, depth int) {
 	}
 	z, err := zip.NewReader(at, size)
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
-		sr.fail(name, fmt.Errorf("read %s: %w", name, err))
+		sr.fail(name, fmt.Errorf("read %s: %w; it is damaged or incomplete, so get a new copy", name, err))
 		return
 	}
 	sr.raw.n = max(sr.raw.n, size)

@@ -35,7 +35,7 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 	} else if len(file.Data) > 0 {
 		source.Lines = 1 + bytes.Count(bytes.TrimSuffix(file.Data, []byte("\n")), []byte("\n"))
 		source.Continuation = source.Lines
-		if file.Kind != evidence.KindCollection && file.Kind != evidence.KindEmptyList {
+		if file.Kind.CanShowHealth() {
 			source.Events, source.Continuation = 1, source.Lines-1
 		}
 	}

@@ -43,6 +43,9 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	run := func(s settled) {
 		p = &pass{Session: a.newSession(s)}
 		p.sources = p.readAll(ctx, sources, &p.recorder)
+		for sess := p.Session; sess != nil; sess = sess.trusted {
+			sess.evidence.AssignDevices(p.sources)
+		}
 	}
 	rewind := func() bool {
 		return ctx.Err() == nil && !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })

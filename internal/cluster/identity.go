@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
 	"zlog/internal/streams"
@@ -31,7 +32,9 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool, network Network) []
 		if k != "" && ids[st] == "" && named[k] != "" { // an event stream, named after the controller that wrote it
 			ids[st], k = k, named[k]
 		}
-		if d := st.deployment(); d != "" {
+		if device := st.log().Device; device != "" {
+			k = "device\x00" + device
+		} else if d := st.deployment(); d != "" {
 			k = groupKeyFor(groups, "pods\x00"+d, st, ids)
 		} else if k == "" {
 			k = st.fileKey() + ids[st]
@@ -66,6 +69,9 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool, network Network) []
 	}
 	return out
 }
+
+// isCompanion reports whether another program than the tunneler of its device wrote s.
+func (s *stream) isCompanion() bool { return s.pieces[0].Device.Role == diagnosis.CompanionLog }
 
 // fileKey identifies the log of a stream that names no host.
 func (s *stream) fileKey() string {
@@ -150,9 +156,12 @@ func writerIDs(parts []*stream) map[*stream]string {
 	return ids
 }
 
-// sortStreams sorts streams by their first timestamp. Streams without one come last.
+// sortStreams sorts streams by their first timestamp. Streams without one come last, and then companions.
 func sortStreams(streams []*stream) {
 	sort.SliceStable(streams, func(i, j int) bool {
+		if streams[i].isCompanion() != streams[j].isCompanion() {
+			return streams[j].isCompanion()
+		}
 		a, b := streams[i].first, streams[j].first
 		return !a.IsZero() && (b.IsZero() || a.Before(b))
 	})

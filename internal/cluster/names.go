@@ -25,6 +25,8 @@ func assignNames(ns []*Node) {
 			return st.deployment()
 		case st.log().Host != "":
 			return st.log().Host
+		case st.pieces[0].Device.Name != "":
+			return st.pieces[0].Device.Name
 		case st.log().Part > 0:
 			return fileName(n) + "-part" + strconv.Itoa(st.log().Part)
 		case st.log().File == "-" && len(ns) == 1:
@@ -55,7 +57,7 @@ func assignNames(ns []*Node) {
 				}
 			case log.Part > 0 && n.ID != "":
 				n.Name += " (part " + strconv.Itoa(log.Part) + ")"
-			case n.ID == "" && log == streams.Log{File: log.File} && log.File != "-":
+			case n.ID == "" && log == streams.Log{Device: log.Device, File: log.File} && log.File != "-":
 				n.Name = trimFileSuffixes(uniquePathSuffix(n, namesakes))
 			default:
 				n.Name += " (" + uniquePathSuffix(n, namesakes) + ")"

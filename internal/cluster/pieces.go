@@ -136,7 +136,7 @@ func (n *Node) joinPieces(network Network) {
 		if previous != nil && previous.log() == st.log() {
 			st.continueFrom(previous.last)
 		}
-		if st.supervisor || previous != nil && !previous.precedes(st) {
+		if st.supervisor || st.isCompanion() || previous != nil && !previous.precedes(st) {
 			continue
 		}
 		for _, p := range st.pieces {

@@ -27,6 +27,7 @@ type Stream struct {
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
 	Fingerprint Fingerprint `json:"-"`
 	Dump        DumpEnds    `json:"-"`
+	Device      Device      `json:"-"`
 
 	// These are set if its timestamps count from the start of a process.
 	UndatedRun *Run `json:"-"`                 // at its first line
@@ -87,3 +88,20 @@ type FingerprintSample struct {
 	Time     int64
 	Checksum uint32
 }
+
+// A Device is the laptop or phone whose support archive has a log. All its logs form one node.
+type Device struct {
+	Key  string  `json:"key"`            // "" for a log from elsewhere
+	Name string  `json:"name,omitempty"` // its hostname, or else one of its identities
+	Role LogRole `json:"role"`
+}
+
+// A LogRole says what a log is to its device.
+type LogRole string
+
+// The roles.
+const (
+	MainLog      LogRole = "main"      // the tunneler's
+	CompanionLog LogRole = "companion" // that of a user interface or a monitor
+	MirrorLog    LogRole = "mirror"    // a system log that repeats the main one, and adds only crashes
+)

@@ -35,6 +35,15 @@ const (
 	VoterDisconnected Check = "voter-not-connected"
 	OfflineRouters    Check = "terminators-on-offline-routers"
 	TrustDomains      Check = "trust-domains-differ"
+
+	IdentityDisabled   Check = "client-identity-turned-off"
+	LoginPending       Check = "client-awaits-external-login"
+	MFAPending         Check = "client-awaits-mfa"
+	NotAuthenticated   Check = "client-has-no-api-session"
+	PostureFailing     Check = "client-fails-posture-check"
+	NoRouterConnected  Check = "client-has-no-router-connected"
+	RouterDisconnected Check = "client-has-router-disconnected"
+	RouteTaken         Check = "client-route-taken"
 )
 
 // CheckNames lists the name of every check. A failed check produces a fact of the same name, which diagnoses can match.
@@ -43,6 +52,8 @@ var CheckNames = []string{
 	string(DuplicateID), string(Expired), string(NotYetValid), string(SPIFFEID), string(Untrusted),
 	string(HostNotInSANs), string(Fingerprint), string(NoLeader), string(MixedVersions), string(VoterDisconnected),
 	string(OfflineRouters), string(TrustDomains),
+	string(IdentityDisabled), string(LoginPending), string(MFAPending), string(NotAuthenticated),
+	string(PostureFailing), string(NoRouterConnected), string(RouterDisconnected), string(RouteTaken),
 }
 
 // Logs is what the checks need to know about the logs of the same run. The zero value means that there are none.
@@ -87,9 +98,10 @@ type Report struct {
 	Time       time.Time
 	TimeSource string
 
-	set   *Set
-	logs  Logs
-	index index
+	set     *Set
+	logs    Logs
+	index   index
+	clients []clientResult
 }
 
 // Node is a controller or router whose configuration was provided.
@@ -129,6 +141,7 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkTrustDomains()
 	r.checkFingerprints()
 	r.checkOfflineTerminators()
+	r.checkClients()
 	r.skipIncompleteLists()
 	slices.SortStableFunc(r.Outcomes, func(a, b Outcome) int {
 		return slices.Index(CheckNames, string(a.Check)) - slices.Index(CheckNames, string(b.Check))

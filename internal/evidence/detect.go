@@ -27,6 +27,15 @@ const (
 	KindCollection   Kind = "collection"
 	KindSummary      Kind = "evidence-summary"
 	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
+
+	// These are recognized by layouts.yaml, and never copied.
+	KindIdentityDump  Kind = "identity-dump"
+	KindTunnelStatus  Kind = "tunnel-status"
+	KindHostNetwork   Kind = "host-network" // routes and adapters
+	KindSupportFile   Kind = "support-file" // a standard file of a support archive that zlog does not need
+	KindStackSample   Kind = "stack-sample"
+	KindInspectOutput Kind = "inspect-output"
+	KindMemoryDump    Kind = "memory-dump"
 )
 
 // SecretNotice tells the user why a file of KindSecret was not used.
@@ -36,13 +45,28 @@ const SecretNotice = "skipped: private keys, identity files and environment file
 const OtherListNotice = "skipped: only lists of cluster members, terminators and edge routers are used"
 
 // IsParsed reports whether the content of a file of this kind is used.
-func (k Kind) IsParsed() bool { return k != KindSecret && k != KindOtherList && k != KindUnknownForm }
+func (k Kind) IsParsed() bool { return k != KindSecret && k != KindOtherList && !k.IsUnused() }
+
+// IsUnused reports whether zlog recognizes a file of this kind, but has no use for it.
+func (k Kind) IsUnused() bool { return k == KindSupportFile || notAnalyzed[k] != "" }
+
+// CanShowHealth reports whether a file of this kind is enough for a healthy verdict.
+func (k Kind) CanShowHealth() bool {
+	return k != KindCollection && k != KindEmptyList && k != KindHostNetwork
+}
+
+// IsClientState reports whether a file of this kind describes a client's device.
+func (k Kind) IsClientState() bool {
+	return k == KindIdentityDump || k == KindTunnelStatus || k == KindHostNetwork
+}
 
 // MaxBytes returns the size limit for a file of this kind.
 func (k Kind) MaxBytes() int64 {
 	switch k {
 	case KindTerminators, KindRouters, KindSummary:
 		return 64 << 20
+	case KindIdentityDump, KindTunnelStatus, KindHostNetwork:
+		return 16 << 20
 	}
 	return 1 << 20
 }

@@ -1,5 +1,5 @@
-// Package evidence reads the files that accompany OpenZiti logs (configurations, certificates, cluster member lists
-// and entity lists) and checks them against each other.
+// Package evidence reads the files that accompany OpenZiti logs (configurations, certificates, cluster member lists,
+// entity lists and the state of clients) and checks them against each other.
 //
 // Detect recognizes a file by its content, Set.Add parses it, and Set.Check returns one Outcome for each check that
 // had the input it needs. A check that lacks input has a Skip instead: missing evidence is unknown, never faulty. The
@@ -12,6 +12,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"zlog/internal/diagnosis"
 )
 
 // maxFiles bounds the memory of a Set.
@@ -44,11 +46,23 @@ type Set struct {
 	collectionDirs map[string]bool
 	files          int
 	linked         bool // link has run since the last Add
+
+	clients       []*clientFile
+	captures      map[string]diagnosis.Device // by directory; see AssignDevices
+	deviceLogs    []deviceLog
+	sharedClients []clientResult // from summaries
+	sharedLogs    []deviceLog    // likewise
 }
 
 // Add parses the configurations, certificates and lists in a UTF-8 file, for which Detect or KindByName returned kind.
 // It stops at the first one that is malformed.
 func (s *Set) Add(name string, kind Kind, data []byte) error {
+	if reason, ok := notAnalyzed[kind]; ok {
+		s.skipped = append(s.skipped, Skip{name, reason})
+	}
+	if kind == KindSupportFile {
+		return nil
+	}
 	if s.files++; s.files > maxFiles+1 {
 		return ErrFull
 	} else if s.files > maxFiles {
@@ -56,11 +70,11 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 			maxFiles)
 	}
 	s.linked = false
-	if kind == KindUnknownForm {
-		s.skipped = append(s.skipped, Skip{name, UnknownForm})
-	}
 	if !kind.IsParsed() {
 		return nil
+	}
+	if kind.IsClientState() {
+		return s.addClientFile(name, kind, data)
 	}
 	for _, p := range partsOf(name, kind, data) {
 		err := s.addPart(p)

@@ -24,13 +24,22 @@ const (
 	ListIncomplete      Reason = "skipped-list-incomplete"
 	RoutersMissing      Reason = "skipped-router-list-missing"
 	TerminatorsMissing  Reason = "skipped-terminator-list-missing"
+	NoIdentities        Reason = "skipped-status-without-identities"
 )
+
+// notAnalyzed holds the reason for each kind of file that is recognized but not read.
+var notAnalyzed = map[Kind]Reason{
+	KindUnknownForm:   UnknownForm,
+	KindStackSample:   "skipped-stack-sample",
+	KindInspectOutput: "skipped-inspect-output",
+	KindMemoryDump:    "skipped-memory-dump",
+}
 
 // MayHideProblem reports whether a file that was provided could show a problem that the checks did not find. The other
 // reasons concern files that are not in use or were not provided.
 func MayHideProblem(r Reason) bool {
 	return slices.Contains(
-		[]Reason{NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete}, r)
+		[]Reason{NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities}, r)
 }
 
 // Skip is a file that was not used, or for which a check could not run.

@@ -24,6 +24,8 @@ type reducedSet struct {
 	Routers      []Router               `json:"routers,omitempty"`
 	RouterTotal  int                    `json:"router_total,omitempty"`
 	Collections  []*Collection          `json:"collections,omitempty"`
+	Clients      []clientResult         `json:"clients,omitempty"`
+	Devices      []deviceLog            `json:"devices,omitempty"`
 	LeftOut      bool                   `json:"left_out,omitempty"`
 }
 
@@ -54,7 +56,7 @@ func (r *Report) Names() []string {
 // leftOut records that unrecognized files were not shared, so that the rest does not pass for the whole input.
 func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	s := r.set
-	rows := len(s.terminators.Rows) + len(s.routers.Rows)
+	rows := len(s.terminators.Rows) + len(s.routers.Rows) + len(r.clients) + len(s.deviceLogs)
 	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 && !leftOut {
 		return nil
 	}
@@ -62,7 +64,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	var out reducedSet
 	data, _ := json.Marshal(reducedSet{
 		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.routers.Total,
-		s.collections, leftOut,
+		s.collections, r.clients, s.deviceLogs, leftOut,
 	})
 	_ = json.Unmarshal(data, &out)
 
@@ -83,6 +85,8 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 		a.certificates(file.Certificates)
 	}
 	a.lists(&out)
+	a.clients(out.Clients)
+	a.devices(out.Devices)
 	for _, c := range out.Collections {
 		c.Versions, c.Pods, c.Files = nil, nil, nil
 		for i, m := range c.Missed {
@@ -242,6 +246,8 @@ func (s *Set) addSummary(data []byte) error {
 	}
 	s.configs, s.certificates = append(s.configs, in.Configs...), append(s.certificates, in.Certificates...)
 	s.memberLists, s.collections = append(s.memberLists, in.MemberLists...), append(s.collections, in.Collections...)
+	s.sharedClients = append(s.sharedClients, in.Clients...)
+	s.sharedLogs = append(s.sharedLogs, in.Devices...)
 	if in.LeftOut {
 		s.skipped = append(s.skipped, Skip{Reason: LeftOut})
 	}
@@ -253,6 +259,9 @@ func (s *Set) addSummary(data []byte) error {
 // valid reports whether a decoded summary meets the invariants that parsing guarantees for the original files.
 func (s *reducedSet) valid() bool {
 	if slices.Contains(s.MemberLists, nil) || slices.Contains(s.Collections, nil) {
+		return false
+	}
+	if slices.ContainsFunc(s.Clients, func(c clientResult) bool { return len(c.Quotes) == 0 }) {
 		return false
 	}
 	for _, c := range s.Configs {

@@ -38,6 +38,7 @@ type overlap struct {
 	kept         *candidate
 	complete     bool // that is all of it
 	startsWithin bool // it includes the start of the stream
+	mirror       bool // see diagnosis.MirrorLog
 	byTime       bool // one of them is redacted, so only their times can be compared
 }
 
@@ -59,6 +60,10 @@ func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 	}
 	index := newSampleIndex(all)
 	for _, c := range all {
+		if main := mirroredBy(c, all); main != nil {
+			found.byStream[c.Key] = []overlap{{kept: main, complete: true, mirror: true}}
+			continue
+		}
 		matching := index.matches(c)
 		byRank := func(a, b *candidate) int { return a.rank - b.rank }
 		for _, kept := range slices.SortedFunc(maps.Keys(matching), byRank) {
@@ -88,6 +93,9 @@ func (o Overlaps) Unremoved() Overlaps {
 // IsRepeat reports whether e should be skipped because another stream has it too.
 func (o Overlaps) IsRepeat(e *event.Event) bool {
 	for _, x := range o.byStream[Key{e.Source, e.Stream}] {
+		if x.mirror {
+			return e.Level < event.LevelFatal
+		}
 		within := !e.Time.Before(x.kept.First) && !e.Time.After(x.kept.Last)
 		// The first lines of an export may be the rest of a record, without its time.
 		orphan := e.Time.IsZero() && x.startsWithin
@@ -140,9 +148,22 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 	return all
 }
 
+// mirroredBy returns the main log that c mirrors, or nil.
+func mirroredBy(c *candidate, all []*candidate) *candidate {
+	for i := 0; c.Device.Role == diagnosis.MirrorLog && i < len(all); i++ {
+		if o := all[i]; o.Device.Key == c.Device.Key && o.Device.Role == diagnosis.MainLog {
+			return o
+		}
+	}
+	return nil
+}
+
 // compare records that c shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
 func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	if c.Host != kept.Host && (c.Source == kept.Source || c.Fingerprint.Coarse && c.Host != "" && kept.Host != "") {
+		return
+	}
+	if c.Device.Name != "" && kept.Device.Name != "" && c.Device.Key != kept.Device.Key {
 		return
 	}
 	mostMatch := matching > 0 && c.samplesMatch(kept, matching, stride)

@@ -24,6 +24,7 @@ type Key struct{ Source, Stream string }
 
 // A Log identifies the pieces that have one writer. Several logs may still turn out to be those of one node.
 type Log struct {
+	Device  string // see diagnosis.Device.Key
 	Host    string
 	File    string // without its rotation suffix
 	Process string // set if the host runs several executables
@@ -85,7 +86,10 @@ func newPiece(source string, s diagnosis.Stream) *Piece {
 	if s.File != "" {
 		file = path.Join(path.Dir(source), s.File)
 	}
-	return &Piece{Stream: s, Key: Key{source, s.ID}, Log: Log{Host: s.Host, File: RotationStem(file)}}
+	if s.Device.Name != "" { // the same log, in whichever capture
+		file = path.Base(file)
+	}
+	return &Piece{Stream: s, Key: Key{source, s.ID}, Log: Log{Device: s.Device.Key, Host: s.Host, File: RotationStem(file)}}
 }
 
 // Piece returns the piece of a stream. Of a stream that no source lists, only the names are known.

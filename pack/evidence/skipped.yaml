@@ -67,3 +67,23 @@ recipes:
     title: A router is offline, but the services that depend on it were not checked
     steps:
       - do: "Add the output of `ziti edge list terminators -j 'limit none'`."
+
+  - id: skipped-stack-sample
+    title: This is a goroutine dump from `ziti agent stack`, not a crash, and zlog does not analyze it
+    steps:
+      - do: "Attach it to the ticket if the process hangs."
+
+  - id: skipped-inspect-output
+    title: This is output of `ziti fabric inspect`, which zlog does not analyze
+    steps:
+      - do: "Add the logs of the inspected nodes, if they are missing."
+
+  - id: skipped-memory-dump
+    title: This memory dump is from a stall or crash of the tunneler, perhaps an old one, and zlog does not analyze it
+    steps:
+      - do: "Share it only privately, because it can contain keys."
+
+  - id: skipped-status-without-identities
+    title: The tunneler has no identities, so there was nothing to check
+    steps:
+      - do: "Add an identity, or check its log for one that failed to load."

@@ -19,7 +19,8 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
-      - do: Upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
+      - do: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it. Later versions wait a minute.
+        versions: '<1.3.0' # of the tunneler that it bundles
         run-on: the client
       - do: >-
           If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's

@@ -18,8 +18,12 @@ var Client = Format{
 	FirstBytes:     "[(" + untimedFirstBytes,
 	CutHeader:      cutClient,
 	ParseLine:      parseClient,
+	IsIncomplete:   isSwiftHeading,
 	WarningMarkers: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"},
 }
+
+// androidPlaceWidth is where Android cuts the location and function; see logging.cpp in ziti-tunnel-android.
+const androidPlaceWidth = 30
 
 func cutClient(line string) (Header, bool) {
 	rest := trimPID(line)
@@ -45,6 +49,11 @@ func isClientLine(word, stamp, after string) bool {
 		IsSourceLocation(place)
 }
 
+// isSwiftHeading reports whether a record of an Apple client is a heading, such as "Network Path Update:".
+func isSwiftHeading(text string) bool {
+	return strings.HasSuffix(text, ":") && strings.Contains(text, ".swift:")
+}
+
 // trimPID removes a leading process ID such as "(7181)".
 func trimPID(s string) string {
 	if s != "" && s[0] == '(' {
@@ -64,10 +73,19 @@ func isDotNetClass(s string) bool {
 // @module, as it is for Raft.
 func parseClient(ev *event.Event, s, more string) string {
 	h, _ := cutClient(s)
+	header := strings.TrimRight(s[:h.End], " ")
+	isAndroid := len(header) > 1 && header[len(header)-2] == ' ' // its level is one letter
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " \t")
 	// In 2021, the Windows client added this prefix to lines from the C SDK.
 	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
 		s = s[6:]
+	}
+	if isAndroid && len(s) > androidPlaceWidth && strings.HasPrefix(s[androidPlaceWidth:], ": ") &&
+		!strings.Contains(s[:androidPlaceWidth], ": ") {
+		place, _, _ := strings.Cut(s[:androidPlaceWidth], " ")
+		setLocation(ev, place)
+		ev.Msg = s[androidPlaceWidth+len(": "):]
+		return more
 	}
 	place, rest, _ := strings.Cut(s, " ")
 	rest = strings.TrimLeft(rest, " ")

@@ -51,6 +51,7 @@ func Run(all []*finding.Candidate) Result {
 		kept, brief := linkIncidents(s, byScope[s])
 		out.Found, out.Interruptions = append(out.Found, kept...), out.Interruptions.Merge(brief)
 	}
+	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
 	for _, c := range finding.OfKind(out.Found, finding.Check) {
 		dateCheck(c, out.Found)
 	}

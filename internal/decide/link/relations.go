@@ -182,6 +182,14 @@ func checkExplains(cause, effect *finding.Candidate) bool {
 		(textutil.Intersect(cause.Nodes, effect.Nodes) || slices.ContainsFunc(effect.AllLines(), cause.Examined))
 }
 
+// accountsForState holds if a check only shows that a node is not connected, and the node's log has a current failure.
+func accountsForState(cause, effect *finding.Candidate) bool {
+	isSymptom := effect.Kind == finding.Check && effect.Rule.Symptom
+	isCurrent := cause.Kind != finding.Check && cause.Status == diagnosis.Ongoing && !cause.Transient
+	return isSymptom && isCurrent && rules.Layer(cause.Layer) != rules.BackendLayer &&
+		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
+}
+
 func every[T any](list []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(list, func(v T) bool { return !holds(v) })
 }

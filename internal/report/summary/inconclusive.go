@@ -67,7 +67,7 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 		} else if !slices.Contains(s.Skipped, evidence.NotRecognized) {
 			lines += s.Lines
 		}
-		if noticed = noticed || s.Notice != ""; s.Error != "" {
+		if noticed = noticed || s.Evidence || s.Notice != ""; s.Error != "" {
 			failed++
 		}
 	}

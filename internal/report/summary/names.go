@@ -14,7 +14,7 @@ const maxFileNotes = 3
 
 // fileNameNote says which file belongs to each node of d whose name is not part of its file's path.
 func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
-	if len(r.Sources) < 2 {
+	if len(r.Sources) < 2 || len(r.Nodes) < 2 {
 		return nil
 	}
 	var pairs []string

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
 	"zlog/internal/textutil"
 )
 
@@ -261,14 +262,14 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 func (a *Answer) describeAnalyzedInput(r *diagnosis.Result) string {
 	lines, files := 0, 0
 	for i := range r.Sources {
-		if s := &r.Sources[i]; s.Evidence {
-			files++
-		} else {
+		if s := &r.Sources[i]; !s.Evidence {
 			lines += s.Lines
+		} else if s.Format != string(evidence.KindSupportFile) {
+			files++
 		}
 	}
 	var parts []string
-	if files < len(r.Sources) {
+	if slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return !s.Evidence }) {
 		parts = []string{describeNodes(r), a.Clock.logSpan(r), textutil.Count(lines, "line", "lines")}
 	}
 	if files > 0 {
