@@ -87,12 +87,18 @@ func mentionsAny(line []byte, words [][]byte) bool {
 				break
 			}
 			start := from + i
-			if from = start + len(word); !continuesName(line, start-1, -1) && !continuesName(line, from, 1) {
+			startsName := !continuesName(line, start-1, -1) || endsWithEscape(line[:start])
+			if from = start + len(word); startsName && !continuesName(line, from, 1) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// endsWithEscape reports whether text ends with a JSON escape such as \u003e.
+func endsWithEscape(text []byte) bool {
+	return bytes.HasPrefix(text[max(0, len(text)-len(`\u003e`)):], []byte(`\u00`))
 }
 
 // continuesName reports whether a name goes on at line[i], in the direction of step.
