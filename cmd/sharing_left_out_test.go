@@ -23,11 +23,11 @@ func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	const message = "listen tcp 0.0.0.0:1280: bind: address already in use"
 	dir := sharingFixture{files: map[string]string{
-		"tunnel.log":   quietTunnelerLog(),
-		"tasklist.txt": "solitaire.exe 4711 Console\nerror: chess.exe failed\n",
-		"status.json":  `{"Data":{"Note":"numbat"}}` + "\n",
-		"quokka.txt":   "bought by bilby\n",
-		"trace.txt":    "dunnart.exe\n" + message + "\npotoroo.exe\n",
+		"tunnel.log":    quietTunnelerLog(),
+		"processes.txt": "solitaire.exe 4711 Console\nerror: chess.exe failed\n",
+		"status.json":   `{"Data":{"Note":"numbat"}}` + "\n",
+		"quokka.txt":    "bought by bilby\n",
+		"trace.txt":     "dunnart.exe\n" + message + "\npotoroo.exe\n",
 	}}.write(t)
 	for _, level := range []string{"standard", "strict"} {
 		s := shareEverything(t, dir, level)
@@ -47,7 +47,7 @@ func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 		}
 		_, warnings, _ := zlog(t, "", "redact", dir, "--level", level, "-o", "-")
 		for _, text := range []string{errOut, warnings, s.texts["mcp diagnose"]} {
-			if !strings.Contains(text, "eft out") || level == "standard" && !strings.Contains(text, "tasklist.txt") {
+			if !strings.Contains(text, "eft out") || level == "standard" && !strings.Contains(text, "processes.txt") {
 				t.Errorf("%s: no notice in %s", level, text)
 			}
 		}

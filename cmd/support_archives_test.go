@@ -150,6 +150,7 @@ func supportCases(t *testing.T) []supportCase {
 		{"a primary JWT", dump("FullyAuth", "Unauth", "signers[0", "signers[1"), "0 client-awaits-external-login"},
 		{"no session", dump("FullyAuth", "Unauth"), "0 client-has-no-api-session"},
 		{"posture", dump("passing[true", "passing[false"), "0 client-fails-posture-check"},
+		{"one of two routers", dump("Connections:", "ch[1] annex\n\tconnected[N]\nConnections:"), "0 client-has-router-disconnected"},
 		{"the dump of 1.1", dump("auth_state[FullyAuthenticated]", "api_session_state[3]", " gatehouse\n\tconnected[Y]", "(gatehouse@tls://a:1) Disconnected\n"), "0 client-has-no-router-connected"},
 		{"a dump in a reply", archiveFiles{"dump.json": fmt.Sprintf(`{"Success":true,"Data":{"q":%q}}`, disconnected)}, "0 client-has-no-router-connected"},
 		{"a status", status(), "0 healthy"},

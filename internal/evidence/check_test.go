@@ -281,7 +281,8 @@ func TestChecks_EveryCheckHasACaseAndADiagnosis(t *testing.T) {
 	cases := allCases()
 	for _, name := range evidence.CheckNames {
 		covered := slices.ContainsFunc(cases, func(c checkCase) bool { return string(c.want) == name })
-		if !covered && name != string(evidence.TrustDomains) {
+		isClients := strings.HasPrefix(name, "client-") // see TestSupportArchives in cmd
+		if !covered && !isClients && name != string(evidence.TrustDomains) {
 			t.Errorf("no case fails %s", name)
 		}
 		if newRun(t).Rules.Diagnosis(name) == nil {

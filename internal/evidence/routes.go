@@ -2,7 +2,7 @@ package evidence
 
 import (
 	"cmp"
-	"net"
+	"math/bits"
 	"net/netip"
 	"strconv"
 	"strings"
@@ -45,8 +45,7 @@ func (f *clientFile) parseNetwork(text string) {
 		}
 		m := windowsRoute().FindStringSubmatch(line)
 		if m != nil {
-			bits, _ := net.IPMask(net.ParseIP(m[2]).To4()).Size()
-			m[2] = "/" + strconv.Itoa(bits)
+			m[2] = "/" + strconv.Itoa(maskBits(m[2]))
 		} else if m = linuxRoute().FindStringSubmatch(line); m == nil {
 			continue
 		} else if m[1] == "default" {
@@ -57,6 +56,15 @@ func (f *clientFile) parseNetwork(text string) {
 			f.routes = append(f.routes, route{i + 1, to.Masked(), m[3], m[4], metric})
 		}
 	}
+}
+
+// maskBits returns the prefix length of a netmask such as 255.192.0.0.
+func maskBits(mask string) (n int) {
+	address, _ := netip.ParseAddr(mask)
+	for _, octet := range address.AsSlice() {
+		n += bits.OnesCount8(octet)
+	}
+	return n
 }
 
 // defaultTunAddress identifies the tunneler's adapter on Windows if nothing names the adapters.

@@ -10,3 +10,5 @@ signatures:
       - 'No fallback DNS configured. Setting to first resolver' # ziti-tunnel-apple/PacketTunnelProvider/PacketTunnelProvider.swift
     harmless-note: This is the default on macOS.
     meaning: The tunnel forwards the queries that it does not answer to the system's first resolver.
+    samples:
+      match: ['[2026-05-04T08:00:00.000Z]    WARN PacketTunnelProvider:PacketTunnelProvider.swift:9 getUpstreamDns() No fallback DNS configured. Setting to first resolver: 10.0.0.1']

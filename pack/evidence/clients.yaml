@@ -14,6 +14,7 @@ diagnoses:
       - do: "If its services are needed, enable the identity in the app or, on Linux, with this command."
         command: >-
           sudo ziti-edge-tunnel on_off_identity -i "${IDENTITY:?its Identifier in tunnel_status}" -o t
+        run-on: the client
     confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"Active": false'}]
     alternatives: [{cause: It was turned off on purpose, check: ask the user}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -31,6 +32,7 @@ diagnoses:
       - do: "Log in from the app or, on Linux, open the URL that this command prints."
         command: >-
           sudo ziti-edge-tunnel ext-jwt-login -i "${IDENTITY:?its Identifier in tunnel_status}"
+        run-on: the client
     confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"NeedsExtAuth": true'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -50,6 +52,7 @@ diagnoses:
       - do: "Enter the code in the app or, on Linux, with this command."
         command: >-
           sudo ziti-edge-tunnel submit_mfa -i "${IDENTITY:?its Identifier in tunnel_status}" -c "${CODE:?the TOTP code}"
+        run-on: the client
       - do: "If the identity has no authenticator app yet, enroll it in MFA first."
     confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"MfaNeeded": true'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
