@@ -9,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -30,7 +31,8 @@ type sharedOutputs struct {
 }
 
 // shareEverything runs every command that redacts. Each starts with an empty map, so that none benefits from another.
-func shareEverything(t *testing.T, input, level string) sharedOutputs {
+// It fails if the outputs disagree about an alias.
+func shareEverything(t *testing.T, input, level string, more ...[]string) sharedOutputs {
 	t.Helper()
 	out, private := t.TempDir(), t.TempDir()
 	s := sharedOutputs{map[string]string{}, map[string]string{}}
@@ -41,13 +43,13 @@ func shareEverything(t *testing.T, input, level string) sharedOutputs {
 	for _, format := range reportFormats() {
 		report = append(report, "-o", format+"="+filepath.Join(out, "report."+format))
 	}
-	for _, args := range [][]string{
+	for i, args := range append([][]string{
 		report,
 		{"bundle", "--issue", "-o", filepath.Join(out, "ticket.tar.gz")},
 		{"redact", "-o", filepath.Join(out, "copies")},
-	} {
+	}, more...) {
 		var errOut bytes.Buffer
-		if Main(append(args, flags(args[0])...), strings.NewReader(""), io.Discard, &errOut, os.DirFS("..")) != exitOK {
+		if Main(append(args, flags(fmt.Sprint(i))...), strings.NewReader(""), io.Discard, &errOut, os.DirFS("..")) != exitOK {
 			t.Fatalf("%s: %s", args[0], &errOut)
 		}
 	}
@@ -66,17 +68,47 @@ func shareEverything(t *testing.T, input, level string) sharedOutputs {
 	maps.Copy(s.texts, askAssistantTools(t, flags("mcp")...))
 	if level == "standard" { // the TUI has no other level
 		s.texts["tui"] = savedByTUI(t, input)
+		aliases := regexp.MustCompile(`\b(?:ip|host|name|service|router|tunneler|client|secret|word)-\d+`)
+		if !slices.Equal(aliases.FindAllString(s.texts["tui"], -1), aliases.FindAllString(s.texts["report.html"], -1)) {
+			t.Error("the TUI and zlog report use different aliases")
+		}
 	}
-	for _, name := range []string{"report", "bundle", "redact", "mcp"} {
-		data, err := os.ReadFile(filepath.Join(private, name))
+	mapFiles, err := filepath.Glob(filepath.Join(private, "*"))
+	must(t, err)
+	meanings := map[string]string{}
+	for _, name := range mapFiles {
+		data, err := os.ReadFile(name)
 		must(t, err)
 		var entries []redact.Entry
 		must(t, json.Unmarshal(data, &entries))
+		own := map[string]string{} // a name follows the ID that shares its alias
 		for _, e := range entries {
+			if other := s.values[e.Value]; other != "" && other != e.Token {
+				t.Errorf("%q is %s in output %s, and %s in another", e.Value, e.Token, filepath.Base(name), other)
+			}
 			s.values[e.Value] = e.Token
+			own[e.Token] = e.Value
+		}
+		for alias, value := range own {
+			if other := meanings[alias]; other != "" && other != value {
+				t.Errorf("%s is %q in output %s, and %q in another", alias, value, filepath.Base(name), other)
+			}
+			meanings[alias] = value
 		}
 	}
 	return s
+}
+
+func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	for _, level := range []string{"standard", "strict"} {
+		s := shareEverything(t, "../testdata/networks/bind-policy-deleted", level,
+			[]string{"bundle", "--full", "-o", "-"}, []string{"report", "-o", "brief"}, []string{"report", "-o", "md"})
+		headline, _, _ := strings.Cut(s.texts["report.markdown"], "\n")
+		if !strings.Contains(headline, "service-") || !strings.HasPrefix(s.texts["ticket.md"], headline) {
+			t.Errorf("%s: the report starts with %q, and the issue with %.100q", level, headline, s.texts["ticket.md"])
+		}
+	}
 }
 
 // askAssistantTools runs zlog mcp and returns the results of its tools that depend on the logs.

@@ -44,65 +44,44 @@ func citedLines(r *diagnosis.Result) map[string][]int {
 	return lines
 }
 
-// unredactedContextLine is a line of context that has not been redacted yet.
-type unredactedContextLine struct {
-	number int
-	line   *redact.SavedLine
-}
-
-// readUnredactedContext reads the lines around those that the report cites and returns them, not yet redacted, keyed by
-// the memberKey of their log. Every line that will be shared is also added to expected, unless that is nil.
-func (rep *Report) readUnredactedContext(
-	ctx context.Context, expected *redact.LearnFilter,
-) map[string][]unredactedContextLine {
-	held := map[string][]unredactedContextLine{}
-	for _, src := range rep.input.Open() {
-		cited, excerpt := rep.citedIn(src.Name), rep.excerpt.inSource(src.Name)
-		if len(cited) == 0 && len(excerpt) == 0 {
-			continue
-		}
-		member, key := -1, ""
-		var stream *redact.Stream
-		src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
-			if l.Member != member {
-				member, key, stream = l.Member, memberKey(src.Name, l.Member), rep.Redactor.NewStream()
-			}
-			i := sort.SearchInts(cited, l.Number-reportContextLines)
-			isContext := i < len(cited) && cited[i] <= l.Number+reportContextLines
-			if !isContext && !excerpt[l.Number] {
-				skipLine(stream, l)
-				return
-			}
-			line := saveForLaterRedaction(stream, l)
-			if isContext {
-				held[key] = append(held[key], unredactedContextLine{l.Number, line})
-			}
-			if expected != nil {
-				expected.AddLine(line)
-			}
-		})
+// readContext returns the redacted lines around those that the report cites in src, by member.
+func (rep *Report) readContext(ctx context.Context, src *parser.Source) map[int][]diagnosis.ContextLine {
+	names := rep.logs.members[src.Name]
+	if !slices.ContainsFunc(names, func(name string) bool { return len(rep.cited[name]) > 0 }) {
+		return nil
 	}
-	return held
+	lines := map[int][]diagnosis.ContextLine{}
+	member := -1
+	var stream *redact.Stream
+	src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
+		if l.Member >= len(names) {
+			return
+		}
+		cited := rep.cited[names[l.Member]]
+		if len(cited) == 0 {
+			return
+		}
+		if l.Member != member {
+			member, stream = l.Member, rep.Redactor.ArchiveMemberStream(src.Name, l.Member)
+		}
+		i := sort.SearchInts(cited, l.Number-reportContextLines)
+		isContext := i < len(cited) && cited[i] <= l.Number+reportContextLines
+		if !isContext || rep.unknown.omitsLine(names[member], l.Number) {
+			skipLine(stream, l)
+			return
+		}
+		lines[member] = append(lines[member], diagnosis.ContextLine{Number: l.Number, Text: redactLine(stream, l)})
+	})
+	return lines
 }
 
-// redactContext redacts the held lines and groups them around each cited line.
-func (rep *Report) redactContext(
-	sources []*parser.Source, held map[string][]unredactedContextLine,
-) []diagnosis.Context {
+// redactContext returns the redacted lines around each cited line.
+func (rep *Report) redactContext(ctx context.Context) []diagnosis.Context {
 	contexts := []diagnosis.Context{}
-	for _, src := range sources {
+	for _, src := range rep.input.Open() {
+		byMember := rep.readContext(ctx, src)
 		for i, name := range rep.logs.members[src.Name] {
-			if len(rep.cited[name]) == 0 {
-				continue
-			}
-			var lines []diagnosis.ContextLine
-			stream := rep.Redactor.ArchiveMemberStream(src.Name, i)
-			for _, l := range held[memberKey(src.Name, i)] {
-				if rep.unknown.omitsLine(name, l.number) {
-					continue
-				}
-				lines = append(lines, diagnosis.ContextLine{Number: l.number, Text: stream.RedactSaved(l.line)})
-			}
+			lines := byMember[i]
 			for _, at := range rep.cited[name] {
 				from := sort.Search(len(lines), func(k int) bool { return lines[k].Number >= at-reportContextLines })
 				to := sort.Search(len(lines), func(k int) bool { return lines[k].Number > at+reportContextLines })
@@ -128,18 +107,6 @@ func (rep *Report) renumberIfReversed(name string, c *diagnosis.Context) {
 			}
 		}
 	}
-}
-
-// citedIn returns the sorted line numbers that are cited in any log of a source.
-func (rep *Report) citedIn(source string) []int {
-	var lines []int
-	for name, cited := range rep.cited {
-		if belongsTo(name, source) {
-			lines = append(lines, cited...)
-		}
-	}
-	slices.Sort(lines)
-	return lines
 }
 
 // belongsTo reports whether the named log is source or a member of it.

@@ -2,7 +2,6 @@ package bundle
 
 import (
 	"context"
-	"maps"
 	"sort"
 	"strings"
 	"time"
@@ -32,17 +31,6 @@ func (s lineSet) add(source string, from, to int) {
 	for l := max(from, 1); l <= to; l++ {
 		m[l] = true
 	}
-}
-
-// inSource returns the line numbers of all logs in a source.
-func (s lineSet) inSource(source string) map[int]bool {
-	out := map[int]bool{}
-	for name, lines := range s {
-		if belongsTo(name, source) {
-			maps.Copy(out, lines)
-		}
-	}
-	return out
 }
 
 // selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the timeline and the findings, the

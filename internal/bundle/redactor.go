@@ -104,7 +104,8 @@ type logIndex struct {
 }
 
 // learnPrivateValues passes the logs, the evidence and the result to the redactor, so that it knows all private values
-// before it redacts anything. It also indexes the logs, and registers them under their names relative to rep.dir.
+// before it redacts anything. Every output learns the whole input, whatever it shares, and so gets the same aliases.
+// It also indexes the logs, and registers them under their names relative to rep.dir.
 func (rep *Report) learnPrivateValues(ctx context.Context) {
 	in, r := rep.input, rep.Redactor
 	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
@@ -139,6 +140,7 @@ func (rep *Report) learnPrivateValues(ctx context.Context) {
 	// Some values are recognized only in a certificate, in a list or as the name of a node. Trial runs alias them.
 	rep.evidenceSummary()
 	r.RedactResult(rep.resultToRedact())
+	r.RedactFileName(rep.dir)
 }
 
 // memberKey identifies a log within a source. An archive member's name is known only after it has been read.
@@ -163,13 +165,12 @@ func (l logIndex) omitLongLines(r *diagnosis.Result) {
 	}
 }
 
-// saveForLaterRedaction saves a line so that it can be redacted later, once the redactor has seen all private values in
-// the logs.
-func saveForLaterRedaction(s *redact.Stream, l parser.RawLine) *redact.SavedLine {
+// redactLine returns a redacted line, or a notice if it is too long to redact.
+func redactLine(s *redact.Stream, l parser.RawLine) string {
 	if l.Cut > 0 {
-		return s.SaveLongLineNotice(l.Text, len(l.Text)+l.Cut)
+		return string(s.OmitLongLine(l.Text, len(l.Text)+l.Cut))
 	}
-	return s.SaveForRedaction(l.Text)
+	return s.RedactLine(l.Text)
 }
 
 // queueForRedaction queues a line for redaction. The result is passed to write, at the latest when the redactor is

@@ -26,8 +26,7 @@ type Input struct {
 	Limits parser.Limits
 }
 
-// Scope says how much of the logs is shared with a report. The less is shared, the fewer values the redactor has to
-// remember.
+// Scope says how much of the logs is shared with a report.
 type Scope int
 
 // The scopes.
@@ -49,8 +48,7 @@ type Report struct {
 	cited    map[string][]int  // sorted line numbers by log name, as in original
 	logs     logIndex
 	unknown  unknownFiles
-	excerpt  lineSet // only for scope Excerpts
-	dir      string  // the directory that contains all sources, which is omitted from their names
+	dir      string // the directory that contains all sources, which is omitted from their names
 }
 
 // Redact returns a redacted copy of o's result, with the lines around its evidence.
@@ -60,19 +58,14 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 
 // redact fills in rep.Page and returns rep.
 func (rep *Report) redact(ctx context.Context) (*Report, error) {
-	in, r, scope := rep.input, rep.Redactor, rep.scope
-	if scope == Excerpts {
-		rep.excerpt = rep.selectExcerpt(ctx)
-	}
-	var expected *redact.LearnFilter
-	if scope != WholeLogs && r.Mode() != redact.Off {
-		expected = r.NewLearnFilter(rep.original.Clone())
-	}
-	held := rep.readUnredactedContext(ctx, expected)
-	r.SetLearnFilter(expected)
+	r := rep.Redactor
 	rep.learnPrivateValues(ctx)
-	contexts, res := rep.redactContext(in.Open(), held), rep.resultToRedact()
-	if scope == CitedLines { // there is no copy, so cite the original files
+	if rep.scope != WholeLogs {
+		r.ResetCounts() // count only what is shared
+	}
+	contexts := rep.redactContext(ctx)
+	res := rep.resultToRedact()
+	if rep.scope == CitedLines { // there is no copy, so cite the original files
 		res.RestoreLineNumbers()
 	}
 	r.RedactResult(res)

@@ -95,7 +95,7 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 	if rep.scope == WholeLogs {
 		return w.archive(ctx, nil, "")
 	}
-	a, err := w.archive(ctx, rep.excerpt, "")
+	a, err := w.archive(ctx, rep.selectExcerpt(ctx), "")
 	if err != nil {
 		return nil, err
 	}
@@ -108,8 +108,6 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 	if diff == "" {
 		return a, nil
 	}
-	rep.Redactor.SetLearnFilter(nil)
-	rep.learnPrivateValues(ctx)
 	return w.archive(ctx, nil, "excerpts would change the diagnosis: "+diff)
 }
 

@@ -263,22 +263,16 @@ func isPlausibleIPv6(s string) bool {
 }
 
 func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string {
-	if r.wordCollector != nil {
-		r.wordCollector.addWord(a.Unmap().WithZone("").String())
-	}
 	if r.allowedValues[strings.ToLower(text)] || r.allowedValues[a.Unmap().String()] {
 		return ""
 	}
 	if knownOnly {
 		if v := r.aliases.find(a.Unmap().WithZone("").String()); v != nil {
-			return v.alias
+			return r.aliases.useAlias(v)
 		}
 		return ""
 	}
 	r.countReplacement(IP)
-	if r.filterExcludesIP(a) {
-		return "net-1.ip-1"
-	}
 	return r.aliases.aliasForIP(a)
 }
 

@@ -27,6 +27,7 @@ type aliasTable struct {
 type aliasEntry struct {
 	text, alias string
 	class       Class
+	number      int  // of the alias, which may not be assigned yet
 	searchable  bool // the value is also replaced in free text
 	matchCase   bool // match case, because the lowercase form is a common word
 	isID        bool // the value is an ID that has the alias of its entity's name
@@ -88,11 +89,19 @@ func (t *aliasTable) useAlias(v *aliasEntry) string {
 	if v.alias == "" && t.subnets == nil {
 		v.alias = "name-1"
 	} else if v.alias == "" && !t.readOnly {
-		t.lastNumber[v.class]++
-		v.alias = t.copyToArena(string(v.class) + "-" + strconv.Itoa(t.lastNumber[v.class]))
+		t.reserveNumber(v)
+		v.alias = t.copyToArena(string(v.class) + "-" + strconv.Itoa(v.number))
 	}
 	t.markWritten(v)
 	return v.alias
+}
+
+// reserveNumber chooses the number of v's future alias, unless it has one.
+func (t *aliasTable) reserveNumber(v *aliasEntry) {
+	if v.alias == "" && v.number == 0 {
+		t.lastNumber[v.class]++
+		v.number = t.lastNumber[v.class]
+	}
 }
 
 // markWritten records that v's alias appears in the output.
@@ -180,12 +189,26 @@ func (r *Redactor) isAlias(s string) bool {
 	return r.classes[Class(word)]
 }
 
+// avoidAlias ensures that no value gets name as its alias. A real name that looks like an alias is kept.
+func (r *Redactor) avoidAlias(name string) {
+	if r.isAlias(name) {
+		c := Class(name[:strings.LastIndexByte(name, '-')])
+		r.aliases.lastNumber[c] = max(r.aliases.lastNumber[c], aliasNumber(name))
+	}
+}
+
 // Map returns every value that was replaced, sorted by alias. The result is private and must not be shared.
 func (r *Redactor) Map() []Entry {
 	out := []Entry{}
+	writtenForID := map[string]bool{}
+	for _, v := range r.aliases.entries {
+		if v.written && v.isID {
+			writtenForID[v.alias] = true
+		}
+	}
 	for _, ids := range []bool{true, false} { // a reader that keeps one value per alias ends up with the name
 		for _, v := range r.aliases.entries {
-			if v.written && v.isID == ids {
+			if (v.written || writtenForID[v.alias]) && v.isID == ids {
 				out = append(out, Entry{Token: v.alias, Class: v.class, Value: v.text})
 			}
 		}

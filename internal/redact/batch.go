@@ -222,10 +222,8 @@ func (s *Stream) collectCounts(r *Redactor) {
 	if r.learning {
 		counts = s.learnedCounts
 	}
-	if !r.learning || r.learnFilter == nil { // counts from filtered learning are incomplete
-		for _, c := range r.pendingCounts {
-			counts[c]++
-		}
+	for _, c := range r.pendingCounts {
+		counts[c]++
 	}
 	r.pendingCounts = r.pendingCounts[:0]
 }

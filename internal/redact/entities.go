@@ -24,6 +24,7 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 		if !ok || r.mode < Standard {
 			continue
 		}
+		r.avoidAlias(e.Name)
 		values := e.IDs
 		switch {
 		case e.Logged: // DeclareNodes has decided whether its name is private

@@ -34,9 +34,7 @@ const (
 
 // addKnownValue registers a private value, so that it is replaced wherever it appears from now on.
 func (r *Redactor) addKnownValue(c Class, text string) {
-	if !r.filterExcludesValue(c, text) {
-		r.indexForFreeTextSearch(r.aliases.findOrInsert(c, text))
-	}
+	r.indexForFreeTextSearch(r.aliases.findOrInsert(c, text))
 }
 
 // indexForFreeTextSearch adds v to the index of values that are replaced in free text, unless it is too generic to

@@ -2,6 +2,7 @@ package redact
 
 import (
 	"hash/maphash"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -38,6 +39,20 @@ func (r *Redactor) learnLine(t *batchLine, s string) {
 		x.counts = slices.Clone(r.pendingCounts[from:])
 	}
 	x.sum = sum
+}
+
+// reserveAliases numbers the values that learning did not replace but redaction may: those that were only declared, and
+// the words of names. Numbered on first use, their aliases would depend on which lines are shared.
+func (r *Redactor) reserveAliases() {
+	for _, word := range slices.Sorted(maps.Keys(r.keptWords)) {
+		if r.hasNameWord(word) {
+			r.aliases.findOrInsert(wordClass(word), word)
+		}
+	}
+	clear(r.keptWords)
+	for i := range r.aliases.entries {
+		r.aliases.reserveNumber(&r.aliases.entries[i])
+	}
 }
 
 var lineHashSeed = maphash.MakeSeed()

@@ -137,3 +137,18 @@ func TestStream_SecretSplitAcrossJournalEntries(t *testing.T) {
 		t.Error(all)
 	}
 }
+
+// wordSpans iterates over the start and end offsets of the words in s.
+func wordSpans(s string) func(func(from, to int) bool) {
+	return func(yield func(from, to int) bool) {
+		for i := 0; i < len(s); i++ {
+			from := i
+			for i < len(s) && isWordByte(s[i]) {
+				i++
+			}
+			if i > from && !yield(from, i) {
+				return
+			}
+		}
+	}
+}

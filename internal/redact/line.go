@@ -10,7 +10,6 @@ import "strings"
 // The prefix comes from a log collector. The fields and message of an OpenZiti record are redacted by their structure;
 // any other text is searched for patterns.
 func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
-	r.collectWords(s)
 	if r.mode < Standard || len(s) < 3 {
 		return append(dst, r.redactUntilStable(s, 0)...)
 	}

@@ -23,10 +23,7 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	}
 	ofServers := map[string]bool{} // stems of files and directories
 	for _, n := range res.Nodes {
-		if r.isAlias(n.Name) { // a real name that looks like an alias stays, so no other value may get it
-			c := Class(n.Name[:strings.LastIndexByte(n.Name, '-')])
-			r.aliases.lastNumber[c] = max(r.aliases.lastNumber[c], aliasNumber(n.Name))
-		}
+		r.avoidAlias(n.Name)
 		if !isServer(&n) {
 			continue
 		}
@@ -43,7 +40,9 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	for _, n := range res.Nodes {
 		r.declareNode(&n, dir, ofServers)
 	}
+	clear(r.baseNames)
 	for _, s := range res.Sources {
+		r.baseNames[lowerASCII(path.Base(s.Name))]++
 		// The name of a certificate or list tells the checks which node it belongs to.
 		stem := fileStem(s.Name)
 		if (s.Evidence && !r.hasNameWord(stem) || r.isCommonText(stem)) && r.aliases.find(stem) == nil {
@@ -139,7 +138,8 @@ func fileStem(name string) string {
 	return stem
 }
 
-// RedactFileName redacts the name of a source or file. Mode Strict omits its directory.
+// RedactFileName redacts the name of a source or file. Mode Strict omits its directories, unless they tell it from
+// another source.
 func (r *Redactor) RedactFileName(name string) string {
 	if r.mode < Standard || name == "" {
 		return name
@@ -152,11 +152,16 @@ func (r *Redactor) RedactFileName(name string) string {
 		if out == stem && couldBeNodeName(stem) && stem != "-" {
 			out = r.replaceValue(Node, stem)
 		}
-		return out + suffix
+		if r.baseNames[lowerASCII(base)] < 2 {
+			return out + suffix
+		}
 	}
 	parents := strings.Split(dir, "/")
 	for i, parent := range parents {
 		parentStem, ext := splitFileName(parent)
+		if r.mode >= Strict && !r.isExempt(Node, parentStem) {
+			parentStem = r.aliases.aliasFor(Node, parentStem)
+		}
 		parents[i] = r.redactPrivateStem(parentStem) + ext
 	}
 	return r.RedactText(strings.Join(parents, "/")) + out + suffix

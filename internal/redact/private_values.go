@@ -8,7 +8,6 @@ import (
 // appendPrivate appends the redacted form of v, which its context marks as a name, address, ID or secret of class c.
 // Class Word means that the kind of value is unknown.
 func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byte {
-	r.collectWords(v)
 	switch {
 	case v == "" || c != Secret && isScalar(v) && (!c.isPersonal() || !isDigits(v)):
 		return append(dst, v...)
@@ -16,8 +15,6 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 		return append(dst, v...)
 	case c == Secret:
 		return append(dst, r.replaceValue(Secret, v)...)
-	case r.filterExcludesField(v):
-		return append(dst, v...)
 	case r.learning && r.mode < Strict && c == ID && isGeneratedID(v): // a generated ID is not worth learning
 		return append(dst, v...)
 	case r.isAllowed(v):

@@ -19,6 +19,7 @@ type Redactor struct {
 	allowedHosts    map[string]bool       // domains that are kept, with their subdomains
 	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
 	privateStems    map[string]bool       // names of files and directories that are replaced
+	baseNames       map[string]int        // number of sources with each lowercase file name
 	serverNames     []string              // names of controllers, routers and their logs, for Review
 	commonWords     map[string]bool       // lowercase words that are not private
 	nodeNameKeys    map[string]bool       // normalized fields in which a node logs its own name
@@ -45,9 +46,7 @@ type Redactor struct {
 	sources         []*Stream
 	current         *Stream       // receives the counts; nil disables counting and caching
 	learning        bool          // values are being collected and output is discarded
-	learnFilter     *wordFilter   // restricts learning; nil to learn everything
 	learned         *learnedLines // lines that were already learned
-	wordCollector   *wordFilter   // receives all words while a LearnFilter is built
 	pending         *batch        // the batch that is being filled
 	running         *batch        // the batch that the workers are processing
 	workers         []*Redactor
@@ -72,6 +71,7 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 		allowedHosts:   map[string]bool{},
 		allowedValues:  map[string]bool{},
 		nameWords:      map[string]bool{},
+		baseNames:      map[string]int{},
 		privateStems:   map[string]bool{},
 		commonWords:    map[string]bool{},
 		nodeNameKeys:   map[string]bool{},
@@ -174,6 +174,7 @@ func (r *Redactor) finishLearning() {
 		r.Flush()
 		r.linkAliases()
 		r.learning, r.aliases.learning, r.workers = false, false, nil
+		r.reserveAliases()
 		r.clearCaches()
 	}
 }
@@ -214,7 +215,6 @@ func (r *Redactor) RedactKnown(s string) string {
 		return s
 	}
 	r.finishLearning()
-	r.collectWords(s)
 	if len(s) > maxSearchBytes { // values this long are not indexed
 		s = r.redactSecrets(s)
 	}
@@ -232,14 +232,10 @@ func (r *Redactor) countReplacement(c Class) {
 // replaceValue returns the alias for value and counts the replacement. The value is searched for in free text from then
 // on. An exempt value is returned unchanged.
 func (r *Redactor) replaceValue(c Class, value string) string {
-	r.collectWords(value)
 	if r.isExempt(c, value) {
 		return value
 	}
 	r.countReplacement(c)
-	if r.filterExcludesValue(c, value) {
-		return "name-1"
-	}
 	v := r.aliases.findOrInsert(c, abbreviate(value))
 	r.indexForFreeTextSearch(v)
 	return r.aliases.useAlias(v)

@@ -140,7 +140,6 @@ func (r *Redactor) redactStructFields(v reflect.Value) {
 }
 
 func (r *Redactor) applyTreatment(s string, t fieldTreatment) string {
-	r.collectWords(s)
 	switch t {
 	case asIs:
 		return s

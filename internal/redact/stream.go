@@ -80,6 +80,14 @@ func (s *Stream) QueueRedacted(line []byte, newline bool, emit func([]byte)) {
 	s.enqueue(line, batchLine{newline: newline}, emit)
 }
 
+// RedactLine returns the next line of the stream, redacted. For many lines, QueueRedacted is faster.
+func (s *Stream) RedactLine(line []byte) string {
+	var out []byte
+	s.QueueRedacted(line, false, func(text []byte) { out = append(out, text...) })
+	s.r.Flush()
+	return string(out)
+}
+
 // QueueVerbatim is like Copy but does not redact text.
 func (s *Stream) QueueVerbatim(text []byte, newline bool, emit func([]byte)) {
 	s.enqueue(text, batchLine{verbatim: true, newline: newline}, emit)

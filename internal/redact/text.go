@@ -8,7 +8,6 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 	if len(s) < 3 {
 		return s
 	}
-	r.collectWords(s)
 	if depth > maxDepth {
 		return r.redactTooDeep(s, depth)
 	}

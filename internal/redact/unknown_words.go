@@ -163,10 +163,10 @@ func isWordSeparator(c byte) bool {
 	return c <= ' ' || strings.IndexByte("\"'`()[]{}<>,;:=|/\\@&%#*!?", c) >= 0
 }
 
-// noteUnknownWord records for Review that an unknown word was kept.
+// noteUnknownWord records that an unknown word was kept: for reserveAliases while learning, and then for Review.
 func (r *Redactor) noteUnknownWord(word string) {
 	r.numNoted++
-	if !r.learning && r.current != nil {
+	if r.current != nil {
 		r.countKeptWord(word, 1)
 	}
 }

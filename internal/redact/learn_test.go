@@ -1,0 +1,49 @@
+package redact
+
+import "testing"
+
+// An alias must not depend on which lines are shared, even if learning alone would not have replaced its value.
+func TestLearn_AliasesIndependentOfSharedLines(t *testing.T) {
+	lines := []string{"ask lindqvist", "ask okonkwo", "the ledgerly job", "the payrollix job"}
+	learned := func() *Stream {
+		r, err := New(Standard, mustLoadStatements(t))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Declare(Identity, "Lindqvist Okonkwo")
+		r.Declare(Service, "ledgerly")
+		r.Declare(Service, "payrollix")
+		s := r.RewoundStream("a")
+		for _, line := range lines {
+			s.Learn([]byte(line))
+		}
+		return r.RewoundStream("a")
+	}
+	all := learned()
+	for _, line := range lines {
+		want := all.RedactLine([]byte(line))
+		if got := learned().RedactLine([]byte(line)); got != want || got == line {
+			t.Errorf("%q became %q alone, and %q after the other lines", line, got, want)
+		}
+	}
+}
+
+func TestHashIgnoringTimes(t *testing.T) {
+	for _, c := range []struct {
+		a, b string
+		same bool
+	}{
+		{`{"msg":"started","time":"2026-11-22T19:32:09.475Z"}`, `{"msg":"started","time":"2026-11-22T20:01:10.1Z"}`, true},
+		{`Nov 22 19:32:09 box ziti[1]: x`, `Nov 22 19:33:10 box ziti[1]: x`, true},
+		{`Nov 22 19:32:09 box ziti[1]: x`, `Nov 22 19:32:09 hera ziti[1]: x`, false},
+		{`19:32:09 west 19:32:10`, `19:32:09 east 19:32:10`, false},
+		{`device 02:42:10:11:00:02`, `device 02:42:10:11:00:03`, false},
+		{`peer fd00:10:20:30::1`, `peer fd00:10:20:31::1`, false},
+		{`19:32:09`, `19:32:10`, true},
+		{`a:`, `b:`, false},
+	} {
+		if got := hashIgnoringTimes(c.a) == hashIgnoringTimes(c.b); got != c.same {
+			t.Errorf("%s and %s: equal hashes = %v, want %v", c.a, c.b, got, c.same)
+		}
+	}
+}
