@@ -19,24 +19,34 @@ import (
 func redactCommand(e *env) *cobra.Command {
 	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
 	dir := ""
+	restore := false
 	c := &cobra.Command{
 		Use:   "redact [PATH...] -o DIR",
 		Short: "Remove secrets, addresses and names from logs",
 		Long: `Copy logs to a directory, replacing secrets, addresses, hostnames and other names with aliases such as
 host-2 and router-1. A value gets the same alias in every file, and line numbers are preserved, so the copies produce
 the same diagnosis. Lines longer than 1 MiB are replaced with a notice. Files that are neither logs nor evidence are
-left out; if the whole input is one such file, it is copied with a warning.`,
+left out; if the whole input is one such file, it is copied with a warning.
+
+With --restore, print a reply, from files or standard input, with the real names from --map in place of its aliases.`,
 		Example: `  zlog redact ctrl1.log ctrl2.log ctrl3.log -o redacted/
-  journalctl -u ziti-controller | zlog redact -o redacted/ --level strict`,
+  journalctl -u ziti-controller | zlog redact -o redacted/ --level strict
+  zlog redact --restore --map aliases.json reply.txt`,
 	}
 	c.Flags().StringVarP(&dir, "output", "o", "", "`DIR` directory to write to, or - for standard output")
 	x.register(c)
+	c.Flags().BoolVar(&restore, "restore", false, "replace the aliases in a reply with the real names from --map")
 	_ = c.MarkFlagDirname("output")
 	c.Flags().IntVar(&in.limits.Line, "max-line", in.limits.Line, "`BYTES` longest line to redact")
 	groupFlags(c.Flags(), rulesGroup, "max-line")
 	e.addRedactionVerbosityFlags(c)
 	c.RunE = func(cc *cobra.Command, args []string) error {
-		if dir == "" {
+		switch {
+		case restore && dir != "" && dir != "-":
+			return errors.New("redact: --restore prints to standard output; omit -o")
+		case restore:
+			return e.restoreNames(x.mapFile, args)
+		case dir == "":
 			return errors.New("redact: -o DIR is required, such as -o redacted/")
 		}
 		e.registerOutput("--map", x.mapFile)
@@ -86,6 +96,7 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 		e.printCopySummary(r.Summary(), dir)
 	}
 	e.printRedactionSummary(r)
+	e.printLegend(r, nil, x.mapFile)
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -106,7 +107,11 @@ func (e *env) analyzeForNames(ctx context.Context, in bundle.Input) (*analysis.O
 	if err != nil {
 		return nil, err
 	}
-	return (&analysis.Analyzer{Rules: set, Limits: in.Limits}).Analyze(ctx, in.Open(), nil)
+	a := &analysis.Analyzer{Rules: set, Limits: in.Limits}
+	if a.Limits.Calendar == nil { // other dates could give other findings, and so other aliases
+		a.Limits.Calendar = parser.NewCalendar(a.LatestStart(time.Now()))
+	}
+	return a.Analyze(ctx, in.Open(), nil)
 }
 
 // printRedactionSummary prints what r replaced, and the remaining words that the user should review before sharing.

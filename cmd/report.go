@@ -100,6 +100,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 			return err
 		}
 		e.printRedactionSummary(r)
+		e.printLegend(r, result, x.mapFile)
 		return nil
 	}
 	return c

@@ -95,7 +95,7 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	template := t.TempDir()
 	if out, code := run(template, `mkdir logs source && cp "$LOGS"/*.log . && cp "$LOGS"/*.log logs && cp ctrl1.log member.log && mkdir dials && cp "$LOGS"/../../dial/billing/*.log dials && cp -n dials/*.log . && head -n 30 "$LOGS"/../healthy-join/ctrl3.log >joiner.log &&
 		tar czf support-bundle.tar.gz logs && zlog rules new ctrl1.log:9 >zlog.rules.yaml && printf 'package a\nconst a = "peer disconnected"\n' >source/a.go &&
-		zlog bundle logs -o ticket.tar.gz && zlog bundle logs -o ticket.zip`); code != 0 {
+		zlog bundle logs -o ticket.tar.gz && zlog bundle logs -o ticket.zip --map aliases.json && echo host-1 >reply.txt`); code != 0 {
 		t.Fatal(out)
 	}
 	writeExampleEvidence(t, template)

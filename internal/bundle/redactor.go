@@ -70,18 +70,24 @@ func loadMap(r *redact.Redactor, name string) error {
 	if name == "" {
 		return nil
 	}
-	data, err := fileio.ReadText(name, maxMapBytes)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && len(bytes.TrimSpace(data)) == 0 {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	var entries []redact.Entry
-	if err := json.Unmarshal(data, &entries); err != nil {
+	entries, err := ReadMap(name)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return r.LoadMap(entries)
+}
+
+// ReadMap returns the entries of a file that WriteMap wrote. An empty file has none.
+func ReadMap(name string) ([]redact.Entry, error) {
+	data, err := fileio.ReadText(name, maxMapBytes)
+	if err != nil || len(bytes.TrimSpace(data)) == 0 {
+		return nil, err
+	}
+	var entries []redact.Entry
+	if json.Unmarshal(data, &entries) != nil {
+		return nil, errors.New("not an alias map written by zlog")
+	}
+	return entries, nil
 }
 
 // WriteMap writes r's aliases and their real values to a private file. It does nothing if name is empty.
