@@ -2,13 +2,16 @@ package bundle
 
 import (
 	"context"
+	"slices"
 	"sort"
 	"strings"
 	"time"
 
 	"zlog/internal/analysis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 	"zlog/parser"
+	"zlog/rules"
 )
 
 // excerptContextLines is the number of lines that an excerpt keeps before and after each line of evidence, and around
@@ -35,7 +38,8 @@ func (s lineSet) add(source string, from, to int) {
 
 // selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the timeline and the findings, the
 // context of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
-func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
+// Unless counted is nil, it adds the lines that counts depend on: warnings, errors and whatever counted matches.
+func (rep *Report) selectExcerpt(ctx context.Context, counted *rules.Matcher) lineSet {
 	o, original := rep.outcome, rep.original
 	keep := lineSet{}
 	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the timeline has only their first lines
@@ -85,6 +89,9 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 					}
 					selectors[name] = s
 				}
+				if counted != nil && isCounted(counted, e) {
+					keep.add(s.source, e.Line, e.Line)
+				}
 				s.add(e)
 			},
 		)
@@ -95,6 +102,12 @@ func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 	}
 	keep.addRaftEntries(o)
 	return keep
+}
+
+// isCounted reports whether e may be part of a count of errors or dials. Raft entries are left to addRaftEntries.
+func isCounted(matcher *rules.Matcher, e *event.Event) bool {
+	return e.Level >= event.LevelWarning ||
+		slices.ContainsFunc(matcher.Match(e), func(m *event.Match) bool { return m.Effect != effect.Applied })
 }
 
 // addRaftEntries adds every node's line for each Raft entry that is already kept for one node. Otherwise the excerpt

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zlog/internal/textutil"
+	"zlog/rules"
 )
 
 // MaxAttachmentBytes is GitHub's size limit for a file attached to an issue.
@@ -27,8 +28,13 @@ func (w *writer) shrink(ctx context.Context, a *Archive) (*Archive, error) {
 	reason := fmt.Sprintf("the archive would be %s, and attachments are limited to %s",
 		textutil.Size(a.Data.Size()), textutil.Size(w.opts.MaxSize))
 	var err error
+	matchers := []*rules.Matcher{nil} // for the smallest excerpts
 	if a.Manifest.Logs == "whole" {
-		if a, err = w.archive(ctx, w.rep.selectExcerpt(ctx), reason); err != nil || a.Data.Size() <= w.opts.MaxSize {
+		matchers = []*rules.Matcher{w.rep.outcome.Rules.Matcher(), nil}
+	}
+	for _, counted := range matchers {
+		a, err = w.archive(ctx, w.rep.selectExcerpt(ctx, counted), reason)
+		if err != nil || a.Data.Size() <= w.opts.MaxSize {
 			return a, err
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"hash"
 	"io"
 	"maps"
@@ -95,7 +94,7 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 	if rep.scope == WholeLogs {
 		return w.archive(ctx, nil, "")
 	}
-	a, err := w.archive(ctx, rep.selectExcerpt(ctx), "")
+	a, err := w.archive(ctx, rep.selectExcerpt(ctx, rep.outcome.Rules.Matcher()), "")
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +103,7 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 	if err != nil {
 		return nil, err
 	}
-	diff := describeResultDifference(rep.Page.Result, got.Result)
+	diff := describeDifference(rep.outcome, got)
 	if diff == "" {
 		return a, nil
 	}
@@ -340,34 +339,4 @@ func writeZip(out io.Writer, files []file, modTime time.Time) error {
 		}
 	}
 	return w.Close()
-}
-
-// describeResultDifference describes how got differs from want in what a reader would act on: the verdict, and the root
-// causes above severity info, in order. It returns "" if they agree.
-func describeResultDifference(want, got *diagnosis.Result) string {
-	if want.Verdict != got.Verdict {
-		return fmt.Sprintf("%s instead of %s", got.Verdict, want.Verdict)
-	}
-	wanted, found := rootCauses(want), rootCauses(got)
-	for i := range max(len(wanted), len(found)) {
-		switch {
-		case i >= len(found):
-			return wanted[i] + " would be missing"
-		case i >= len(wanted):
-			return found[i] + " would be added"
-		case wanted[i] != found[i]:
-			return fmt.Sprintf("%s instead of %s", found[i], wanted[i])
-		}
-	}
-	return ""
-}
-
-func rootCauses(r *diagnosis.Result) []string {
-	var causes []string
-	for _, d := range r.Diagnoses {
-		if d.Role == diagnosis.RootCause && d.Severity != diagnosis.Info {
-			causes = append(causes, fmt.Sprintf("%s %s %v", d.ID, d.Severity, slices.Sorted(slices.Values(d.Nodes))))
-		}
-	}
-	return causes
 }
