@@ -96,6 +96,7 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 		return errors.New("bundle: none of the input could be read, so no bundle was written")
 	}
 	shared.Page.CreatedAt = opts.Time
+	opts.Analyzer.Limits = in.limits // with the calendar and time zone of the analysis
 	archive, err := bundle.Build(c.Context(), shared, opts)
 	if err != nil {
 		return err
@@ -124,6 +125,7 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 		}
 	}
 	e.printRedactionSummary(shared.Redactor)
+	e.printLegend(shared.Redactor, shared.Page.Result, x.mapFile)
 	return nil
 }
 
@@ -151,13 +153,22 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 	opts.RuleFiles = append(files, custom...)
 	opts.Analyzer = &analysis.Analyzer{
 		Version: version(),
-		Limits:  in.limits,
 		Node:    in.node,
 		Only:    in.only,
 		Skip:    in.skip,
+		Ongoing: in.ongoing,
 	}
-	opts.Analyzer.Rules, err = builtin.Load(e.pack, custom)
-	return opts, err
+	if opts.Analyzer.Since, opts.Analyzer.Until, err = in.timeWindow(); err != nil {
+		return opts, err
+	}
+	if opts.Analyzer.Rules, err = builtin.Load(e.pack, custom); err != nil {
+		return opts, err
+	}
+	if opts.Analyzer.Accepted, err = loadAccepted(in.baseline, in.noIgnore); err != nil {
+		return opts, err
+	}
+	opts.Analyzer.Accepted.AllIDs = opts.Analyzer.Rules.AllIDs
+	return opts, nil
 }
 
 // printBundleSummary prints what was written and what support may still ask for.
@@ -178,19 +189,19 @@ func (e *env) printBundleSummary(file string, a *bundle.Archive) {
 	heading := "Support may also ask for:\n"
 	for _, item := range m.Checklist {
 		if item.State != "present" {
-			fmt.Fprintf(e.err, "%s  %s\n      %s\n", heading, item.What, item.Command)
+			fmt.Fprintf(e.err, "%s  %s\n", heading, textutil.Escape(item.What))
+			if item.Command != "" {
+				fmt.Fprintf(e.err, "      %s\n", item.Command)
+			}
 			heading = ""
 		}
 	}
 }
 
-// writeIssueText writes the Markdown report, with a note about the attached archive, next to that archive.
+// writeIssueText writes the text of an issue next to the archive that it describes.
 func (e *env) writeIssueText(file string, shared *bundle.Report, a *bundle.Archive) error {
 	var b bytes.Buffer
-	if err := report.Markdown(&b, shared.Page); err != nil {
-		return err
-	}
-	if err := report.AttachmentNote(&b, filepath.Base(file), a.Data.Size(), &a.Manifest); err != nil {
+	if err := report.Issue(&b, shared.Page, filepath.Base(file), a.Data.Size(), &a.Manifest); err != nil {
 		return err
 	}
 	name := bundle.IssueFile(file)

@@ -14,6 +14,7 @@ func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 	for _, c := range []struct{ name, says string }{
 		{"whole logs", "all 681"},
 		{"excerpts", "attachments are limited to"},
+		{"smallest excerpts", "may be too low"},
 		{"cited lines", "only the cited lines"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -25,7 +26,7 @@ func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 			must(t, err)
 			limit = info.Size() - 1
 			text, err := os.ReadFile(strings.Replace(file, ".tar.gz", ".md", 1))
-			if err != nil || len(text) > 65_000 || !strings.Contains(string(text), c.says) || !strings.Contains(string(text), "quorum") {
+			if err != nil || len(text) > 4_000 || !strings.Contains(string(text), c.says) || !strings.Contains(string(text), "quorum") {
 				t.Errorf("%v, %d bytes, want %q:\n%.300s…%s", err, len(text), c.says, text, text[max(0, len(text)-600):])
 			}
 			if out, errs, code := zlog(t, "", "bundle", "verify", file); code != exitOK {

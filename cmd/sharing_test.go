@@ -11,14 +11,12 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
-	"zlog/internal/redact"
 )
 
 // fixtureDirs returns the fixture directories, and those in the directory that ZLOG_CORPUS names.
@@ -92,29 +90,8 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 // restoreAliases replaces the aliases in an outline with their original values from a map file.
 func restoreAliases(t *testing.T, lines []string, key string) []string {
 	t.Helper()
-	var entries []redact.Entry
-	data, err := os.ReadFile(key)
-	if err == nil {
-		err = json.Unmarshal(data, &entries)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	values := map[string]string{}
-	for _, e := range entries {
-		values[e.Token] = e.Value
-	}
-	token := regexp.MustCompile(`(?:net-\d+\.ip|[a-z]+)-\d+`)
-	out := []string{}
-	for _, l := range lines {
-		out = append(out, token.ReplaceAllStringFunc(l, func(s string) string {
-			if v := values[s]; v != "" {
-				return v
-			}
-			return s
-		}))
-	}
-	return sortOutline(out)
+	out, _, _ := zlog(t, strings.Join(lines, "\n"), "redact", "--restore", "--map", key)
+	return sortOutline(strings.Split(out, "\n"))
 }
 
 // sortOutline sorts the parts of an outline whose order depends on names: the nodes and the evidence of each finding.
@@ -134,52 +111,6 @@ func sortOutline(lines []string) []string {
 	}
 	slices.Sort(out[from:])
 	return out
-}
-
-func TestBundle_PreservesDiagnoses(t *testing.T) {
-	skipIfShort(t)
-	for _, dir := range fixtureDirs(t) {
-		t.Run(filepath.Base(dir), func(t *testing.T) {
-			file := filepath.Join(t.TempDir(), "ticket.tar.gz")
-			mapFile := file + ".json"
-			if _, errOut, code := zlog(t, "", "bundle", dir, "-o", file, "--map", mapFile); code != 0 {
-				t.Fatalf("exit code %d: %s", code, errOut)
-			}
-			short := func(lines []string) string {
-				var out []string
-				for _, l := range lines {
-					if !strings.HasPrefix(l, "  ") {
-						out = append(out, l)
-					}
-				}
-				return strings.Join(out, "\n")
-			}
-			want := diagnosisOutline(t, dir)
-			got := diagnosisOutline(t, file)
-			data, err := os.ReadFile(mapFile)
-			must(t, err)
-			var aliases []redact.Entry
-			must(t, json.Unmarshal(data, &aliases))
-			for _, a := range aliases {
-				for i := range got {
-					if a.Class == redact.Node { // a node of unknown type may be a client
-						got[i] = strings.ReplaceAll(got[i], "["+a.Token+"]", "["+a.Value+"]")
-					}
-				}
-			}
-			if short(want) != short(got) {
-				t.Errorf("want\n%s\ngot\n%s", short(want), short(got))
-			}
-			if out, errOut, code := zlog(t, "", "bundle", "verify", file); code != 0 {
-				t.Errorf("verify: exit code %d\n%s%s", code, out, errOut)
-			}
-			if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o600 {
-				t.Errorf("mode %v, %v", info.Mode(), err)
-			} else if strings.Contains(dir, "two-bootstrapped") && info.Size() > 300<<10 {
-				t.Errorf("%d bytes", info.Size())
-			}
-		})
-	}
 }
 
 // secretLog writes a log with private values of every class in the places that reports show: evidence, unrecognized

@@ -343,3 +343,15 @@ func TestTUI_WithoutTerminalPrintsReport(t *testing.T) {
 		t.Errorf("stderr %q, %d bytes on stdout", errOut.String(), out.Len())
 	}
 }
+
+func TestTerminal_BundleShowsLegend(t *testing.T) {
+	logs, err := filepath.Abs("testdata/networks/router-machine-dead")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := startTerminal(t, 100, 50, nil, "bundle", logs, "-o", "t.tar.gz")
+	s.waitFor("again with --map aliases.json")
+	if !regexp.MustCompile(`router-\d+ +edge-malmo-01`).MatchString(s.rawOutput()) {
+		t.Errorf("the legend does not name the router:\n%s", s.rawOutput())
+	}
+}

@@ -1,102 +1,177 @@
 package report
 
 import (
+	_ "embed"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"go.yaml.in/yaml/v3"
+
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 	"zlog/internal/textutil"
 )
 
-var nonControllerKinds = []diagnosis.Kind{diagnosis.Router, diagnosis.Tunneler, diagnosis.Client}
+const (
+	maxNamedNodes  = 3 // in one line of a checklist or an issue
+	maxWantedItems = 3
+)
 
-// Checklist lists what support may ask for, and whether the logs already provide it.
+//go:embed checklist.yaml
+var checklistYAML []byte
+
+// checklistAdvice is the content of checklist.yaml, which describes its fields.
+type checklistAdvice struct {
+	Logs     map[diagnosis.MapRole]string
+	Versions map[diagnosis.Kind]string
+	Items    []checklistRequest
+}
+
+type checklistRequest struct {
+	What, Command, Format        string
+	Layers, Findings, Signatures []string
+}
+
+// Checklist lists what support may ask for about the leading incident, and whether the input already provides it.
 func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
-	from, to := logBegin(r), logEnd(r)
+	var advice checklistAdvice
+	if err := yaml.Unmarshal(checklistYAML, &advice); err != nil {
+		panic(err) // the file is embedded
+	}
+	lead := &diagnosis.Diagnosis{}
+	if found := summary.Findings(r); len(found) > 0 {
+		lead = found[0]
+	}
+	nodes := centralNodes(r, lead)
+	items := slices.Concat(advice.missingLogs(r, lead), incompleteLogs(r, lead, nodes))
+	if len(items) == 0 {
+		items = append(items, diagnosis.ChecklistItem{
+			What: "logs", State: "present", Label: textutil.Count(len(r.Nodes), "node", "nodes"),
+		})
+	}
+	items = append(items, advice.versions(nodes)...)
+	for _, request := range advice.Items {
+		if slices.Contains(request.Layers, lead.Layer) || containsAny(lead.ID+" "+lead.Fault, request.Findings) {
+			items = append(items, request.check(r))
+		}
+	}
+	return items
+}
+
+// centralNodes returns the logged nodes that are at fault for d or, without any, those that reported it. If d names no
+// node, it returns all of them.
+func centralNodes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Node {
+	for _, names := range [][]string{d.Place, d.Nodes} {
+		isOther := func(n diagnosis.Node) bool { return !slices.Contains(names, n.Name) }
+		if nodes := slices.DeleteFunc(slices.Clone(r.Nodes), isOther); len(nodes) > 0 {
+			return nodes
+		}
+	}
+	return r.Nodes
+}
+
+// missingLogs asks for the logs of the nodes that are at fault for d but have none.
+func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.ChecklistItem {
+	if len(r.Nodes) == 0 {
+		return []diagnosis.ChecklistItem{{What: "logs", State: "missing", Label: "no log could be parsed"}}
+	}
+	if d.Map == nil {
+		return nil
+	}
 	window := ""
-	if from.Year() > 1970 {
+	if from, to := logTimeRange(r); from.Year() > 1970 {
 		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
 			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
 	}
-	logs := diagnosis.ChecklistItem{What: "logs from every node, covering the whole incident", State: "present",
-		Command: "journalctl -u ziti-controller -o cat" + window + " > NODE.log"}
-	var missing []string
-	for _, w := range r.Wanted {
-		missing = append(missing, w.What)
+	names := map[diagnosis.MapRole][]string{}
+	for _, e := range d.Map.Elements {
+		isWanted := slices.ContainsFunc(r.Wanted, func(w diagnosis.Wanted) bool { return w.Node == e.Name })
+		lacksLog := e.Role.IsNode() && !e.Logged && e.Name != ""
+		if e.State == diagnosis.MapFailed && lacksLog && !isWanted {
+			names[e.Role] = append(names[e.Role], e.Name)
+		}
 	}
+	var items []diagnosis.ChecklistItem
+	for _, role := range slices.Sorted(maps.Keys(names)) {
+		items = append(items, diagnosis.ChecklistItem{
+			What: textutil.Plural(len(names[role]), "the log from ", "the logs from ") +
+				textutil.AndAtMost(names[role], maxNamedNodes, "more"),
+			State: "missing", Label: "the other logs place the fault there",
+			Command: strings.ReplaceAll(c.Logs[role], "{window}", window),
+		})
+	}
+	return items
+}
+
+// incompleteLogs asks for the files that could not be read, and for what the analysis missed about d or the nodes.
+func incompleteLogs(r *diagnosis.Result, d *diagnosis.Diagnosis, nodes []diagnosis.Node) []diagnosis.ChecklistItem {
+	var items []diagnosis.ChecklistItem
+	for _, w := range r.Wanted {
+		words := strings.Fields(strings.ReplaceAll(w.What, ",", " "))
+		isNamed := func(n diagnosis.Node) bool { return slices.Contains(words, n.Name) }
+		isAtFault := func(n diagnosis.Node) bool {
+			return isNamed(n) && (len(d.Place) == 0 || slices.Contains(d.Place, n.Name))
+		}
+		if slices.ContainsFunc(nodes, isAtFault) || !slices.ContainsFunc(r.Nodes, isNamed) {
+			items = append(items, diagnosis.ChecklistItem{What: w.What, State: "missing", Label: w.Why})
+		}
+	}
+	items = items[:min(len(items), maxWantedItems)]
+	var unread []string
 	for _, s := range r.Sources {
 		if s.Error != "" {
-			missing = append(missing, s.Name+" could not be read")
-		}
-		if len(s.Gaps) > 0 {
-			missing = append(missing, s.Name+" has gaps")
+			unread = append(unread, s.Name)
 		}
 	}
-	switch {
-	case len(r.Nodes) == 0:
-		logs.State, logs.Label = "missing", "no log could be parsed"
-	case len(missing) > 0:
-		logs.State, logs.Label = "partly", "missing: "+strings.Join(missing, "; ")
-	default:
-		logs.Label = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
+	if len(unread) > 0 {
+		items = append(items, diagnosis.ChecklistItem{
+			What:  "an intact copy of " + textutil.AndAtMost(unread, maxNamedNodes, "more"),
+			State: "partly", Label: "reading failed",
+		})
 	}
-	versions := diagnosis.ChecklistItem{What: "OpenZiti versions", State: "present",
-		Command: "ziti version; ziti agent list"}
-	var known, unknown []string
-	for _, n := range r.Nodes {
+	return items
+}
+
+// versions asks for the versions that the logs of the nodes do not show.
+func (c *checklistAdvice) versions(nodes []diagnosis.Node) []diagnosis.ChecklistItem {
+	names := map[string][]string{} // by command
+	for _, n := range nodes {
 		if n.Version == "" {
-			unknown = append(unknown, n.Name)
-		} else {
-			known = append(known, n.Name+" "+n.Version)
+			names[c.Versions[n.Kind]] = append(names[c.Versions[n.Kind]], n.Name)
 		}
 	}
-	versions.Label = strings.Join(known, ", ")
-	switch {
-	case len(known) == 0:
-		versions.State, versions.Label = "missing", "no log includes a startup message"
-	case len(unknown) > 0:
-		versions.State = "partly"
-		versions.Label += "; unknown: " + strings.Join(unknown, ", ")
+	var items []diagnosis.ChecklistItem
+	for _, command := range slices.Sorted(maps.Keys(names)) {
+		items = append(items, diagnosis.ChecklistItem{
+			What:  "the OpenZiti version of " + textutil.AndAtMost(names[command], maxNamedNodes, "more"),
+			State: "missing", Label: "the logs do not show it", Command: command,
+		})
 	}
-	raftLog := diagnosis.ChecklistItem{What: "the Raft log file, if raft.logFile is configured", State: "missing",
-		Label:   "no separate Raft log was provided",
-		Command: "grep -n -A3 'raft:\\|logFile' CONTROLLER.yml   # copy that file before a restart truncates it"}
-	dump := diagnosis.ChecklistItem{What: "a stack dump, if a controller hangs", State: "missing",
-		Label: "the logs contain none", Command: "ziti agent stack > stack-NODE.txt"}
+	return items
+}
+
+// check returns the item for a request, in the state that the input gives it.
+func (q *checklistRequest) check(r *diagnosis.Result) diagnosis.ChecklistItem {
+	item := diagnosis.ChecklistItem{What: q.What, State: "missing", Label: "not in the input", Command: q.Command}
 	for _, s := range r.Sources {
-		if strings.Contains(s.Format, "hclog") {
-			raftLog.State, raftLog.Label = "present", s.Name
+		if q.Format != "" && s.Format == q.Format && s.Error == "" {
+			item.State, item.Label = "present", "in evidence.json"
 		}
 	}
 	for _, s := range r.Signatures {
-		if strings.Contains(s.ID, "dump") || strings.Contains(s.ID, "sigquit") || strings.Contains(s.ID, "panic") {
-			dump.State, dump.Label = "present", s.Title
+		if containsAny(s.ID, q.Signatures) {
+			item.State, item.Label = "present", s.Title
 		}
 	}
-	asked := []diagnosis.ChecklistItem{
-		logs,
-		{What: "the cluster member list", State: "missing", Label: "logs do not contain it",
-			Command: "ziti agent cluster list   # on the leader"},
-		versions,
-		{What: "certificate details", State: "missing", Label: "logs do not contain them",
-			Command: "openssl x509 -in SERVER.cert -noout -issuer -subject -dates -ext subjectAltName" +
-				"   # on every node; never send a private key"},
-		raftLog,
-		dump,
-	}
-	for _, s := range r.Sources {
-		if i, ok := map[string]int{"member-list": 1, "certificates": 3}[s.Format]; ok && s.Error == "" {
-			asked[i].State, asked[i].Label = "present", "in evidence.json"
-		}
-	}
-	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(nonControllerKinds, n.Kind) }
-	if len(r.Nodes) > 0 && !slices.ContainsFunc(r.Nodes, mayBeController) { // the rest applies only to controllers
-		return []diagnosis.ChecklistItem{logs, versions}
-	}
-	return asked
+	return item
+}
+
+func containsAny(s string, parts []string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(s, part) })
 }
 
 // ChecklistMarkdown writes a bundle's contents and checklist.
@@ -129,39 +204,10 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 		}
 		md.printf("- [%s] **%s** (%s): %s\n\n", box, escapeMarkdown(sanitize(a.What)), a.State,
 			escapeMarkdown(sanitize(a.Label)))
-		if a.State != "present" {
+		if a.State != "present" && a.Command != "" {
 			md.writeCodeBlock(a.Command, "  ", "sh")
 		}
 	}
 	_, err := io.WriteString(w, md.b.String())
-	return err
-}
-
-// AttachmentNote writes the note that follows the Markdown report in an issue: which archive is attached, and what is
-// missing from it.
-func AttachmentNote(w io.Writer, name string, size int64, m *diagnosis.Manifest) error {
-	var b strings.Builder
-	lines, kept := 0, 0
-	for _, f := range m.Files {
-		lines, kept = lines+f.Lines, kept+f.Kept
-	}
-	fmt.Fprintf(&b, "\n**Attached:** `%s` (%s), which `zlog diagnose` can read. ",
-		strings.ReplaceAll(name, "`", "'"), textutil.Size(size))
-	if kept >= lines {
-		fmt.Fprintf(&b, "It contains all %s log lines.", textutil.Thousands(lines))
-	} else {
-		fmt.Fprintf(&b, "It contains the %s most relevant of %s log lines.", textutil.Thousands(kept),
-			textutil.Thousands(lines))
-		if m.Why != "" {
-			fmt.Fprintf(&b, " It was reduced because %s.", escapeMarkdown(m.Why))
-		}
-	}
-	b.WriteString("\n")
-	for _, a := range m.Checklist {
-		if a.State != "present" {
-			fmt.Fprintf(&b, "- Not included: %s\n", escapeMarkdown(a.What))
-		}
-	}
-	_, err := io.WriteString(w, b.String())
 	return err
 }

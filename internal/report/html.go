@@ -208,7 +208,8 @@ func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 	}
 }
 
-// addTopSteps adds the steps of the default answer. To keep the map near the top, only the first has its command.
+// addTopSteps adds the steps of the default answer. To keep the map near the top, a command is shown only for the
+// first step and for those that refer to it.
 func (h *htmlPage) addTopSteps(a *summary.Answer) {
 	h.TopSteps = slices.Clone(a.StepsUpToFix(maxNextSteps))
 	for i := range h.TopSteps {
@@ -216,7 +217,8 @@ func (h *htmlPage) addTopSteps(a *summary.Answer) {
 		if s.Collapsed > 0 {
 			s.Do = fmt.Sprintf("%s (%d steps).", strings.TrimRight(s.Do, ".:"), s.Collapsed)
 		}
-		if s.Collapsed > 0 || i > 0 {
+		mentionsCommand := strings.Contains(s.Do+s.Danger, "command")
+		if (s.Collapsed > 0 || i > 0) && !mentionsCommand {
 			s.Command = ""
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 func renderHTML(t testing.TB, p Page) string {
@@ -192,5 +193,16 @@ func TestHTML_ListOfEarlierIncidentsSaysWhoWasAffected(t *testing.T) {
 	}
 	if strings.Count(out, "the only node") != 1 || !strings.Contains(out, "2 other types of error match no rule.") {
 		t.Errorf("want the limit once, and a count of all unrecognized errors:\n%s", out)
+	}
+}
+
+func TestHTML_StepThatMentionsItsCommandShowsIt(t *testing.T) {
+	h := &htmlPage{R: &diagnosis.Result{}}
+	h.addTopSteps(&summary.Answer{Finding: &diagnosis.Diagnosis{}, Steps: []diagnosis.Step{
+		{Do: "Check the host."},
+		{Do: "Test the route. In the command, replace host-4 with the real value.", Command: "ping host-4"},
+	}})
+	if got := h.TopSteps[1].Command; got != "ping host-4" {
+		t.Errorf("got the command %q", got)
 	}
 }

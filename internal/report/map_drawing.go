@@ -83,7 +83,11 @@ var roleIcons = map[diagnosis.MapRole]string{
 func newMapBox(g *mapGroup, width float64) mapBox {
 	b := mapBox{rect: rect{W: width, H: othersHeight}, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
 	fits := func(charWidth, indent float64) int { return max(4, int((width-2*boxPadding-indent)/charWidth)) }
-	b.Texts = []mapText{{"role", textutil.Clip(g.caption(), fits(smallCharWidth, 10)), 21.5}}
+	caption := g.caption()
+	if len(caption) > fits(smallCharWidth, 10) && g.more {
+		caption = "+" + strings.Replace(caption, " other", "", 1)
+	}
+	b.Texts = []mapText{{"role", textutil.Clip(caption, fits(smallCharWidth, 10)), 21.5}}
 	if g.others > 0 {
 		return b
 	}

@@ -11,20 +11,28 @@ import (
 	"zlog/internal/textutil"
 )
 
-// Limits of a Markdown report. GitHub accepts 65,536 characters in a comment.
+// Limits of a Markdown report. Discourse accepts 32,000 characters in a post.
 const (
 	mdMaxDiagnoses    = 12
 	mdMaxEvidence     = 8
+	mdMaxSymptoms     = 2 // lines of evidence for a consequence
 	mdMaxEvents       = 25
 	mdMaxUnrecognized = 10
 	mdMaxLineBytes    = 1200
-	mdMaxBytes        = 60_000
+	mdMaxRows         = 20     // of nodes or sources
+	mdMaxNames        = 8      // of nodes in one line
+	mdMaxBytes        = 29_000 // leaves room for the note about what was omitted
 )
 
 // Markdown writes the report for an issue or a forum post. Log text can never become markup, or end a code block, a
 // table or a collapsed section.
 func Markdown(w io.Writer, p Page) error {
-	r := sanitizeResult(p.Result)
+	_, err := io.WriteString(w, buildMarkdown(sanitizeResult(p.Result)).renderWithinLimit())
+	return err
+}
+
+// buildMarkdown returns all sections of the report on r, which must be sanitized.
+func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: newCitationFormatter(r)}
 	m.writeSummary(r, a)
@@ -37,14 +45,20 @@ func Markdown(w io.Writer, p Page) error {
 		if d != a.Finding {
 			m.writeIntro(d)
 		}
-		m.writeDetails(d)
+		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
+			m.writeEvidence(d, mdMaxSymptoms)
+		} else {
+			m.writeDetails(d)
+		}
+		m.endSection(escapeMarkdown(d.Title))
 	}
 	m.writeParagraphs(truncationNote(len(all), mdMaxDiagnoses, "findings"))
-	m.writeNodes(r.Nodes)
+	if len(r.Nodes) > 0 {
+		m.writeCollapsed("Nodes", func() { m.writeNodes(r, a.Finding) })
+	}
 	m.writeEvents(r.Events, r.OmittedEvents)
 	m.writeAppendices(r)
-	_, err := io.WriteString(w, m.renderWithinLimit())
-	return err
+	return m
 }
 
 // provenanceLine returns a line with the time range, the zlog version and the redaction level.
@@ -91,7 +105,7 @@ func (m *markdownBuilder) renderWithinLimit() string {
 		if s.end < mdMaxBytes && len(missing) == 0 {
 			at = s.end
 		} else {
-			missing = append(missing, s.name)
+			missing = append(missing, elideMiddleBytes(s.name, 120))
 		}
 	}
 	if n := len(missing); n > 6 {
@@ -116,8 +130,8 @@ func (m *markdownBuilder) writeParagraphs(texts ...string) {
 	}
 }
 
-// writeSummary writes the headline, the cause and the main evidence.
-func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
+// writeHeadline writes the headline, the status and what must be read before the answer.
+func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) {
 	m.printf("## %s %s\n\n", statusEmoji[a.Status], escapeMarkdown(a.Headline))
 	if warning := unredactedWarning(r); warning != "" {
 		m.printf("> **Not redacted.** %s\n\n", escapeProse(warning))
@@ -130,15 +144,25 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 		m.printf("\n\n")
 	}
 	m.writeParagraphs(slices.Concat(a.Alerts, a.Suppressed)...)
+}
+
+// writeLeadTitle names the leading incident, unless the headline does.
+func (m *markdownBuilder) writeLeadTitle(a *summary.Answer) {
+	if len(a.Rows) > 0 && a.Status == summary.StatusResolved { // the headline is about all incidents
+		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
+	}
+}
+
+// writeSummary writes the headline, the cause and the main evidence.
+func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
+	m.writeHeadline(r, a)
 	for _, row := range a.Rows {
 		m.printf("- %s %s: %s\n", statusEmoji[row.Status], escapeMarkdown(row.When), escapeMarkdown(row.Title))
 	}
 	if len(a.Rows) > 0 {
 		m.printf("\n")
 	}
-	if len(a.Rows) > 0 && a.Status == summary.StatusResolved { // the headline is about all of them
-		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
-	}
+	m.writeLeadTitle(a)
 	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
 	m.writeKeyEvidence(a)
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
@@ -180,10 +204,13 @@ func utcSuffix(text string) string {
 	return ""
 }
 
-func (m *markdownBuilder) writeNodes(nodes []diagnosis.Node) {
-	if len(nodes) == 0 {
-		return
+// writeNodes writes a table of the nodes. If there are too many, it has only those that are central to lead.
+func (m *markdownBuilder) writeNodes(r *diagnosis.Result, lead *diagnosis.Diagnosis) {
+	nodes := r.Nodes
+	if len(nodes) > mdMaxRows && lead != nil {
+		nodes = centralNodes(r, lead)
 	}
+	nodes = nodes[:min(len(nodes), mdMaxRows)]
 	m.printf("| Node | Last logged state | Address | Version | Starts | Clock offset |\n")
 	m.printf("| --- | --- | --- | --- | ---: | ---: |\n")
 	for _, n := range nodes {
@@ -198,7 +225,7 @@ func (m *markdownBuilder) writeNodes(nodes []diagnosis.Node) {
 			escapeCell(n.Name), escapeCell(state), escapeCell(n.Address), escapeCell(n.Version), n.Starts, offset)
 	}
 	m.printf("\n")
-	m.endSection("the nodes")
+	m.writeParagraphs(truncationNote(len(r.Nodes), len(nodes), "nodes"))
 }
 
 func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
@@ -215,7 +242,8 @@ func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
 				}
 				continue
 			}
-			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.clock.At(s.Time)), escapeCell(s.Node), escapeCell(s.What))
+			nodes := textutil.AndAtMost(strings.Split(s.Node, ", "), mdMaxNames, "more")
+			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.clock.At(s.Time)), escapeCell(nodes), escapeCell(s.What))
 		}
 		m.printf("\n")
 		if omitted > 0 {
@@ -229,7 +257,7 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	m.printf("### %s\n\n", escapeMarkdown(summary.Title(d)))
 	facts := []string{string(d.Severity), roleName(d.Role), string(d.Confidence)}
 	if len(d.Nodes) > 0 {
-		facts = append(facts, escapeMarkdown(strings.Join(d.Nodes, ", ")))
+		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
 	}
 	if when := m.cite.clock.When(d); when != "" {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
@@ -271,8 +299,7 @@ func (m *markdownBuilder) writeDetails(d *diagnosis.Diagnosis) {
 	if len(d.References) > 0 {
 		m.printf("**References:** %s\n\n", formatLinks(d.References))
 	}
-	m.writeEvidence(d)
-	m.endSection(escapeMarkdown(d.Title))
+	m.writeEvidence(d, mdMaxEvidence)
 }
 
 func (m *markdownBuilder) writeSteps(steps []diagnosis.Step) {
@@ -293,10 +320,10 @@ func (m *markdownBuilder) writeSteps(steps []diagnosis.Step) {
 	}
 }
 
-func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis) {
+func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
 	if len(d.Evidence) > 0 {
 		m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
-			for _, e := range d.Evidence[:min(len(d.Evidence), mdMaxEvidence)] {
+			for _, e := range d.Evidence[:min(len(d.Evidence), limit)] {
 				m.printf("%s %s, %s", escapeMarkdown(e.Qualify(m.cite.time(e.Time))), escapeMarkdown(e.Node),
 					escapeMarkdown(m.cite.location(e.Source, e.Line)))
 				if e.Count > 1 {
@@ -305,7 +332,7 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis) {
 				m.printf("\n\n")
 				m.writeCodeBlock(clipText(e.Text), "", "text")
 			}
-			if s := truncationNote(len(d.Evidence), mdMaxEvidence, "lines of evidence"); s != "" {
+			if s := truncationNote(len(d.Evidence), limit, "lines of evidence"); s != "" {
 				m.printf("%s\n\n", s)
 			}
 		})
@@ -339,7 +366,7 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 	m.writeCollapsed("Sources", func() {
 		m.printf("| Source | Node | Format | Lines | Unparsed | From | To |\n")
 		m.printf("| --- | --- | --- | ---: | ---: | --- | --- |\n")
-		for _, s := range r.Sources[:min(len(r.Sources), maxPageSources)] {
+		for _, s := range r.Sources[:min(len(r.Sources), mdMaxRows)] {
 			form := s.Format
 			if s.Error != "" {
 				form = "read error: " + s.Error
@@ -349,6 +376,7 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 				escapeCell(dateTime(s.First)), escapeCell(dateTime(s.Last)))
 		}
 		m.printf("\n")
+		m.writeParagraphs(truncationNote(len(r.Sources), mdMaxRows, "sources"))
 		if s := timeZoneNote(r); s != "" {
 			m.printf("%s\n\n", escapeMarkdown(s))
 		}

@@ -55,7 +55,7 @@ func markdownStructure(t *testing.T, src []byte) (map[string]int, []string) {
 // A report with hostile strings must have the same blocks as one with plain strings, and no HTML except zlog's own
 // collapsed sections.
 func TestMarkdown_HostileTextKeepsStructure(t *testing.T) {
-	hostileOut := renderMarkdown(t, hostileResult())
+	hostileOut := uncutMarkdown(hostileResult())
 	plain := hostileResult()
 	data, _ := json.Marshal(plain)
 	for _, p := range hostileStrings {
@@ -66,7 +66,7 @@ func TestMarkdown_HostileTextKeepsStructure(t *testing.T) {
 	if err := json.Unmarshal(data, plain); err != nil {
 		t.Fatal(err)
 	}
-	want, _ := markdownStructure(t, renderMarkdown(t, plain))
+	want, _ := markdownStructure(t, uncutMarkdown(plain))
 	got, html := markdownStructure(t, hostileOut)
 	for k, n := range got {
 		if k != "Text" && k != "String" && k != "TextBlock" && k != "CodeSpan" && n != want[k] {
@@ -85,6 +85,10 @@ func TestMarkdown_HostileTextKeepsStructure(t *testing.T) {
 	if open, shut := bytes.Count(hostileOut, []byte("\n<details>")), bytes.Count(hostileOut, []byte("\n</details>\n")); open > shut {
 		t.Errorf("%d details elements are opened and %d closed", open, shut)
 	}
+}
+
+func uncutMarkdown(r *diagnosis.Result) []byte {
+	return []byte(buildMarkdown(sanitizeResult(r)).b.String())
 }
 
 func renderMarkdown(t *testing.T, r *diagnosis.Result) []byte {
@@ -106,7 +110,7 @@ func TestMarkdown_FitsInComment(t *testing.T) {
 		}
 	}
 	out := renderMarkdown(t, r)
-	if len(out) > 65_000 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
+	if len(out) > 30_000 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
 		t.Errorf("%d bytes", len(out))
 	}
 	for _, l := range summary.ForResult(r).Evidence {
@@ -181,5 +185,37 @@ func TestMarkdown_StepsStayInOneList(t *testing.T) {
 		"<pre><code class=\"language-sh\">true\n</code></pre>\n</li>\n"
 	if !strings.Contains(b.String(), "<ol>\n"+strings.Repeat(item, 12)+"</ol>") {
 		t.Errorf("the steps are not one list of 12 complete items:\n%s", b.String())
+	}
+}
+
+func TestMarkdown_LargeNetworkFitsWithoutCuts(t *testing.T) {
+	r := &diagnosis.Result{Verdict: diagnosis.Problem}
+	var names []string
+	for i := range 200 {
+		name := fmt.Sprintf("warehouse-tunneler-%d", i)
+		names = append(names, name)
+		r.Nodes = append(r.Nodes, diagnosis.Node{Name: name, Kind: diagnosis.Tunneler, Version: fmt.Sprint("1.7.", i)})
+		r.Sources = append(r.Sources, diagnosis.Source{Name: name + ".log", Node: name})
+	}
+	for i := range 10 {
+		r.Diagnoses = append(r.Diagnoses, diagnosis.Diagnosis{ID: fmt.Sprint("d", i), Title: "Dials fail", Nodes: names})
+	}
+	if out := renderMarkdown(t, r); len(out) > 30_000 || !bytes.Contains(out, []byte("20 of 200 sources")) {
+		t.Errorf("the report has %d bytes:\n%s", len(out), out)
+	}
+	var post bytes.Buffer
+	if err := Issue(&post, Page{Result: r}, "t.zip", 1, &diagnosis.Manifest{}); err != nil || post.Len() > issueBytes {
+		t.Errorf("the post has %d bytes: %v", post.Len(), err)
+	}
+}
+
+func TestIssue_HostileTextIsNotMarkup(t *testing.T) {
+	r := hostileResult()
+	var post bytes.Buffer
+	if err := Issue(&post, Page{Result: r}, "t.zip", 1, &diagnosis.Manifest{Checklist: Checklist(r)}); err != nil {
+		t.Fatal(err)
+	}
+	if kinds, html := markdownStructure(t, post.Bytes()); len(html)+kinds["Link"]+kinds["Image"] > 0 {
+		t.Errorf("markup from a log: %v, %q", kinds, html)
 	}
 }

@@ -19,7 +19,7 @@ func TestReports_ListRedactionCounts(t *testing.T) {
 	if err := Text(&text, r, TextOptions{Width: 100, Verbose: true}); err != nil {
 		t.Fatal(err)
 	}
-	for kind, out := range map[string]string{"text": text.String(), "markdown": string(renderMarkdown(t, r))} {
+	for kind, out := range map[string]string{"text": text.String(), "markdown": string(uncutMarkdown(r))} {
 		for _, want := range []string{"standard", "41 secret, 7 ip", "one.log: 41 secret", "two.log: 7 ip", "three.log: nothing"} {
 			if !strings.Contains(strings.ReplaceAll(out, "\\", ""), want) {
 				t.Errorf("the %s does not say %q", kind, want)

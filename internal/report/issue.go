@@ -1,0 +1,150 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+const (
+	issueBytes     = 4_000
+	maxIssueProse  = 700 // bytes of one paragraph
+	maxIssueQuote  = 320 // bytes of one log message
+	maxNewMessages = 3
+)
+
+// Issue writes a short post for an issue or a forum: the incident, its impact, the versions, what changed and the
+// evidence. It ends with a note about the attached bundle, which has the given name, size and manifest.
+func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Manifest) error {
+	r := sanitizeResult(p.Result)
+	a := summary.ForResult(r)
+	m := &markdownBuilder{cite: newCitationFormatter(r)}
+	m.writeHeadline(r, a)
+	m.writeLeadTitle(a)
+	m.writeParagraphs(elideMiddleBytes(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
+	var changes, newMessages, others []string
+	if d := a.Finding; d != nil {
+		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), briefImpact(d)); impact != "" {
+			m.printf("**Impact:** %s\n\n", escapeProse(elideMiddleBytes(impact, maxIssueProse)))
+		}
+		m.writeParagraphs(failingDial(r, d).String())
+		changes = []string{"zlog linked no restart or configuration change to this incident."}
+		for _, s := range reasoningSections(m.cite, &diagnosis.Diagnosis{Changes: d.Changes}) {
+			changes = s.Items
+		}
+		newMessages = issueNewMessages(m.cite, a)
+	}
+	for _, row := range a.Rows {
+		if row.Finding != a.Finding {
+			others = append(others, row.When+": "+row.Title)
+		}
+	}
+	sections := []*briefSection{
+		{heading: "Versions", percent: 15, items: bullets(versionGroups(r.Nodes))},
+		{heading: "What changed", percent: 15, items: bullets(changes)},
+		{heading: "Evidence", fenced: true, percent: 50, items: issueEvidence(m.cite, a)},
+		{heading: "Other incidents", percent: 10, items: bullets(others)},
+		{heading: "Limits", percent: 10, items: bullets(a.Limitations)},
+		{heading: "New messages at the start", fenced: true, items: newMessages},
+	}
+	footer := attachmentNote(name, size, manifest) + "\n" + provenanceLine(r) + "\n"
+	if r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) {
+		footer += "\nNames of the form service-N or host-N are aliases. Please use them unchanged in replies.\n"
+	}
+	fitSections(sections, max(issueBytes-m.b.Len()-len(footer), issueBytes/2))
+	for _, s := range sections {
+		m.printf("%s", s.render())
+	}
+	_, err := io.WriteString(w, m.b.String()+footer)
+	return err
+}
+
+// versionGroups returns a line for each kind and version of node. Nodes of unknown version come last.
+func versionGroups(nodes []diagnosis.Node) []string {
+	groups := map[string][]string{}
+	var lines, unknown []string
+	for _, n := range nodes {
+		if n.Version == "" {
+			unknown = append(unknown, n.Name)
+			continue
+		}
+		key := strings.TrimSpace(string(n.Kind) + " " + n.Version)
+		groups[key] = append(groups[key], n.Name)
+	}
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		lines = append(lines, key+": "+textutil.AndAtMost(groups[key], maxNamedNodes, "more"))
+	}
+	if len(unknown) > 0 {
+		lines = append(lines, "not logged: "+textutil.AndAtMost(unknown, maxNamedNodes, "more"))
+	}
+	return lines
+}
+
+// issueEvidence quotes the evidence and the unrecognized errors of an answer.
+func issueEvidence(cite *citationFormatter, a *summary.Answer) []string {
+	var lines []string
+	for _, l := range a.Evidence {
+		at := l.Qualify(a.Clock.At(l.Time))
+		if l.Source != "" {
+			at = cite.location(l.Source, l.Line) + " " + at
+		}
+		lines = append(lines, issueQuote(at, cite.quote(&l)))
+	}
+	for _, u := range a.Unrecognized {
+		at := cite.location(u.Source, u.Line) + " " + a.Clock.At(u.First)
+		lines = append(lines, issueQuote(at, ReadableMessage(u.Text)+countSuffix(u.Count)))
+	}
+	return lines
+}
+
+// issueNewMessages quotes the first few messages that began with the incident and are not among its evidence.
+func issueNewMessages(cite *citationFormatter, a *summary.Answer) []string {
+	var lines []string
+	for _, e := range a.Finding.NewMessages {
+		isSameLine := func(l summary.EvidenceLine) bool { return l.Source == e.Source && l.Line == e.Line }
+		if len(lines) < maxNewMessages && !slices.ContainsFunc(a.Evidence, isSameLine) {
+			at := cite.location(e.Source, e.Line) + " " + a.Clock.At(e.Time)
+			lines = append(lines, issueQuote(at, ReadableMessage(e.Text)))
+		}
+	}
+	return lines
+}
+
+func issueQuote(at, message string) string {
+	return strings.TrimSpace(at+"  "+elideMiddleBytes(textutil.Escape(message), maxIssueQuote)) + "\n"
+}
+
+// attachmentNote says which archive is attached, and what is missing from it.
+func attachmentNote(name string, size int64, m *diagnosis.Manifest) string {
+	var b strings.Builder
+	lines, kept := 0, 0
+	for _, f := range m.Files {
+		lines, kept = lines+f.Lines, kept+f.Kept
+	}
+	fmt.Fprintf(&b, "**Attached:** `%s` (%s), with the full report. `zlog diagnose` can read it. ",
+		strings.ReplaceAll(name, "`", "'"), textutil.Size(size))
+	if kept >= lines {
+		fmt.Fprintf(&b, "It contains all %s log lines.", textutil.Thousands(lines))
+	} else {
+		fmt.Fprintf(&b, "It contains the %s most relevant of %s log lines.", textutil.Thousands(kept),
+			textutil.Thousands(lines))
+		if m.Why != "" {
+			fmt.Fprintf(&b, " It was reduced because %s. Counts taken from it may be too low.",
+				escapeMarkdown(m.Why))
+		}
+	}
+	b.WriteString("\n")
+	for _, a := range m.Checklist {
+		if a.State != "present" {
+			fmt.Fprintf(&b, "- Not included: %s\n", escapeMarkdown(sanitize(a.What)))
+		}
+	}
+	return b.String()
+}
