@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -136,7 +137,13 @@ func TestTicket_StrictKeepsNamesakesApart(t *testing.T) {
 		must(t, err)
 		f.files[owner+"/ziti.log"] = string(data)
 	}
+	f.files["wombat/client.log"] = quietTunnelerLog()
 	k := newTicket(t, f.write(t), "--level", "strict")
+	for name := range k.files {
+		if path.Dir(name) == "ticket/logs" {
+			t.Errorf("%s lost its directory", name)
+		}
+	}
 	sharedOutputs{texts: k.files}.checkAbsent(t, []string{"wombat", "numbat"})
 }
 

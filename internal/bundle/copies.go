@@ -29,7 +29,7 @@ type CopyOptions struct {
 	Dir    string    // receives one file per log
 	Stream io.Writer // if not nil, receives all logs instead
 
-	logsOnly bool // omit configurations and lists
+	snapshot bool // as in a bundle: omit configurations and lists, and keep directories
 }
 
 // Copies is the result of CopyLogs. Its messages are redacted.
@@ -60,7 +60,7 @@ func CopyLogs(
 func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, error) {
 	in, r, logName := rep.input, rep.Redactor, rep.logName
 	sources := in.Open()
-	names := copyNames(sources, rep.logs.members, logName)
+	names := copyNames(sources, rep.logs.members, logName, opts.snapshot)
 	if opts.Stream == nil {
 		if err := checkOverwrite(sources, names, opts.Dir); err != nil {
 			return nil, err
@@ -79,7 +79,7 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 	for _, src := range in.Open() {
 		c := &copier{opts: opts, redactor: r, source: src.Name, names: names[src.Name], member: -1}
 		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
-			if !l.Evidence || !opts.logsOnly {
+			if !l.Evidence || !opts.snapshot {
 				c.line(l)
 			}
 		})
@@ -257,18 +257,21 @@ func recordCopies(dir string, names map[string][]string) error {
 }
 
 // copyNames returns a unique file name for the copy of each log, by source and member. Logs with the same base name
-// keep their directories, which may be all that identifies their nodes. redactName redacts a log's name.
+// keep their directories, which may be all that identifies their nodes. With keepLayout, so do all logs unless
+// they share one directory, because it also decides which of them form a node. redactName redacts a log's name.
 func copyNames(
-	sources []*parser.Source, members map[string][]string, redactName func(string) string,
+	sources []*parser.Source, members map[string][]string, redactName func(string) string, keepLayout bool,
 ) map[string][]string {
 	ambiguous, seen, used := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	parts := map[string][][]string{}
+	dirs := map[string]bool{}
 	for _, src := range sources { // in order, because aliases are numbered on first use
 		for _, name := range members[src.Name] {
 			p := safePathElements(redactName(name))
 			base := p[len(p)-1]
 			ambiguous[base] = seen[base]
 			seen[base] = true
+			dirs[filepath.Dir(name)] = true
 			parts[src.Name] = append(parts[src.Name], p)
 		}
 	}
@@ -277,7 +280,7 @@ func copyNames(
 		for _, p := range parts[src.Name] {
 			base := p[len(p)-1]
 			name := base
-			if ambiguous[base] {
+			if ambiguous[base] || keepLayout && len(dirs) > 1 {
 				name = strings.Join(p, "/")
 			}
 			for n := 2; used[name]; n++ {

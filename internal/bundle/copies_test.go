@@ -15,7 +15,7 @@ func TestCopyNames_SameBaseNameKeepsDirectories(t *testing.T) {
 		{[]string{"a/ziti.log.gz", `b\ziti.log`}, []string{"a/ziti.log", "b/ziti.log"}},
 		{[]string{"../../etc/passwd", "/etc/passwd", "...", "--"}, []string{"etc/passwd", "2-passwd", "log", "2-log"}},
 	} {
-		names := copyNames([]*parser.Source{{}}, map[string][]string{"": x.logs}, func(name string) string { return name })
+		names := copyNames([]*parser.Source{{}}, map[string][]string{"": x.logs}, func(name string) string { return name }, false)
 		if got := names[""]; !slices.Equal(got, x.want) {
 			t.Errorf("%q gives %q, want %q", x.logs, got, x.want)
 		}

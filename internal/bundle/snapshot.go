@@ -13,7 +13,7 @@ import (
 // WriteSnapshot writes what a bundle has for diagnosis to the empty directory dir: a redacted copy of each log, and the
 // summary of the evidence. rep's scope must be WholeLogs.
 func (rep *Report) WriteSnapshot(ctx context.Context, dir string) error {
-	copies, err := rep.writeCopies(ctx, CopyOptions{Dir: dir, logsOnly: true})
+	copies, err := rep.writeCopies(ctx, CopyOptions{Dir: dir, snapshot: true})
 	if err != nil {
 		return err
 	}

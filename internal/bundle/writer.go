@@ -222,7 +222,7 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 	rep, r := w.rep, w.rep.Redactor
 	r.ResetCounts()
 	sources := rep.input.Open()
-	fileNames := copyNames(sources, rep.logs.members, rep.logName)
+	fileNames := copyNames(sources, rep.logs.members, rep.logName, true)
 	var files []file
 	for _, src := range sources {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]

@@ -40,9 +40,8 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	for _, n := range res.Nodes {
 		r.declareNode(&n, dir, ofServers)
 	}
-	clear(r.baseNames)
 	for _, s := range res.Sources {
-		r.baseNames[lowerASCII(path.Base(s.Name))]++
+		r.severalDirs = r.severalDirs || path.Dir(s.Name) != path.Dir(res.Sources[0].Name)
 		// The name of a certificate or list tells the checks which node it belongs to.
 		stem := fileStem(s.Name)
 		if (s.Evidence && !r.hasNameWord(stem) || r.isCommonText(stem)) && r.aliases.find(stem) == nil {
@@ -138,8 +137,8 @@ func fileStem(name string) string {
 	return stem
 }
 
-// RedactFileName redacts the name of a source or file. Mode Strict omits its directories, unless they tell it from
-// another source.
+// RedactFileName redacts the name of a source or file. Mode Strict omits its directories, unless the sources are in
+// several, which may be all that tells their nodes apart.
 func (r *Redactor) RedactFileName(name string) string {
 	if r.mode < Standard || name == "" {
 		return name
@@ -152,7 +151,7 @@ func (r *Redactor) RedactFileName(name string) string {
 		if out == stem && couldBeNodeName(stem) && stem != "-" {
 			out = r.replaceValue(Node, stem)
 		}
-		if r.baseNames[lowerASCII(base)] < 2 {
+		if !r.severalDirs || base == "" {
 			return out + suffix
 		}
 	}

@@ -19,7 +19,7 @@ type Redactor struct {
 	allowedHosts    map[string]bool       // domains that are kept, with their subdomains
 	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
 	privateStems    map[string]bool       // names of files and directories that are replaced
-	baseNames       map[string]int        // number of sources with each lowercase file name
+	severalDirs     bool                  // the sources are in more than one directory
 	serverNames     []string              // names of controllers, routers and their logs, for Review
 	commonWords     map[string]bool       // lowercase words that are not private
 	nodeNameKeys    map[string]bool       // normalized fields in which a node logs its own name
@@ -71,7 +71,6 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 		allowedHosts:   map[string]bool{},
 		allowedValues:  map[string]bool{},
 		nameWords:      map[string]bool{},
-		baseNames:      map[string]int{},
 		privateStems:   map[string]bool{},
 		commonWords:    map[string]bool{},
 		nodeNameKeys:   map[string]bool{},
