@@ -31,7 +31,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 	m.writeParagraphs(elideMiddleBytes(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
 	var changes, newMessages, others []string
 	if d := a.Finding; d != nil {
-		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), briefImpact(d)); impact != "" {
+		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), listImpact(d)); impact != "" {
 			m.printf("**Impact:** %s\n\n", escapeProse(elideMiddleBytes(impact, maxIssueProse)))
 		}
 		m.writeParagraphs(failingDial(r, d).String())
@@ -64,6 +64,15 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 	}
 	_, err := io.WriteString(w, m.b.String()+footer)
 	return err
+}
+
+// listImpact describes the impact of a finding that has no statement of it.
+func listImpact(d *diagnosis.Diagnosis) string {
+	var b strings.Builder
+	for _, tally := range cmp.Or(d.Impact, &diagnosis.Impact{}).Dials {
+		fmt.Fprintf(&b, "%s to %s failed. ", textutil.Count(tally.Failed, "traced dial", "traced dials"), tally.Service)
+	}
+	return strings.TrimSpace(b.String() + briefImpact(d))
 }
 
 // versionGroups returns a line for each kind and version of node. Nodes of unknown version come last.

@@ -100,9 +100,6 @@ func evidenceLabel(e diagnosis.Evidence) string {
 // logEnd returns the last time in the logs, preferring times that have a date.
 func logEnd(r *diagnosis.Result) time.Time { _, end := logTimeRange(r); return end }
 
-// logBegin returns the first time in the logs, preferring times that have a date.
-func logBegin(r *diagnosis.Result) time.Time { begin, _ := logTimeRange(r); return begin }
-
 func logTimeRange(r *diagnosis.Result) (begin, end time.Time) {
 	dated := false
 	for i := range r.Sources {
