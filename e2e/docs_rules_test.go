@@ -24,7 +24,7 @@ func checkPage(t *testing.T, path, want string) {
 		return
 	}
 	if !*updateScripts {
-		t.Fatalf("%s is out of date; run go test ./e2e -run TestRuleDocs -update and review the diff", path)
+		t.Fatalf("%s is out of date; run go test ./e2e -run Docs -update and review the diff", path)
 	}
 	saveFile(t, path, want)
 }
