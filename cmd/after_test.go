@@ -59,3 +59,19 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 		t.Errorf("a log was accepted as a report: %d %s", code, errs)
 	}
 }
+
+func TestAfter_FollowsAnOutageWhoseLeadChanges(t *testing.T) {
+	for network, times := range map[string][2]string{
+		"site-uplink-down":    {"31 Aug 11:30", "31 Aug 12:00"},
+		"bind-policy-deleted": {"24 Aug 04:00", "24 Aug 05:00"},
+	} {
+		logs, earlier := "../testdata/networks/"+network, filepath.Join(t.TempDir(), "earlier.json")
+		zlog(t, "", "report", logs, "--until", times[0], "-o", earlier)
+		if out, _, code := zlog(t, "", "--after", earlier, logs, "--until", times[1]); code != exitFound || !strings.Contains(out, "Still present: ") {
+			t.Errorf("%s, during the outage: status %d:\n%s", network, code, out)
+		}
+		if out, _, code := zlog(t, "", "--after", earlier, logs); code != exitOK || !strings.Contains(out, "Resolved: ") {
+			t.Errorf("%s, after it: status %d:\n%s", network, code, out)
+		}
+	}
+}

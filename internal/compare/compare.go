@@ -9,7 +9,9 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 	"zlog/rules"
 )
 
@@ -30,7 +32,7 @@ type comparison struct {
 func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outcome) *diagnosis.FollowUp {
 	c := &comparison{
 		rules: set, earlier: earlier, current: current,
-		earlierEnd: earlier.End(), currentEnd: current.Result.End(), nodeNames: map[string]string{},
+		earlierEnd: analyzedUntil(earlier), currentEnd: analyzedUntil(current.Result), nodeNames: map[string]string{},
 	}
 	for i := range earlier.Nodes {
 		c.nodeNames[earlier.Nodes[i].Name] = c.currentName(&earlier.Nodes[i])
@@ -46,7 +48,7 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		f.Findings = append(f.Findings, c.outcome(d))
 	}
 	for _, d := range summary.Findings(current.Result) {
-		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) }
+		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) || c.continues(&e, d) }
 		known := slices.ContainsFunc(earlier.Diagnoses, same)
 		if !known && (d.Last.After(c.earlierEnd) || isFromEvidence(d)) && d.Status != diagnosis.Resolved {
 			f.New = append(f.New, diagnosis.FollowUpFinding{
@@ -76,7 +78,44 @@ func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
 	if isFromEvidence(d) {
 		return c.evidenceOutcome(d)
 	}
+	for _, lead := range summary.Findings(c.current.Result) {
+		if !c.continues(d, lead) || !c.currentEnd.After(c.earlierEnd) {
+			continue
+		}
+		out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
+		switch lead.Status {
+		case diagnosis.Ongoing:
+			out.Status, out.Line = diagnosis.StillPresent, latestEvidence(lead)
+			return out
+		case diagnosis.Resolved:
+			out.Status, out.Line = diagnosis.Fixed, c.firstLineAfterResolution(lead)
+			return out
+		}
+	}
 	return c.logOutcome(d)
+}
+
+// continues reports whether a current finding leads the outage that was ongoing in the earlier report. Its lead may
+// have changed, and the earlier names may be aliases, so it goes by the start and the symptoms. Damage to a Raft cluster
+// outlasts its symptoms, and needs the proof that its rule asks for.
+func (c *comparison) continues(earlier, current *diagnosis.Diagnosis) bool {
+	isNetworkOutage := earlier.Layer != "" && rules.Layer(earlier.Layer) != rules.RaftLayer
+	lacksLogs := len(c.current.Result.Nodes) < len(c.earlier.Nodes)
+	if !isNetworkOutage || lacksLogs || earlier.Status != diagnosis.Ongoing {
+		return false
+	}
+	rulesOf := func(d *diagnosis.Diagnosis) []string { return append([]string{d.ID}, d.Explains...) }
+	startsWithIt := func(o diagnosis.Occurrence) bool { return o.From.Sub(earlier.From.Time).Abs() <= event.Nearby }
+	return textutil.Intersect(rulesOf(earlier), rulesOf(current)) &&
+		slices.ContainsFunc(current.Occurrences, startsWithIt)
+}
+
+// analyzedUntil returns the end of the logs of a result, or that of its time range if that is earlier.
+func analyzedUntil(r *diagnosis.Result) time.Time {
+	if until := r.Filters.Until; !until.IsZero() && until.Before(r.End()) {
+		return until.Time
+	}
+	return r.End()
 }
 
 // logOutcome returns the status of d as far as the logs show it.
