@@ -208,7 +208,8 @@ preflight, report and bundle. To diagnose every cluster in a store, use fleet.
 
 The URL is victorialogs+https://HOST:9428, loki+https://HOST:3100,
 elasticsearch+https://HOST:9200 or opensearch+https://HOST:9200. Use http for a
-store without TLS. Relative times in --since and --until count back from now.
+store without TLS. A relative --until counts back from now, and a relative
+--since from --until.
 The default is the last 24 hours.
 
 If there is no other input, ZLOG_FROM and ZLOG_QUERY replace --from and --query.

@@ -206,3 +206,25 @@ func TestSupportArchives_SayWhatIsNotAnalyzed(t *testing.T) {
 		}
 	}
 }
+
+func TestSupportArchives_ShareOnlyRedactedSummaries(t *testing.T) {
+	skipIfShort(t)
+	private := regexp.MustCompile(`(?i).{0,40}(quillon|zebedee|desk-77|0f3c9a11|a1B2c3D4e|solitaire|ledgerbook|gatehouse|172\.16\.0).{0,20}`)
+	for i, c := range supportCases(t) {
+		input, ticket := filepath.Join(t.TempDir(), "feedback.zip"), filepath.Join(t.TempDir(), "ticket.tar.gz")
+		must(t, os.WriteFile(input, []byte(c.files.zip(t)), 0o600))
+		_, errOut, _ := zlog(t, "", "bundle", "--full", "--level", []string{"standard", "strict"}[i%2], input, "-o", ticket)
+		data, err := os.ReadFile(ticket)
+		if err != nil {
+			t.Fatalf("%s: %s", c.name, errOut)
+		}
+		for name, text := range untar(t, data) {
+			if found := private.FindString(name + text); found != "" {
+				t.Errorf("%s: %s has %q", c.name, name, found)
+			}
+		}
+		if got := nodesAndFindings(t, ticket); got != c.want {
+			t.Errorf("%s: the recipient gets %q, want %q", c.name, got, c.want)
+		}
+	}
+}

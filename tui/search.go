@@ -18,7 +18,7 @@ type search struct {
 	*query.Query
 	pendingStep int          // direction in which to jump once matches arrive; 0 for none
 	skipCurrent bool         // the first jump skips a match on the cursor's line
-	fallback    *query.Query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
+	fallback    *query.Query // the words of a phrase as separate terms, for when the phrase does not occur
 }
 
 // highlightMatches highlights the matches in text, which must not be styled yet.

@@ -28,9 +28,12 @@ func (rep *Report) evidenceSummary() []byte {
 	})
 }
 
-// declareEntityNames tells r the names of the services and routers in the lists.
+// declareEntityNames tells r the names of the services and routers in the lists, and those of clients.
 func declareEntityNames(evidence *ev.Report, r *redact.Redactor) {
 	services, routers := evidence.EntityNames()
+	for _, name := range evidence.ClientNames() {
+		r.Declare(redact.Name, name)
+	}
 	for _, name := range routers {
 		r.Declare(redact.Router, name)
 	}

@@ -75,7 +75,8 @@ func assignNames(ns []*Node) {
 // rename gives nodes their router or identity names, which are the names that OpenZiti's messages and commands use.
 // A controller keeps its ID, and a name that would not be unique is not used.
 func rename(ns []*Node, network Network) []*Node {
-	if network == nil || len(ns) < 2 { // no other log refers to a single node
+	// No other log refers to a single node, but the dumps of a device do.
+	if network == nil || len(ns) == 1 && ns[0].streams[0].log().Device == "" {
 		return ns
 	}
 	names, uses := map[*Node]string{}, map[string]int{}

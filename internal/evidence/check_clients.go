@@ -24,6 +24,12 @@ type clientResult struct {
 	Count   int     `json:"count"` // of the quotes, before they were limited
 }
 
+func (c *clientResult) quotesServices() bool { return c.Failed && c.Check == PostureFailing }
+
+func (c *clientResult) quotesRouters() bool {
+	return c.Failed && (c.Check == NoRouterConnected || c.Check == RouterDisconnected)
+}
+
 // sessionChecks are the reasons why an identity can lack an API session.
 var sessionChecks = []Check{IdentityDisabled, LoginPending, MFAPending, NotAuthenticated}
 
@@ -161,9 +167,9 @@ func (a *aliaser) clients(results []clientResult) {
 		switch {
 		case c.Check == RouteTaken:
 			subject, quoted = a.Host, a.Name
-		case c.Failed && c.Check == PostureFailing:
+		case c.quotesServices():
 			quoted = a.Service
-		case c.Failed && !slices.Contains(sessionChecks, c.Check):
+		case c.quotesRouters():
 			quoted = a.Router
 		}
 		c.Subject = subject(c.Subject)

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/evidence"
 )
 
 var roleClasses = map[diagnosis.Kind]Class{
@@ -44,11 +45,12 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		r.severalDirs = r.severalDirs || path.Dir(s.Name) != path.Dir(res.Sources[0].Name)
 		// The name of a certificate or list tells the checks which node it belongs to.
 		stem := fileStem(s.Name)
-		if (s.Evidence && !r.hasNameWord(stem) || r.isCommonText(stem)) && r.aliases.find(stem) == nil {
+		ofServer := s.Evidence && !evidence.Kind(s.Format).IsClientState() && !evidence.Kind(s.Format).IsUnused()
+		if (ofServer && !r.hasNameWord(stem) || r.isCommonText(stem)) && r.aliases.find(stem) == nil {
 			r.KeepNodeNames(stem)
 		}
 		for _, stem := range pathStems(s.Name, dir) {
-			if !s.Evidence && !ofServers[stem] && !r.isCommonText(stem) {
+			if !ofServer && !ofServers[stem] && !r.isCommonText(stem) {
 				r.privateStems[stem] = true
 			}
 		}

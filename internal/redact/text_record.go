@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,8 +51,8 @@ func (r *Redactor) appendRecord(dst []byte, s string, at int) ([]byte, bool) {
 	}
 	at += len(s[at:]) - len(strings.TrimLeft(s[at:], " "))
 	dst = append(dst, s[:at]...)
+	place := cmp.Or(format.AndroidPlaceEnd(s[:at], s[at:]), sourceLocationEnd(s[at:]))
 	s = s[at:]
-	place := sourceLocationEnd(s)
 	dst = append(dst, s[:place]...)
 	s = s[place:]
 	if strings.HasPrefix(s, "[") { // the name of a channel or listener

@@ -90,8 +90,10 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 	names := map[diagnosis.MapRole][]string{}
 	for _, e := range d.Map.Elements {
 		isWanted := slices.ContainsFunc(r.Wanted, func(w diagnosis.Wanted) bool { return w.Node == e.Name })
+		// A lone log keeps the name of its file, whereas the map names its identity.
+		isOwn := e.Role == diagnosis.MapClient && len(r.Nodes) == 1 && r.Nodes[0].Kind == diagnosis.Tunneler
 		lacksLog := e.Role.IsNode() && !e.Logged && e.Name != ""
-		if e.State == diagnosis.MapFailed && lacksLog && !isWanted {
+		if e.State == diagnosis.MapFailed && lacksLog && !isWanted && !isOwn {
 			names[e.Role] = append(names[e.Role], e.Name)
 		}
 	}

@@ -25,6 +25,16 @@ var Client = Format{
 // androidPlaceWidth is where Android cuts the location and function; see logging.cpp in ziti-tunnel-android.
 const androidPlaceWidth = 30
 
+// AndroidPlaceEnd returns where the message starts in the rest of a line whose location Android has cut, or 0. header
+// ends with the level, which Android writes as one letter.
+func AndroidPlaceEnd(header, rest string) int {
+	header = strings.TrimRight(header, " ")
+	if len(header) < 3 || header[len(header)-3:len(header)-1] != "] " || strings.Index(rest, ": ") != androidPlaceWidth {
+		return 0
+	}
+	return androidPlaceWidth + len(": ")
+}
+
 func cutClient(line string) (Header, bool) {
 	rest := trimPID(line)
 	h, word, ok := cutBracketedTimeAndLevel(rest)
@@ -73,18 +83,16 @@ func isDotNetClass(s string) bool {
 // @module, as it is for Raft.
 func parseClient(ev *event.Event, s, more string) string {
 	h, _ := cutClient(s)
-	header := strings.TrimRight(s[:h.End], " ")
-	isAndroid := len(header) > 1 && header[len(header)-2] == ' ' // its level is one letter
+	header := s[:h.End]
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " \t")
 	// In 2021, the Windows client added this prefix to lines from the C SDK.
 	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
 		s = s[6:]
 	}
-	if isAndroid && len(s) > androidPlaceWidth && strings.HasPrefix(s[androidPlaceWidth:], ": ") &&
-		!strings.Contains(s[:androidPlaceWidth], ": ") {
+	if end := AndroidPlaceEnd(header, s); end > 0 {
 		place, _, _ := strings.Cut(s[:androidPlaceWidth], " ")
 		setLocation(ev, place)
-		ev.Msg = s[androidPlaceWidth+len(": "):]
+		ev.Msg = s[end:]
 		return more
 	}
 	place, rest, _ := strings.Cut(s, " ")
