@@ -16,6 +16,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/record"
+	"zlog/internal/views"
 	"zlog/parser"
 )
 
@@ -61,7 +62,7 @@ func formatHistory(s *cluster.History) string {
 			fmt.Fprintf(&b, "leads %s term %s from %s\n", f.Node, f.Capture("term"), f.At.Format("15:04:05"))
 		}
 	}
-	for _, st := range s.StatesAt(s.End().Add(-time.Second)) {
+	for _, st := range views.New(s, nil).StatesAt(s.End().Add(-time.Second)) {
 		fmt.Fprintf(&b, "end %s voter=%s\n", st.Node, st.Voter)
 	}
 	return b.String()

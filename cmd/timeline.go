@@ -75,7 +75,7 @@ func stateCommand(e *env) *cobra.Command {
 			return err
 		}
 		otherNode := func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node }
-		states := slices.DeleteFunc(append([]diagnosis.State{}, o.History.StatesAt(when)...), otherNode)
+		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Views.StatesAt(when)...), otherNode)
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
 			if e.quiet {
 				return report.StateHeadline(e.out, states, e.textOptions())

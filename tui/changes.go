@@ -88,7 +88,7 @@ func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 	begin, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	periods := periodsAround(cmp.Or(at, end))
 	size = max(0, min(size, len(periods)-1))
-	p := period{event.Later(periods[size].from, begin), minTime(periods[size].to, end.Add(time.Millisecond))}
+	p := period{event.Later(periods[size].from, begin), event.Earlier(periods[size].to, end.Add(time.Millisecond))}
 	var items []promptItem
 	add := func(e diagnosis.Moment, label string) {
 		items = append(items, lineItem(formatClockSeconds(e.Time.Time)+" "+label+e.What, e.Source, e.Line, e.Time.Time))

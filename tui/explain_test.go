@@ -10,7 +10,7 @@ import (
 
 func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {
 	m := newTestScreen(t, 80, 24).m
-	m.result.Diagnoses[0].SetOccurrences([]diagnosis.Occurrence{
+	setOccurrences(&m.result.Diagnoses[0], []diagnosis.Occurrence{
 		{From: sampleTime(9), Last: sampleTime(29), Status: diagnosis.Resolved, Title: "No quorum for 20s"},
 	})
 	for _, c := range []struct {

@@ -39,7 +39,7 @@ func findingAt(id, cause string, hours ...int) diagnosis.Diagnosis {
 	for _, h := range hours {
 		all = append(all, occurrenceAt(h))
 	}
-	d.SetOccurrences(all)
+	setOccurrences(&d, all)
 	d.First, d.Last = all[0].From, all[len(all)-1].Last
 	return d
 }
@@ -180,4 +180,10 @@ func TestSearch_TimeOfDayNamesItsDay(t *testing.T) {
 	if s.press("2", "/", "03:04", "enter"); !strings.Contains(s.text(), "no matches for 03:04 on 2") {
 		t.Error(s.text())
 	}
+}
+
+// setOccurrences gives d some occurrences, and the status and times of the last.
+func setOccurrences(d *diagnosis.Diagnosis, all []diagnosis.Occurrence) {
+	last := all[len(all)-1]
+	d.Occurrences, d.Status, d.From, d.Until = all, last.Status, last.From, last.Until
 }

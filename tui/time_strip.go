@@ -58,15 +58,8 @@ func (s *timeStrip) chooseRange(m *Model) {
 	pad := max(to.Sub(from)/2, 15*time.Second)
 	from, to = from.Add(-pad), to.Add(pad)
 	if to.Sub(from) < b.Sub(a)/4 && (m.cursorTime.IsZero() || !m.cursorTime.Before(from) && !m.cursorTime.After(to)) {
-		s.from, s.to = event.Later(a, from), minTime(b, to)
+		s.from, s.to = event.Later(a, from), event.Earlier(b, to)
 	}
-}
-
-func minTime(a, b time.Time) time.Time {
-	if a.Before(b) {
-		return a
-	}
-	return b
 }
 
 // updateWidthAndRange sets the strip's width and time range. It must be called before drawing or counting.
@@ -95,8 +88,8 @@ func (s *timeStrip) centerOn(a, b time.Time, span time.Duration, at time.Time) {
 	if !at.IsZero() && at.Sub(s.center).Abs() > span/2 {
 		s.center = at
 	}
-	s.from = event.Later(a, minTime(b.Add(-span), s.center.Add(-span/2)))
-	s.center, s.to = s.from.Add(span/2), minTime(b, s.from.Add(span))
+	s.from = event.Later(a, event.Earlier(b.Add(-span), s.center.Add(-span/2)))
+	s.center, s.to = s.from.Add(span/2), event.Earlier(b, s.from.Add(span))
 }
 
 // latestOccurrenceRange returns the start and end of the most recent occurrence of d.
@@ -159,7 +152,7 @@ func (m *Model) drawStrip(w, y int) []string {
 	s := &m.strip
 	nw, side := m.laneLabelWidth(), m.roleWidth()
 	s.updateWidthAndRange(m)
-	here := s.column(event.Later(s.from, minTime(s.to, m.cursorTime)))
+	here := s.column(event.Later(s.from, event.Earlier(s.to, m.cursorTime)))
 	var states []diagnosis.State
 	if side > 0 {
 		states = m.nodeStatesAtCursor()
@@ -267,7 +260,7 @@ func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here i
 	present := make([]bool, s.cols)
 	for _, d := range found {
 		for _, o := range summary.Spans(m.result, d) {
-			first, last := s.column(event.Later(o.From.Time, s.from)), s.column(minTime(o.Until.Time, s.to))
+			first, last := s.column(event.Later(o.From.Time, s.from)), s.column(event.Earlier(o.Until.Time, s.to))
 			for c := first; first >= 0 && c <= last; c++ {
 				present[c] = true
 			}

@@ -21,6 +21,7 @@ import (
 	"zlog/internal/panics"
 	"zlog/internal/record"
 	"zlog/internal/timespec"
+	"zlog/internal/views"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -62,6 +63,7 @@ type StoreHooks struct {
 type Outcome struct {
 	Result     *diagnosis.Result
 	History    *cluster.History
+	Views      *views.Views
 	Network    *dial.Network // the dials found in the logs
 	ReadFailed bool          // a source could not be read completely
 

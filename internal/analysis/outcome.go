@@ -3,11 +3,11 @@ package analysis
 import (
 	"slices"
 
-	"zlog/internal/cluster"
 	"zlog/internal/decide"
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
 	"zlog/internal/panics"
+	"zlog/internal/views"
 	"zlog/rules"
 )
 
@@ -33,23 +33,23 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	res.Excerpt, out.scopes = whole.Excerpt, clusters
 
 	var missingLogs []diagnosis.Unassessed
-	var views panics.Group // the sections that need only the history are built concurrently with the findings
-	views.Go(func() {
+	var sections panics.Group // the sections that need only the history are built concurrently with the findings
+	sections.Go(func() {
 		res.Wanted, missingLogs = history.WantedInputs(), history.MissingLogLimitations()
 	})
 	decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
-			views.Wait()
+			sections.Wait()
 			out.Evidence = report
 			found := slices.Clone(res.Diagnoses)
 			filter.applyTimeRange(res)
 			inRange := slices.Clone(res.Diagnoses)
 			filter.apply(res)
-			history.AttachIncidents(out.incidents(found))
-			res.Timeline = history.Lanes()
+			out.Views = views.New(history, out.incidents(found))
+			res.Timeline = out.Views.Lanes()
 			res.Timeline.StartAt(sess.from)
-			res.Events, res.OmittedEvents = briefTimeline(history, inRange)
+			res.Events, res.OmittedEvents = briefTimeline(out.Views, inRange)
 			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)
@@ -112,7 +112,7 @@ const maxTimelineEvents = 12
 
 // briefTimeline returns up to maxTimelineEvents events, preferring those during incidents, and the number of events
 // omitted.
-func briefTimeline(s *cluster.History, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
+func briefTimeline(s *views.Views, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
 	var incidents []diagnosis.Occurrence
 	for i := range ds {
 		if ds[i].Role == diagnosis.RootCause || i == 0 {

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/inventory"
+	"zlog/internal/views"
 	"zlog/rules"
 )
 
@@ -18,7 +18,7 @@ func (o *Outcome) Timeline() []diagnosis.Moment { return o.TimelineOf("") }
 
 // TimelineOf returns the events of Timeline that are about one node, or all of them if node is empty.
 func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
-	events := append([]diagnosis.Moment{}, o.History.MomentsOf(node)...)
+	events := append([]diagnosis.Moment{}, o.Views.MomentsOf(node)...)
 	for _, d := range slices.Concat(o.Result.Incidents()) {
 		events = append(events, o.precedingChanges(d, events)...)
 		events = append(events, o.incidentEvents(d)...)
@@ -39,12 +39,12 @@ func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
 }
 
 // incidents returns the occurrences of all problems that were found, those that the report lists first.
-func (o *Outcome) incidents(found []diagnosis.Diagnosis) []cluster.Incident {
-	var out []cluster.Incident
+func (o *Outcome) incidents(found []diagnosis.Diagnosis) []views.Incident {
+	var out []views.Incident
 	entities := sync.OnceValue(o.Entities)
 	add := func(d *diagnosis.Diagnosis, listed bool) {
 		for _, oc := range occurrencesOf(d) {
-			out = append(out, cluster.Incident{
+			out = append(out, views.Incident{
 				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc, entities),
 				Services: unhostedServices(d, &oc), Listed: listed,
 			})

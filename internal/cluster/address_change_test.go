@@ -1,6 +1,9 @@
 package cluster
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestAddressLeft_RunningMemberRefusesConnections(t *testing.T) {
 	const there = "tls:10.0.0.2:6262"
@@ -12,11 +15,11 @@ func TestAddressLeft_RunningMemberRefusesConnections(t *testing.T) {
 		moved bool
 		lines []string
 	}{
-		{"refused for half a minute", true, lines(begin, []string{"ctrl1 25 " + refused, "ctrl1 40 " + refused, "ctrl1 55 " + refused}, runs)},
-		{"refused until it listened", false, lines(begin, []string{"ctrl1 25 " + refused, "ctrl1 30 " + refused}, runs)},
-		{"eventually connected", false, lines(begin, []string{"ctrl1 25 " + refused, "ctrl1 50 " + refused, "ctrl1 55 peer-connected peer=ctrl2 address=" + there}, runs)},
-		{"listening, but certificate rejected", false, lines(begin, []string{"ctrl1 25 " + refused, "ctrl1 50 " + refused, "ctrl1 55 unreachable peer=ctrl2 why=certificate address=" + there}, runs)},
-		{"never reached there", false, lines([]string{begin[0], begin[1], begin[3], "ctrl2 5 stopping", "ctrl2 6 started id=ctrl2"}, []string{"ctrl1 25 " + refused, "ctrl1 55 " + refused}, runs)},
+		{"refused for half a minute", true, slices.Concat(begin, []string{"ctrl1 25 " + refused, "ctrl1 40 " + refused, "ctrl1 55 " + refused}, runs)},
+		{"refused until it listened", false, slices.Concat(begin, []string{"ctrl1 25 " + refused, "ctrl1 30 " + refused}, runs)},
+		{"eventually connected", false, slices.Concat(begin, []string{"ctrl1 25 " + refused, "ctrl1 50 " + refused, "ctrl1 55 peer-connected peer=ctrl2 address=" + there}, runs)},
+		{"listening, but certificate rejected", false, slices.Concat(begin, []string{"ctrl1 25 " + refused, "ctrl1 50 " + refused, "ctrl1 55 unreachable peer=ctrl2 why=certificate address=" + there}, runs)},
+		{"never reached there", false, slices.Concat([]string{begin[0], begin[1], begin[3], "ctrl2 5 stopping", "ctrl2 6 started id=ctrl2"}, []string{"ctrl1 25 " + refused, "ctrl1 55 " + refused}, runs)},
 	} {
 		if got := factNodes(buildHistory(x.lines...), "address-left") != ""; got != x.moved {
 			t.Errorf("%s: moved %v, want %v", x.name, got, x.moved)
@@ -57,10 +60,10 @@ func TestQuorumUnreachable_InfersVotersFromDials(t *testing.T) {
 		name, lost string
 		lines      []string
 	}{
-		{"both dial two unreachable peers", "ctrl1 ctrl2", lines(ask("ctrl1", "ctrl3", "ctrl4"), ask("ctrl2", "ctrl3", "ctrl4"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
-		{"one that is down is not enough", "", lines(ask("ctrl1", "ctrl3"), ask("ctrl2", "ctrl3"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
-		{"one unreachable peer, others unknown", "", lines(ask("ctrl1", "ctrl3"), []string{"ctrl1 50 stopping"})},
-		{"a leader is found", "", lines(ask("ctrl1", "ctrl3", "ctrl4"), []string{"ctrl1 50 became-follower leader=ctrl2", "ctrl1 90 stopping"})},
+		{"both dial two unreachable peers", "ctrl1 ctrl2", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4"), ask("ctrl2", "ctrl3", "ctrl4"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
+		{"one that is down is not enough", "", slices.Concat(ask("ctrl1", "ctrl3"), ask("ctrl2", "ctrl3"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
+		{"one unreachable peer, others unknown", "", slices.Concat(ask("ctrl1", "ctrl3"), []string{"ctrl1 50 stopping"})},
+		{"a leader is found", "", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4"), []string{"ctrl1 50 became-follower leader=ctrl2", "ctrl1 90 stopping"})},
 	} {
 		if got := factNodes(buildHistory(x.lines...), "quorum-unreachable"); got != x.lost {
 			t.Errorf("%s: quorum-unreachable on %q, want %q", x.name, got, x.lost)

@@ -27,7 +27,7 @@ func (hist *History) backwardClockJumpCaveats() []diagnosis.Unassessed {
 		if before, after := n.findBackwardJump(); after != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
-				"been concatenated", n.Name, timeOfDay(before.Last), timeOfDay(after.Time), after.Line)
+				"been concatenated", n.Name, event.TimeOfDay(before.Last), event.TimeOfDay(after.Time), after.Line)
 			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason,
 				Need: describeNeededClockLogs(n)})
 		}

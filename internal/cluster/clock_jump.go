@@ -34,7 +34,7 @@ func (hist *History) forwardClockJumpCaveats() []diagnosis.Unassessed {
 		if n.clockJump > 0 {
 			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
 				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
-				n.Name, formatParsableDuration(n.clockJump), n.jumpLine)
+				n.Name, FormatParsableDuration(n.clockJump), n.jumpLine)
 			out = append(out, diagnosis.Unassessed{ID: limitForwardJump, Reason: reason,
 				Need: describeNeededClockLogs(n)})
 		}
@@ -70,7 +70,7 @@ func (hist *History) findClockJump(
 		st, starts := concatenate(pieces)
 		var all []sharedEntries
 		for _, o := range n.witnesses {
-			if o.ID != n.ID && !hist.inDifferentClusters(o, n) {
+			if o.ID != n.ID && !hist.InDifferentClusters(o, n) {
 				all = append(all, st.pairEntries(theirs[o]))
 			}
 		}

@@ -12,8 +12,8 @@ const maxColdStart = time.Minute
 // isColdStart reports whether the node had no leader only because it started before the other members: it had stopped
 // cleanly, had no leader since, and found one or applied entries within maxColdStart. This is normal when a whole
 // cluster is restarted.
-func (n *Node) isColdStart(c leaderlessPeriod) bool {
-	run := n.lifetimeAt(c.from)
+func (n *Node) isColdStart(c LeaderlessPeriod) bool {
+	run := n.LifetimeAt(c.From)
 	if run == nil || run.Start == nil {
 		return false
 	}
@@ -22,11 +22,11 @@ func (n *Node) isColdStart(c leaderlessPeriod) bool {
 			return false
 		}
 	}
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		led := m.Effect == effect.BecameLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
 		switch {
 		case !led || m.At.Before(run.From):
-		case m.At.Before(c.from):
+		case m.At.Before(c.From):
 			return false
 		default:
 			return m.At.Sub(run.From) <= maxColdStart
@@ -35,7 +35,7 @@ func (n *Node) isColdStart(c leaderlessPeriod) bool {
 	for _, st := range n.streams {
 		for _, a := range st.applied {
 			if at := a.at().Add(-n.Offset); at.After(run.From) {
-				return at.After(c.from) && at.Sub(run.From) <= maxColdStart
+				return at.After(c.From) && at.Sub(run.From) <= maxColdStart
 			}
 		}
 	}

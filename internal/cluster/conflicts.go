@@ -30,7 +30,7 @@ func (hist *History) addHistoryConflictFacts() {
 					continue
 				}
 				if o.n == n || o.a.kind == a.kind || a.kind == 0 || reported[o.n.Name+"\x00"+n.Name] ||
-					hist.inDifferentClusters(o.n, n) || !hist.haveInteracted(o.n, n) {
+					hist.InDifferentClusters(o.n, n) || !hist.HaveInteracted(o.n, n) {
 					continue
 				}
 				reported[o.n.Name+"\x00"+n.Name] = true
@@ -61,9 +61,9 @@ func (hist *History) addHistoryConflictFacts() {
 	}
 }
 
-// inDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
+// InDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
 // in a Raft configuration, and no configuration contains both.
-func (hist *History) inDifferentClusters(a, b *Node) bool {
+func (hist *History) InDifferentClusters(a, b *Node) bool {
 	if (a.ClusterID != "" || len(a.configIDs) > 0) && (b.ClusterID != "" || len(b.configIDs) > 0) {
 		for i, k := 0, 0; i < len(a.configIDs) && k < len(b.configIDs); {
 			switch {
@@ -85,21 +85,21 @@ func (hist *History) inDifferentClusters(a, b *Node) bool {
 func (hist *History) indexMemberships() {
 	type list struct{ node, servers string }
 	known := map[list]bool{}
-	for _, m := range hist.memberships {
-		l := list{m.node, m.match.Capture("servers") + m.match.Capture("list")}
+	for _, m := range hist.Memberships {
+		l := list{m.Node, m.Match.Capture("servers") + m.Match.Capture("list")}
 		if known[l] {
 			continue
 		}
 		known[l] = true
-		number := m.match.Seq
+		number := m.Match.Seq
 		addTo := func(n *Node) {
 			if n != nil && (len(n.configIDs) == 0 || n.configIDs[len(n.configIDs)-1] != number) {
 				n.configIDs = append(n.configIDs, number)
 			}
 		}
-		addTo(hist.node(m.node))
-		for _, sv := range m.servers {
-			for _, n := range hist.nodesWithID(sv.id) {
+		addTo(hist.Node(m.Node))
+		for _, sv := range m.Servers {
+			for _, n := range hist.nodesWithID(sv.Id) {
 				addTo(n)
 			}
 		}
@@ -109,14 +109,14 @@ func (hist *History) indexMemberships() {
 	}
 }
 
-// haveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
+// HaveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
 // Otherwise they may belong to unrelated clusters, whose entries are expected to differ.
-func (hist *History) haveInteracted(a, b *Node) bool {
+func (hist *History) HaveInteracted(a, b *Node) bool {
 	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
 		return true
 	}
 	names := func(n, o *Node) bool {
-		for _, m := range n.matches {
+		for _, m := range n.Matches {
 			for _, k := range []string{"peer", "member", "leader"} {
 				if v := m.Capture(k); v != "" && v == o.ID {
 					return true
@@ -125,8 +125,8 @@ func (hist *History) haveInteracted(a, b *Node) bool {
 			if v := m.Capture("address"); v != "" && v == o.Address {
 				return true
 			}
-			for _, sv := range parseServers(m.Capture("servers")) {
-				if sv.id == o.ID || sv.address != "" && sv.address == o.Address {
+			for _, sv := range ParseServers(m.Capture("servers")) {
+				if sv.Id == o.ID || sv.Address != "" && sv.Address == o.Address {
 					return true
 				}
 			}
@@ -148,9 +148,9 @@ func (hist *History) addApplyDisagreementFacts() {
 		m    *event.Match
 	}
 	failed := map[uint64][]failure{}
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		if i := parseUint(m.Capture("index")); m.Effect == effect.ApplyFailed && i > 0 {
-			failed[i] = append(failed[i], failure{hist.node(m.Node), m})
+			failed[i] = append(failed[i], failure{hist.Node(m.Node), m})
 		}
 	}
 	reported := map[string]bool{}
@@ -185,4 +185,31 @@ func (n *Node) failedAt(index uint64) bool {
 		}
 	}
 	return false
+}
+
+// Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that
+// shows it.
+func (hist *History) Bootstraps() []*event.Match {
+	var lines []*event.Match
+	for _, n := range hist.Nodes {
+		var shown *event.Match
+		for _, m := range n.Matches {
+			switch m.Effect {
+			case effect.Blank:
+				shown = nil
+			case effect.Founded:
+				shown = m
+			case effect.Configured:
+				// After a restart, the member list of a controller that has stayed alone is the only trace.
+				if members := ParseServers(m.Capture("servers")); shown == nil && len(members) == 1 &&
+					members[0].Id == n.ID {
+					shown = m
+				}
+			}
+		}
+		if shown != nil {
+			lines = append(lines, shown)
+		}
+	}
+	return lines
 }

@@ -32,7 +32,7 @@ func (hist *History) AttachConnections(
 			if e.Kind == connection.FromRouter {
 				e.Kind = diagnosis.ControlChannel
 			} else if e.Kind == diagnosis.ControlChannel && len(hist.parts) == 0 {
-				e.Peer = cmp.Or(hist.findNode(e.Peer, ""), &Node{Name: e.Peer}).Name
+				e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &Node{Name: e.Peer}).Name
 			}
 		}
 		slices.SortStableFunc(events, func(a, b connection.Event) int { return a.Time.Compare(b.Time) })
@@ -41,7 +41,7 @@ func (hist *History) AttachConnections(
 	}
 	health.AddWitnesses(byNode)
 	for _, n := range hist.Nodes {
-		n.connections = slices.DeleteFunc(slices.Clone(byNode[n.Name]), func(s *health.Span) bool {
+		n.Connections = slices.DeleteFunc(slices.Clone(byNode[n.Name]), func(s *health.Span) bool {
 			return s.Kind == connection.ReportedLink || s.Peer == "" && s.Channel != ""
 		})
 	}
@@ -50,7 +50,7 @@ func (hist *History) AttachConnections(
 
 // closesAtShutdown reports whether e is a loss that follows the line with which its process began to exit.
 func (n *Node) closesAtShutdown(e connection.Event) bool {
-	run := n.lifetimeAt(e.Time)
+	run := n.LifetimeAt(e.Time)
 	return e.State != connection.Up && run != nil && run.End != nil && !e.Time.Before(run.End.At)
 }
 
@@ -92,129 +92,11 @@ func resolveUnnamedControllers(events []connection.Event) []connection.Event {
 	return events
 }
 
-// connectedSinceLastStart reports whether the node's last process established a connection.
-func (n *Node) connectedSinceLastStart() bool {
-	return slices.ContainsFunc(n.connections, func(c *health.Span) bool {
-		return c.State == connection.Up && !c.Time.Before(lastLifetime(n).From)
+// ConnectedSinceLastStart reports whether the node's last process established a connection.
+func (n *Node) ConnectedSinceLastStart() bool {
+	return slices.ContainsFunc(n.Connections, func(c *health.Span) bool {
+		return c.State == connection.Up && !c.Time.Before(LastLifetime(n).From)
 	})
-}
-
-// connectionsAt returns a node's connections at a time, sorted by kind and peer.
-func (hist *History) connectionsAt(n *Node, at time.Time) []diagnosis.Link {
-	var links []diagnosis.Link
-	for _, c := range n.connections.At(at) {
-		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "yes", Why: "since " + timeSeenFrom(c.Time, at)}
-		if c.State == connection.Down {
-			hist.describeLoss(&link, loss{c, n}, at)
-		} else if c.Kind == diagnosis.HostedService {
-			hist.doubtHosting(&link, at)
-		} else {
-			hist.doubtByPeer(&link, n, c, at)
-		}
-		link.Why += attribution(c)
-		links = append(links, link)
-	}
-	if hist.kind(n) == diagnosis.Router {
-		links = append(links, hist.unloggedControlChannels(n, links, at)...)
-	}
-	slices.SortFunc(links, func(a, b diagnosis.Link) int {
-		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Peer, b.Peer))
-	})
-	return links
-}
-
-// unloggedControlChannels returns the control channels of a router that a controller has lost at a time, and that are
-// not among the known ones because the router's log starts after they were established.
-func (hist *History) unloggedControlChannels(n *Node, known []diagnosis.Link, at time.Time) (links []diagnosis.Link) {
-	for _, peer := range hist.Nodes {
-		if hist.kind(peer) != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
-			return l.Kind == diagnosis.ControlChannel && (l.Peer == peer.Name || l.Peer == "")
-		}) {
-			continue
-		}
-		up := health.Span{}
-		up.Kind, up.Peer, up.Time = diagnosis.ControlChannel, peer.Name, n.First
-		if run := n.lifetimeAt(at); run != nil && run.lastStartupLine != nil {
-			up.Time = run.From
-		}
-		link := diagnosis.Link{Kind: up.Kind, Peer: up.Peer}
-		if hist.doubtByPeer(&link, n, &up, at); link.Up != "" {
-			links = append(links, link)
-		}
-	}
-	return links
-}
-
-// attribution returns the clause that names the log of a change, if that is another node's.
-func attribution(c *health.Span) string {
-	if c.Witness == "" {
-		return ""
-	}
-	return ", according to " + c.Witness
-}
-
-// doubtByPeer makes a connection unknown if its other end has lost it. One end can take minutes longer to notice.
-func (hist *History) doubtByPeer(link *diagnosis.Link, n *Node, up *health.Span, at time.Time) {
-	peer := hist.node(up.Peer)
-	for i := 0; peer != nil && i < len(peer.connections); i++ {
-		c := peer.connections[i]
-		if c.Kind == up.Kind && c.Peer == n.Name && c.State == connection.Down &&
-			c.Time.Sub(up.Time) > event.Nearby && c.Covers(at) {
-			link.Up, link.Lost.Time = "unknown", c.Time
-			link.Why = "lost by " + peer.Name + " at " + timeSeenFrom(c.Time, at) + ", but not yet noticed here"
-			return
-		}
-	}
-}
-
-// doubtHosting makes a hosted service unknown if an incident at a time left it without terminators. A tunneler logs
-// that it hosts a service before the bind has succeeded.
-func (hist *History) doubtHosting(link *diagnosis.Link, at time.Time) {
-	for i := range hist.incidents {
-		if in := &hist.incidents[i]; slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) {
-			link.Up, link.Incident = "unknown", in.Finding
-			link.Why = "configured " + link.Why + ", but it is unavailable"
-			return
-		}
-	}
-}
-
-// addConnectionMoments adds a node's connection changes to the timeline. The first time that a connection comes up is
-// shown only in the full timeline, and so is a routine reconnect if there are incidents to show instead.
-func (hist *History) addConnectionMoments(l *momentList, n *Node) {
-	minor := map[connection.Key]bool{} // the latest loss was shown only in the full timeline
-	for _, c := range n.connections {
-		weight, note := routine, ""
-		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "no"}
-		switch {
-		case c.State == connection.Up && (c.Previous == "" || minor[c.Key]):
-			link.Up, weight = "yes", detail
-		case c.State == connection.Up:
-			link.Up = "yes"
-		case c.State == connection.Removed && c.Previous != connection.Up:
-			continue
-		case c.Kind == diagnosis.RouterLink:
-			weight = notable
-		}
-		if minor[c.Key] = false; c.State == connection.Down {
-			lost := loss{c, n}
-			end := hist.endOf(lost)
-			if minor[c.Key] = len(hist.incidents) > 0 && lost.isRoutine(end); minor[c.Key] {
-				weight = detail
-			}
-			if end.Unknown || end.Why != "" {
-				note = "; no reconnect is logged"
-			}
-		}
-		what := link.Describe()
-		if c.Kind == diagnosis.HostedService && c.State == connection.Up {
-			if hist.doubtHosting(&link, c.Time); link.Incident != "" {
-				what = "configured to host " + c.Peer + ", but it is unavailable"
-			}
-		}
-		m := l.add(weight, c.Time, n.Name, what+attribution(c)+note, nil)
-		m.Source, m.Line = c.Source, c.Line
-	}
 }
 
 // NextConnect returns when two nodes were next connected after a time, according to either of them, or the zero time.
@@ -223,12 +105,12 @@ func (hist *History) NextConnect(a, b string, after time.Time) (at time.Time) {
 	if hist == nil {
 		return at
 	}
-	for node, peer := range map[*Node]string{hist.node(a): b, hist.node(b): a} {
+	for node, peer := range map[*Node]string{hist.Node(a): b, hist.Node(b): a} {
 		if node == nil {
 			continue
 		}
-		if next := node.connections.NextUp(peer, after); !next.IsZero() {
-			at = minTime(cmp.Or(at, next), next)
+		if next := node.Connections.NextUp(peer, after); !next.IsZero() {
+			at = event.Earlier(cmp.Or(at, next), next)
 		}
 	}
 	return at
@@ -237,10 +119,10 @@ func (hist *History) NextConnect(a, b string, after time.Time) (at time.Time) {
 // StayedConnected reports whether a node's log shows a connection to a peer that was up within a period and until its
 // end. hist may be nil.
 func (hist *History) StayedConnected(node, peer string, from, to time.Time) bool {
-	if hist == nil || hist.node(node) == nil || hist.EndOf(node).Before(from) {
+	if hist == nil || hist.Node(node) == nil || hist.EndOf(node).Before(from) {
 		return false
 	}
-	return slices.ContainsFunc(hist.node(node).connections, func(c *health.Span) bool {
+	return slices.ContainsFunc(hist.Node(node).Connections, func(c *health.Span) bool {
 		return c.Peer == peer && c.State == connection.Up && c.Covers(to)
 	})
 }

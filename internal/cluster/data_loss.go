@@ -12,7 +12,7 @@ import (
 // the member was removed, and does not apply to a second process with the same ID.
 func (hist *History) addDataLossFacts(n *Node) {
 	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		switch {
 		case m.Effect == effect.Blank:
 			if state == nil {
@@ -26,7 +26,7 @@ func (hist *History) addDataLossFacts(n *Node) {
 				hist.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
 			}
 			state, before = nil, m
-		case len(parseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
+		case len(ParseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
 			state = m
 		}
 	}
@@ -35,7 +35,7 @@ func (hist *History) addDataLossFacts(n *Node) {
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
 // so, the two may be unrelated processes.
 func (n *Node) previousExitInGap(at time.Time) bool {
-	now := n.lifetimeAt(at)
+	now := n.LifetimeAt(at)
 	for i, r := range n.Lifetimes {
 		if i > 0 && r == now {
 			return n.Lifetimes[i-1].Exit == ExitInGap
@@ -47,11 +47,11 @@ func (n *Node) previousExitInGap(at time.Time) bool {
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
 // data directory was restored from an older copy.
 func (hist *History) addRollbackFact(n *Node) {
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if m.Effect != effect.LogShort || parseUint(m.Capture("last")) == 0 { // an empty log is reported as blank-again
 			continue
 		}
-		had, known := n.lastIndex(m.At.Add(-time.Second))
+		had, known := n.LastIndex(m.At.Add(-time.Second))
 		if started := n.lastRestartBefore(m.At); known && started != nil &&
 			had > parseUint(m.Capture("last"))+minMissingEntries {
 			captures := fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
@@ -81,13 +81,13 @@ func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *eve
 		return nil
 	}
 	var found *event.Match
-	for _, mb := range hist.memberships {
-		if mb.node == n.Name || mb.at.After(blank.At.Add(-2*time.Second)) || before != nil && mb.at.Before(before.At) {
+	for _, mb := range hist.Memberships {
+		if mb.Node == n.Name || mb.At.After(blank.At.Add(-2*time.Second)) || before != nil && mb.At.Before(before.At) {
 			continue
 		}
-		for _, sv := range mb.servers {
-			if sv.id == n.ID && (sv.address == n.Address || n.Address == "") {
-				found = mb.match
+		for _, sv := range mb.Servers {
+			if sv.Id == n.ID && (sv.Address == n.Address || n.Address == "") {
+				found = mb.Match
 			}
 		}
 	}
@@ -103,7 +103,7 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 			}
 		}
 	}
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if (m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied) && m.At.After(from) &&
 			m.At.Before(to) {
 			return true
@@ -115,14 +115,14 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 // leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
 // show a removal.
 func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
-	for _, r := range hist.tenures {
-		o := hist.node(r.node)
-		if o == nil || o == n || r.from.After(to) || r.to.Before(from) {
+	for _, r := range hist.Tenures {
+		o := hist.Node(r.Node)
+		if o == nil || o == n || r.From.After(to) || r.To.Before(from) {
 			continue
 		}
 		complete := true
-		for _, g := range o.gaps {
-			complete = complete && (g.to.Before(from) || g.from.After(to))
+		for _, g := range o.Gaps {
+			complete = complete && (g.To.Before(from) || g.From.After(to))
 		}
 		if complete {
 			return true
@@ -133,7 +133,7 @@ func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 
 // removedBetween reports whether n was removed from the cluster between two times.
 func (hist *History) removedBetween(n *Node, from, to time.Time) bool {
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		if isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
 			return true
 		}

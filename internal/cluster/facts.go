@@ -53,7 +53,7 @@ func (hist *History) addParticipationFacts(n *Node) {
 		}
 		hist.addFact("took-part", n.Name, at, fields("how", how), m)
 	}
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		switch m.Effect {
 		case effect.BecameLeader:
 			report("led", m)
@@ -72,10 +72,10 @@ func (hist *History) addParticipationFacts(n *Node) {
 			break
 		}
 	}
-	for _, m := range hist.mentionsOf(n) {
+	for _, m := range hist.MentionsOf(n) {
 		switch {
 		// a leader replicates to it
-		case m.Effect == effect.Replicating && hist.findNode(m.Capture("peer"), m.Capture("address")) == n:
+		case m.Effect == effect.Replicating && hist.FindNode(m.Capture("peer"), m.Capture("address")) == n:
 			report("replicated", m)
 			return
 		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture("leader") == n.ID:
@@ -91,7 +91,7 @@ const (
 	maxBootstrapIndex   = 10
 )
 
-func firstStartup(n *Node) *event.Match {
+func FirstStartup(n *Node) *event.Match {
 	for _, r := range n.Lifetimes {
 		if r.Start != nil {
 			return r.Start
@@ -112,7 +112,7 @@ func (hist *History) addClockSkewFacts() {
 		}
 		if (n.Pairs > 0 || n.dialPairs == 0) && distanceFromTimeZone(n.Offset) > 2*time.Second {
 			captures := fields("offset", n.Offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
-			hist.addFact("clock-skew", n.Name, n.First, captures, firstStartup(n))
+			hist.addFact("clock-skew", n.Name, n.First, captures, FirstStartup(n))
 		}
 	}
 }
@@ -120,12 +120,12 @@ func (hist *History) addClockSkewFacts() {
 // finalState returns a node's state at the end of its log.
 func (hist *History) finalState(n *Node) string {
 	state := "unknown"
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		switch m.Effect {
 		case effect.Started:
 			state = "running"
 		case effect.Launched, effect.RouterStarting:
-			if !n.hasController {
+			if !n.HasController {
 				state = "running"
 			}
 		case effect.Waiting:

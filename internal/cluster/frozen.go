@@ -30,7 +30,7 @@ var resumeEffects = effectSet(effect.SteppedDown, effect.LostLeader, effect.Cont
 //	node    ──┤       silence     ├─ "lost contact" ─ continues, no restart
 func (hist *History) addFrozenFacts(n *Node) {
 	var first *event.Match // the first line after a silence; goroutines resume in arbitrary order
-	for _, m := range n.matches {
+	for _, m := range n.Matches {
 		if m.Silence >= 6*time.Second {
 			first = m
 		}
@@ -56,7 +56,7 @@ func (hist *History) addFrozenFacts(n *Node) {
 		}
 		limit := 15 * time.Second
 		if first.At.Sub(missed.At) < minStallNotice {
-			if m.Effect == effect.ConnectionBroke || !hist.node(missed.Node).resumedJustBefore(missed.At) {
+			if m.Effect == effect.ConnectionBroke || !hist.Node(missed.Node).resumedJustBefore(missed.At) {
 				continue
 			}
 			limit = jointStallRecovery
@@ -66,7 +66,7 @@ func (hist *History) addFrozenFacts(n *Node) {
 			if missed.At.Sub(from) > maxUnnoticedStall {
 				from = missed.At.Add(-maxLinkFailureLeadTime)
 			}
-			captures := fields("for", formatParsableDuration(first.At.Sub(from)))
+			captures := fields("for", FormatParsableDuration(first.At.Sub(from)))
 			extendFact(hist.addFact("frozen", n.Name, from, captures, m, missed), first.At)
 			first = nil
 		}
@@ -75,7 +75,7 @@ func (hist *History) addFrozenFacts(n *Node) {
 
 // resumedJustBefore reports whether the node ended a silence of its own within a second before at.
 func (n *Node) resumedJustBefore(at time.Time) bool {
-	for _, m := range n.matches {
+	for _, m := range n.Matches {
 		if m.Silence >= 6*time.Second && !m.At.After(at) && at.Sub(m.At) <= time.Second {
 			return true
 		}
@@ -90,7 +90,7 @@ const jointStallRecovery = 5 * time.Second
 // firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
 // resumed, or nil.
 func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
-	mentions := hist.mentionsOf(n)
+	mentions := hist.MentionsOf(n)
 	first, _ := slices.BinarySearchFunc(mentions, from,
 		func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
 	for _, o := range mentions[first:] {
@@ -99,7 +99,7 @@ func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Ma
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if hist.findNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
+			if hist.FindNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
 				o.Capture("why") == "refused" {
 				continue
 			}
@@ -123,7 +123,7 @@ func (hist *History) dialsTimedOut(n *Node, from, to time.Time) bool {
 		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) &&
 			o.At.Before(to.Add(20*time.Second))
 	}
-	return slices.ContainsFunc(n.significant, timeout) || slices.ContainsFunc(hist.mentionsOf(n), timeout)
+	return slices.ContainsFunc(n.Significant, timeout) || slices.ContainsFunc(hist.MentionsOf(n), timeout)
 }
 
 // reconnectedWithin reports whether n was in contact with a peer within a time limit after one of its lines. The same
@@ -132,10 +132,10 @@ func (hist *History) reconnectedWithin(n *Node, resumed *event.Match, limit time
 	in := func(o *event.Match) bool {
 		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
 	}
-	return slices.ContainsFunc(n.significant, func(o *event.Match) bool {
+	return slices.ContainsFunc(n.Significant, func(o *event.Match) bool {
 		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" ||
 			o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
-	}) || slices.ContainsFunc(hist.mentionsOf(n), func(o *event.Match) bool {
-		return in(o) && o.Effect == effect.Replicating && hist.findNode(o.Capture("peer"), "") == n
+	}) || slices.ContainsFunc(hist.MentionsOf(n), func(o *event.Match) bool {
+		return in(o) && o.Effect == effect.Replicating && hist.FindNode(o.Capture("peer"), "") == n
 	})
 }

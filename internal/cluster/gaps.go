@@ -11,29 +11,29 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// A gap is a period in which a node's log is, or may be, missing lines.
+// A Gap is a period in which a node's log is, or may be, missing lines.
 //
 //	late   · · · · · ├──────────────────────┤  the log starts after the process did
 //	hole   ├──────────┤ · · · ├─────────────┤  peers saw events that the log lacks
 //	early  ├────────────────────┤ · · · · · ·  the log ends without a shutdown, while others continue
 //	start  ├──────────────────┤s · · · · · ·   the log ends during startup
-type gap struct {
-	kind           gapKind
+type Gap struct {
+	Kind           GapKind
 	node           *Node
-	from, to       time.Time    // on the common clock
+	From, To       time.Time    // on the common clock
 	missingEntries int          // number of Raft entries that the log lacks; 0 if unknown
 	extraHoles     int          // number of further holes merged into this one
 	ownEvidence    string       // evidence from the node's own log, or ""
 	peerEvidence   *event.Match // a peer's line about the node that its log does not reflect, or nil
 }
 
-type gapKind string
+type GapKind string
 
 const (
-	gapLate  gapKind = "late"
-	gapHole  gapKind = "hole"
-	gapEarly gapKind = "early"
-	gapStart gapKind = "start"
+	GapLate  GapKind = "late"
+	GapHole  GapKind = "hole"
+	GapEarly GapKind = "early"
+	GapStart GapKind = "start"
 )
 
 const (
@@ -51,39 +51,39 @@ func (hist *History) findGaps() {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n) && n.Lifetimes[0].firstLine == nil &&
+		if comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n) && n.Lifetimes[0].FirstLine == nil &&
 			n.First.Sub(begin) > longSilence {
-			n.gaps = append(n.gaps, gap{kind: gapLate, node: n, from: begin, to: n.First})
+			n.Gaps = append(n.Gaps, Gap{Kind: GapLate, node: n, From: begin, To: n.First})
 		}
 		gs := slices.Concat(hist.gapsFromSkippedEntries(n), hist.gapsFromUnloggedRestarts(n),
 			hist.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), hist.gapsFromUnloggedExits(n))
-		n.gaps = append(n.gaps, mergeGaps(gs)...)
-		last := lastLifetime(n)
-		if last.Exit != ExitLogEnd || n.continuesAfterRange() {
+		n.Gaps = append(n.Gaps, mergeGaps(gs)...)
+		last := LastLifetime(n)
+		if last.Exit != ExitLogEnd || n.ContinuesAfterRange() {
 			continue
 		}
 		p := hist.peerViewOfExit(n, len(n.Lifetimes)-1)
-		g := gap{
-			kind:           gapEarly,
+		g := Gap{
+			Kind:           GapEarly,
 			node:           n,
-			from:           n.Last,
-			to:             end,
+			From:           n.Last,
+			To:             end,
 			missingEntries: p.missedEntries,
 			peerEvidence:   p.lostContact,
 		}
 		switch {
 		case p.missedEntries < minMissingEntries && last.endsDuringStartup(n):
-			g.kind, g.missingEntries = gapStart, 0
-			n.gaps = append(n.gaps, g)
+			g.Kind, g.missingEntries = GapStart, 0
+			n.Gaps = append(n.Gaps, g)
 		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries ||
 			comparableTimes && end.Sub(n.Last) > max(longSilence, hist.normalSilence(n)):
-			n.gaps = append(n.gaps, g)
+			n.Gaps = append(n.Gaps, g)
 		}
 	}
 }
 
-// continuesAfterRange reports whether the node's log only seems to end, because of the requested time range.
-func (n *Node) continuesAfterRange() bool {
+// ContinuesAfterRange reports whether the node's log only seems to end, because of the requested time range.
+func (n *Node) ContinuesAfterRange() bool {
 	return slices.ContainsFunc(n.streams, func(s *stream) bool { return s.continues })
 }
 
@@ -99,14 +99,14 @@ func (hist *History) normalSilence(n *Node) time.Duration {
 // canRecognizeStartup reports whether a node's startup would be recognized in its log. That is not so for routers and
 // clients.
 func (hist *History) canRecognizeStartup(n *Node) bool {
-	kind := hist.kind(n)
+	kind := hist.Kind(n)
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
 
 // hasHole reports whether the node's log has a hole between from and to.
 func (n *Node) hasHole(from, to time.Time) bool {
-	for _, g := range n.gaps {
-		if g.kind == gapHole && g.from.Before(to) && g.to.After(from) {
+	for _, g := range n.Gaps {
+		if g.Kind == GapHole && g.From.Before(to) && g.To.After(from) {
 			return true
 		}
 	}
@@ -115,8 +115,8 @@ func (n *Node) hasHole(from, to time.Time) bool {
 
 // gapsFromUnloggedExits finds processes that only appear to have been killed because the lines before the next startup
 // are missing. It changes their exit kind to ExitInGap.
-func (hist *History) gapsFromUnloggedExits(n *Node) []gap {
-	var out []gap
+func (hist *History) gapsFromUnloggedExits(n *Node) []Gap {
+	var out []Gap
 	examined := 0
 	for i := range n.Lifetimes[1:] {
 		prev, next := n.Lifetimes[i], n.Lifetimes[i+1]
@@ -128,11 +128,11 @@ func (hist *History) gapsFromUnloggedExits(n *Node) []gap {
 		}
 		if p := hist.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
 			prev.Exit = ExitInGap
-			out = append(out, gap{
-				kind:           gapHole,
+			out = append(out, Gap{
+				Kind:           GapHole,
 				node:           n,
-				from:           prev.To,
-				to:             next.From,
+				From:           prev.To,
+				To:             next.From,
 				missingEntries: p.missedEntries,
 				peerEvidence:   p.lostContact,
 			})
@@ -142,12 +142,12 @@ func (hist *History) gapsFromUnloggedExits(n *Node) []gap {
 }
 
 // mergeGaps sorts holes by time and merges those that touch or overlap.
-func mergeGaps(gs []gap) []gap {
-	slices.SortStableFunc(gs, func(a, b gap) int { return a.from.Compare(b.from) })
-	var out []gap
+func mergeGaps(gs []Gap) []Gap {
+	slices.SortStableFunc(gs, func(a, b Gap) int { return a.From.Compare(b.From) })
+	var out []Gap
 	for _, g := range gs {
-		if k := len(out) - 1; k >= 0 && !g.from.After(out[k].to) {
-			out[k].to, out[k].missingEntries = event.Later(out[k].to, g.to),
+		if k := len(out) - 1; k >= 0 && !g.From.After(out[k].To) {
+			out[k].To, out[k].missingEntries = event.Later(out[k].To, g.To),
 				max(out[k].missingEntries, g.missingEntries)
 			if out[k].peerEvidence == nil {
 				out[k].peerEvidence = g.peerEvidence
@@ -164,7 +164,7 @@ func mergeGaps(gs []gap) []gap {
 
 // gapsFromSkippedEntries finds places where one process skips Raft entries that another node applied, unless it
 // installed a snapshot instead.
-func (hist *History) gapsFromSkippedEntries(n *Node) []gap {
+func (hist *History) gapsFromSkippedEntries(n *Node) []Gap {
 	if len(hist.Nodes) < 2 {
 		return nil
 	}
@@ -174,14 +174,14 @@ func (hist *History) gapsFromSkippedEntries(n *Node) []gap {
 			own[a.index] = true
 		}
 	}
-	var out []gap
+	var out []Gap
 	for _, o := range n.witnesses {
-		if len(own) == 0 || hist.inDifferentClusters(o, n) {
+		if len(own) == 0 || hist.InDifferentClusters(o, n) {
 			continue
 		}
 		theirs := o.sortedEntries()
 		for _, st := range n.streams {
-			var scattered gap // accumulates losses that are too small to count individually
+			var scattered Gap // accumulates losses that are too small to count individually
 			for i := 1; i < len(st.applied); i++ {
 				a, b := st.applied[i-1], st.applied[i]
 				from, to := a.at().Add(-n.Offset), b.at().Add(-n.Offset)
@@ -195,18 +195,18 @@ func (hist *History) gapsFromSkippedEntries(n *Node) []gap {
 						lost = append(lost, theirs[k])
 					}
 				}
-				if len(lost) == 0 || n.lifetimeAt(from) != n.lifetimeAt(to) ||
+				if len(lost) == 0 || n.LifetimeAt(from) != n.LifetimeAt(to) ||
 					n.loggedEffectBetween(from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
 					continue
 				}
 				if len(lost) < minMissingEntries {
 					if scattered.missingEntries == 0 {
-						scattered = gap{kind: gapHole, node: n, from: n.First, to: n.Last}
+						scattered = Gap{Kind: GapHole, node: n, From: n.First, To: n.Last}
 					}
 					scattered.missingEntries += len(lost)
 					continue
 				}
-				g := gap{kind: gapHole, node: n, from: from, to: to, missingEntries: len(lost)}
+				g := Gap{Kind: GapHole, node: n, From: from, To: to, missingEntries: len(lost)}
 				g.narrow(lost[0].at().Add(-o.Offset), lost[len(lost)-1].at().Add(-o.Offset))
 				out = append(out, g)
 			}
@@ -220,33 +220,33 @@ func (hist *History) gapsFromSkippedEntries(n *Node) []gap {
 
 // narrow shrinks the gap to the node's nearest lines around the period from first to last, which is known to be
 // missing.
-func (g *gap) narrow(first, last time.Time) {
-	for _, m := range g.node.matches {
-		if m.At.After(g.from) && m.At.Before(first) {
-			g.from = m.At
+func (g *Gap) narrow(first, last time.Time) {
+	for _, m := range g.node.Matches {
+		if m.At.After(g.From) && m.At.Before(first) {
+			g.From = m.At
 		}
-		if m.At.After(last) && m.At.Before(g.to) {
-			g.to = m.At
+		if m.At.After(last) && m.At.Before(g.To) {
+			g.To = m.At
 		}
 	}
 }
 
 // gapsFromUnloggedRestarts finds periods in which a peer got connection refused and later reconnected, while n's log
 // shows no restart. If n logged anything in that period, it was running and the peer's address is wrong.
-func (hist *History) gapsFromUnloggedRestarts(n *Node) []gap {
-	var out []gap
+func (hist *History) gapsFromUnloggedRestarts(n *Node) []Gap {
+	var out []Gap
 	for _, o := range hist.nodesMentioning(n) {
 		if o.ID == n.ID || !clocksComparable(o, n) {
 			continue
 		}
-		for _, d := range hist.outages(o) {
+		for _, d := range hist.Outages(o) {
 			if d.peer != n || d.refused == 0 ||
-				!n.ranThroughout(d.from.Add(-2*time.Second), d.to.Add(2*time.Second)) || d.recovery == nil {
+				!n.RanThroughout(d.From.Add(-2*time.Second), d.To.Add(2*time.Second)) || d.recovery == nil {
 				continue
 			}
-			before, after := n.silenceBounds(d.from, d.to)
+			before, after := n.silenceBounds(d.From, d.To)
 			if !before.IsZero() && !after.IsZero() {
-				out = append(out, gap{kind: gapHole, node: n, from: before, to: after, peerEvidence: d.evidence[0]})
+				out = append(out, Gap{Kind: GapHole, node: n, From: before, To: after, peerEvidence: d.evidence[0]})
 			}
 		}
 	}
@@ -255,21 +255,21 @@ func (hist *History) gapsFromUnloggedRestarts(n *Node) []gap {
 
 // gapsFromUnloggedConnections finds connections to n that a peer logged while n's log is silent. Normally both ends log
 // them.
-func (hist *History) gapsFromUnloggedConnections(n *Node) []gap {
+func (hist *History) gapsFromUnloggedConnections(n *Node) []Gap {
 	if !n.hasInfoLines() {
 		return nil
 	}
-	var out []gap
-	for _, m := range hist.mentionsOf(n) {
-		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || hist.findNode(m.Capture("peer"), "") != n ||
-			!clocksComparable(hist.node(m.Node), n) || m.Capture("address") != n.Address ||
+	var out []Gap
+	for _, m := range hist.MentionsOf(n) {
+		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || hist.FindNode(m.Capture("peer"), "") != n ||
+			!clocksComparable(hist.Node(m.Node), n) || m.Capture("address") != n.Address ||
 			hist.hasConcurrentDuplicate(n) {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)
-		if before, after := n.silenceBounds(from, to); n.ranThroughout(from, to) && !before.IsZero() &&
+		if before, after := n.silenceBounds(from, to); n.RanThroughout(from, to) && !before.IsZero() &&
 			!after.IsZero() {
-			out = append(out, gap{kind: gapHole, node: n, from: before, to: after, peerEvidence: m})
+			out = append(out, Gap{Kind: GapHole, node: n, From: before, To: after, peerEvidence: m})
 		}
 	}
 	return out
@@ -277,14 +277,14 @@ func (hist *History) gapsFromUnloggedConnections(n *Node) []gap {
 
 // gapsFromUnloggedTransitions finds lines that imply an earlier line that is missing: the node leaves read-only mode
 // without having entered it, or has changed version without a restart.
-func (n *Node) gapsFromUnloggedTransitions() []gap {
+func (n *Node) gapsFromUnloggedTransitions() []Gap {
 	var transitions []*event.Match
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if m.Effect == effect.ReadOnly || m.Effect == effect.ReadWrite {
 			transitions = append(transitions, m)
 		}
 	}
-	var out []gap
+	var out []Gap
 	for _, r := range n.Lifetimes {
 		readOnly := r.Start == nil // the state before the log starts is unknown
 		from := r.From
@@ -296,12 +296,12 @@ func (n *Node) gapsFromUnloggedTransitions() []gap {
 			case m.Effect == effect.ReadOnly:
 				if v := m.Capture("version"); v != "" && v == r.Version && len(out) < maxGaps {
 					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
-					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: why})
+					out = append(out, Gap{Kind: GapHole, node: n, From: from, To: m.At, ownEvidence: why})
 				}
 				readOnly, from = true, m.At
 			case m.Effect == effect.ReadWrite && !readOnly && len(out) < maxGaps:
 				const why = "the node left read-only mode, but no line shows it entering that mode"
-				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, ownEvidence: why})
+				out = append(out, Gap{Kind: GapHole, node: n, From: from, To: m.At, ownEvidence: why})
 				readOnly, from = false, m.At
 			case m.Effect == effect.ReadWrite:
 				readOnly, from = false, m.At
@@ -313,7 +313,7 @@ func (n *Node) gapsFromUnloggedTransitions() []gap {
 
 // hasInfoLines reports whether the node's log has lines at info level, at which connections are logged.
 func (n *Node) hasInfoLines() bool {
-	for _, m := range n.matches {
+	for _, m := range n.Matches {
 		if m.Level == event.LevelInfo {
 			return true
 		}
@@ -323,8 +323,8 @@ func (n *Node) hasInfoLines() bool {
 
 // isTruncated reports whether the node's log ends before its process did, so that the exit is unknown.
 func (n *Node) isTruncated() bool {
-	for _, g := range n.gaps {
-		if g.kind == gapStart || g.kind == gapEarly && g.missingEntries >= minMissingEntries {
+	for _, g := range n.Gaps {
+		if g.Kind == GapStart || g.Kind == GapEarly && g.missingEntries >= minMissingEntries {
 			return true
 		}
 	}
@@ -341,7 +341,7 @@ func clocksComparable(a, b *Node) bool {
 // has lines in between.
 func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
 	if n.lineTimes == nil {
-		for _, m := range n.matches {
+		for _, m := range n.Matches {
 			n.lineTimes = append(n.lineTimes, m.At)
 		}
 		for _, st := range n.streams {
@@ -391,7 +391,7 @@ func (n *Node) sortedEntries() []appliedEntry {
 
 // loggedEffectBetween reports whether the node logged any of the effects between from and to.
 func (n *Node) loggedEffectBetween(from, to time.Time, effects ...effect.Effect) bool {
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if !m.At.Before(from) && !m.At.After(to) && slices.Contains(effects, m.Effect) {
 			return true
 		}

@@ -2,10 +2,12 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"zlog/internal/cluster/clustertest"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
@@ -18,21 +20,21 @@ func TestKilled_NotReportedForTruncatedLog(t *testing.T) {
 		lines                []string
 	}{
 		{"log ends when the peer loses contact", "ctrl2", "",
-			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 14), appliedLines("ctrl2", 10, 5, 14), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
+			slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 14), clustertest.AppliedLines("ctrl2", 10, 5, 14), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
 		{"one entry in flight", "ctrl2", "",
-			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 14), appliedLines("ctrl2", 10, 5, 13), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
+			slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 14), clustertest.AppliedLines("ctrl2", 10, 5, 13), []string{fmt.Sprintf(lost, 20), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
 		{"peer applies more entries before losing contact", "", "log-has-a-hole",
-			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), []string{fmt.Sprintf(lost, 40), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
+			slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 24), clustertest.AppliedLines("ctrl2", 10, 5, 9), []string{fmt.Sprintf(lost, 40), again, "ctrl2 61 storage-opened", "ctrl2 90 stopping", "ctrl1 90 stopping"})},
 		{"peer never loses contact", "", "log-has-a-hole",
-			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 9), appliedLines("ctrl2", 10, 5, 9), []string{again, "ctrl2 61 storage-opened", "ctrl1 90 stopping", "ctrl2 90 stopping"})},
+			slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 9), clustertest.AppliedLines("ctrl2", 10, 5, 9), []string{again, "ctrl2 61 storage-opened", "ctrl1 90 stopping", "ctrl2 90 stopping"})},
 		{"no peers", "ctrl2", "", []string{"ctrl2 0 started id=ctrl2", "ctrl2 1 storage-opened", "ctrl2 1 became-follower", again, "ctrl2 61 storage-opened", "ctrl2 90 stopping"}},
 		{"clocks not aligned", "ctrl2", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 follows", "ctrl2 0 started id=ctrl2",
 			"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1", again, "ctrl2 61 waiting", "ctrl2 90 stopping", "ctrl1 90 stopping"}},
-		{"log ends, then connection refused", "ctrl2", "log-ends-early", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 9), appliedLines("ctrl2", 10, 5, 9),
+		{"log ends, then connection refused", "ctrl2", "log-ends-early", slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 9), clustertest.AppliedLines("ctrl2", 10, 5, 9),
 			[]string{fmt.Sprintf(lost, 15), "ctrl1 16 unreachable peer=ctrl2 why=refused", "ctrl1 60 unreachable peer=ctrl2 why=refused", "ctrl1 70 stopping"})},
-		{"log ends long before connection refused", "", "log-ends-early", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9),
+		{"log ends long before connection refused", "", "log-ends-early", slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 24), clustertest.AppliedLines("ctrl2", 10, 5, 9),
 			[]string{fmt.Sprintf(lost, 35), "ctrl1 36 unreachable peer=ctrl2 why=refused", "ctrl1 60 unreachable peer=ctrl2 why=refused", "ctrl1 70 stopping"})},
-		{"log ends during startup", "", "log-ends-at-start", lines(connectedPair(), []string{"ctrl2 20 stopping", fmt.Sprintf(lost, 20), "ctrl2 21 starting",
+		{"log ends during startup", "", "log-ends-at-start", slices.Concat(clustertest.ConnectedPair(), []string{"ctrl2 20 stopping", fmt.Sprintf(lost, 20), "ctrl2 21 starting",
 			"ctrl1 22 unreachable peer=ctrl2 why=refused", "ctrl1 60 unreachable peer=ctrl2 why=refused", "ctrl1 70 stopping"})},
 	} {
 		s := buildHistory(x.lines...)
@@ -51,22 +53,22 @@ func TestGaps_FoundFromPeerLogs(t *testing.T) {
 		lines      []string
 	}{
 		{"entries that a peer applied", "the log has a gap of 6s starting at 2026-11-22 19:00:14: 5 Raft entries that other nodes applied are missing",
-			lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), appliedLines("ctrl2", 20, 15, 24))},
-		{"snapshot installed instead", "", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), []string{"ctrl2 18 snapshot-received"}, appliedLines("ctrl2", 20, 15, 24))},
-		{"only two entries missing", "", lines(connectedPair(), appliedLines("ctrl1", 10, 5, 24), appliedLines("ctrl2", 10, 5, 9), appliedLines("ctrl2", 17, 12, 24))},
+			slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 24), clustertest.AppliedLines("ctrl2", 10, 5, 9), clustertest.AppliedLines("ctrl2", 20, 15, 24))},
+		{"snapshot installed instead", "", slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 24), clustertest.AppliedLines("ctrl2", 10, 5, 9), []string{"ctrl2 18 snapshot-received"}, clustertest.AppliedLines("ctrl2", 20, 15, 24))},
+		{"only two entries missing", "", slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 24), clustertest.AppliedLines("ctrl2", 10, 5, 9), clustertest.AppliedLines("ctrl2", 17, 12, 24))},
 		{"connection refused while the log is silent", "the log has a gap of 39s starting at 2026-11-22 19:00:02: ctrl1 got connection refused during that time",
-			connectedPair("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
+			clustertest.ConnectedPair("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
 				"ctrl1 39 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 41 members-changed", "ctrl2 60 stopping")},
 		{"connection refused while the node is logging", "",
-			connectedPair("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl2 20 members-changed", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
+			clustertest.ConnectedPair("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl2 20 members-changed", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
 				"ctrl1 39 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 41 members-changed", "ctrl2 60 stopping")},
 		{"writable again, and never read-only", "the log has a gap of 30s starting at 2026-11-22 19:00:00: the node left read-only mode, but no line shows it entering that mode",
-			connectedPair("ctrl2 30 read-write", "ctrl2 60 stopping")},
-		{"writable again", "", connectedPair("ctrl2 20 read-only", "ctrl2 30 read-write", "ctrl2 60 stopping")},
+			clustertest.ConnectedPair("ctrl2 30 read-write", "ctrl2 60 stopping")},
+		{"writable again", "", clustertest.ConnectedPair("ctrl2 20 read-only", "ctrl2 30 read-write", "ctrl2 60 stopping")},
 	} {
 		got := ""
-		for _, g := range buildHistory(x.lines...).node("ctrl2").gaps {
-			if g.kind == gapHole {
+		for _, g := range buildHistory(x.lines...).Node("ctrl2").Gaps {
+			if g.Kind == GapHole {
 				got += g.describe("the log")
 			}
 		}
@@ -79,7 +81,7 @@ func TestGaps_FoundFromPeerLogs(t *testing.T) {
 func TestGaps_ConnectionLoggedByOneEnd(t *testing.T) {
 	b := newBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
-	for i, l := range connectedPair("ctrl1 30 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 60 named address=tls:b:1", "ctrl2 61 stopping", "ctrl1 61 stopping") {
+	for i, l := range clustertest.ConnectedPair("ctrl1 30 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 60 named address=tls:b:1", "ctrl2 61 stopping", "ctrl1 61 stopping") {
 		f := strings.Fields(l)
 		after, _ := time.ParseDuration(f[1] + "s")
 		m := &event.Match{Signature: f[2], Effect: effect.Effect(f[2]), Source: f[0] + ".log", Line: i + 1, Time: at.Add(after), Last: at.Add(after), Count: 1, Level: event.LevelInfo}
@@ -126,11 +128,11 @@ func TestUnreachableMembers_ReportedOnlyIfUnexplained(t *testing.T) {
 		lines      []string
 	}{
 		{"log not provided", "member-unreachable", append([]string{"ctrl1 0 started id=ctrl1", "ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1"}, out...)},
-		{"log ends too early", "member-unreachable", connectedPair(out...)},
-		{"log shows a shutdown", "", connectedPair(append(out, "ctrl2 19 stopping")...)},
-		{"reconnected", "", connectedPair(append(out, "ctrl1 55 peer-connected peer=ctrl2 address=tls:b:1")...)},
-		{"removed", "", connectedPair(append(out, "ctrl1 19 members-changed command=3 member=ctrl2")...)},
-		{"brief outage", "", connectedPair(out[0], fmt.Sprintf(refused, 25))},
+		{"log ends too early", "member-unreachable", clustertest.ConnectedPair(out...)},
+		{"log shows a shutdown", "", clustertest.ConnectedPair(append(out, "ctrl2 19 stopping")...)},
+		{"reconnected", "", clustertest.ConnectedPair(append(out, "ctrl1 55 peer-connected peer=ctrl2 address=tls:b:1")...)},
+		{"removed", "", clustertest.ConnectedPair(append(out, "ctrl1 19 members-changed command=3 member=ctrl2")...)},
+		{"brief outage", "", clustertest.ConnectedPair(out[0], fmt.Sprintf(refused, 25))},
 	} {
 		if got := limitIDs(buildHistory(x.lines...).UnreachableMembers()); got != x.want {
 			t.Errorf("%s: %q, want %q", x.name, got, x.want)
@@ -162,8 +164,8 @@ func TestGaps_ScatteredMissingEntries(t *testing.T) {
 		{"one in six missing", "log-has-a-hole", 6},
 		{"only two missing", "", 16},
 	} {
-		use := lines(connectedPair(), appliedLines("ctrl1", 10, 5, 50))
-		for i, l := range appliedLines("ctrl2", 10, 5, 50) {
+		use := slices.Concat(clustertest.ConnectedPair(), clustertest.AppliedLines("ctrl1", 10, 5, 50))
+		for i, l := range clustertest.AppliedLines("ctrl2", 10, 5, 50) {
 			if x.every == 0 || i%x.every != x.every-1 {
 				use = append(use, l)
 			}
@@ -177,7 +179,7 @@ func TestGaps_ScatteredMissingEntries(t *testing.T) {
 
 func TestMissingReason_BeforeLogStarts(t *testing.T) {
 	at := func(s *History, sec int) time.Time {
-		return s.node("ctrl1").First.Add(time.Duration(sec) * time.Second)
+		return s.Node("ctrl1").First.Add(time.Duration(sec) * time.Second)
 	}
 	for _, x := range []struct {
 		name    string
@@ -205,8 +207,8 @@ func TestLimits_NoStartupInAnyLog(t *testing.T) {
 	}{
 		{"none", limitNoStartup, "the logs from ctrl1 and ctrl2 since their last startup", running},
 		{"one of them", limitNoStartup, "the log from ctrl1 since its last startup", []string{running[0], running[2]}},
-		{"a start is shown later", "", "", lines(running, []string{"ctrl1 25 started id=ctrl1", "ctrl1 26 storage-opened", "ctrl1 26 became-follower", "ctrl1 30 stopping", "ctrl2 30 stopping"})},
-		{"all start", "", "", lines(connectedPair(), running)},
+		{"a start is shown later", "", "", slices.Concat(running, []string{"ctrl1 25 started id=ctrl1", "ctrl1 26 storage-opened", "ctrl1 26 became-follower", "ctrl1 30 stopping", "ctrl2 30 stopping"})},
+		{"all start", "", "", slices.Concat(clustertest.ConnectedPair(), running)},
 		{"not a controller", "", "", []string{"router1 10 connection-broke", "router1 20 stopping"}},
 	} {
 		s := buildHistory(x.lines...)

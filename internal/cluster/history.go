@@ -26,18 +26,17 @@ type History struct {
 
 	index             *nodeIndex
 	growing           bool           // the logs are being followed
-	since             time.Time      // where moments start; zero for the start of the logs
-	significant       []*event.Match // the Matches that affect the history; see filterSignificant
-	peerContacts      []*event.Match // the matches that show a working connection to a Raft peer
+	Since             time.Time      // where moments start; zero for the start of the logs
+	Significant       []*event.Match // the Matches that affect the history; see filterSignificant
+	PeerContacts      []*event.Match // the matches that show a working connection to a Raft peer
 	commandNames      []string       // command type names, indexed by appliedEntry.kind
-	memberships       []membership
+	Memberships       []Membership
 	interleaved       map[string][]string // IDs of the interleaved nodes, by source
 	usesMemberLists   bool                // memberships come from controllers' member lists, not from Raft
-	tenures           []*leaderTenure
+	Tenures           []*Tenure
 	parts             []Part // set if the logs are from several clusters
 	crossClusterFacts []*event.Match
-	resolvedOutages   map[*outage]bool // cache for outageResolved
-	incidents         []Incident       // see AttachIncidents
+	resolvedOutages   map[*Outage]bool // cache for outageResolved
 }
 
 // Node is a controller, router or client whose log was provided.
@@ -58,16 +57,16 @@ type Node struct {
 	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
 
 	dialPairs     int    // number of circuits and links that support Offset
-	hasController bool   // if set, router startups and shutdowns are those of an embedded router
+	HasController bool   // if set, router startups and shutdowns are those of an embedded router
 	baseName      string // Name without the suffix that distinguishes clusters
 	streams       []*stream
-	matches       []*event.Match
-	significant   []*event.Match // the matches that affect the history
+	Matches       []*event.Match
+	Significant   []*event.Match // the matches that affect the history
 	dropped       []*event.Match // the matches that report dropped log lines
 	lineTimes     []time.Time    // in order; cache for silenceBounds
 	entries       []appliedEntry // cache for sortedEntries
-	outages       []*outage      // cache for History.outages
-	gaps          []gap          // in time order
+	outages       []*Outage      // cache for History.outages
+	Gaps          []Gap          // in time order
 	witnesses     []*Node        // the nodes that its log is compared with
 	configIDs     []int          // the Raft configurations that it appears in, sorted
 	stub          bool           // its log ends at a startup line
@@ -75,7 +74,7 @@ type Node struct {
 	jumpLine      int            // line number of the jump
 	beforeJump    *event.Match   // the last match before the jump
 
-	connections health.Spans // see History.AttachConnections
+	Connections health.Spans // see History.AttachConnections
 	raftPeers   health.Spans // cache for History.raftSpans
 }
 
@@ -90,8 +89,8 @@ type ProcessLifetime struct {
 	Blank   *event.Match // the line that shows it started without Raft state, or nil
 	Failed  bool         // it failed during startup
 
-	firstLine       *event.Match // its very first line, if the log includes that
-	lastStartupLine *event.Match // its last startup line
+	FirstLine       *event.Match // its very first line, if the log includes that
+	LastStartupLine *event.Match // its last startup line
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 }
 
@@ -146,7 +145,7 @@ func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History
 	} else {
 		s = b.buildCluster(b.identifyNodes(parts, in), in.sources, in.stubs)
 	}
-	s.interleaved, s.since = mixed, b.from
+	s.interleaved, s.Since = mixed, b.from
 	s.Plan = plan
 	return s
 }
@@ -178,11 +177,11 @@ func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map
 	for _, n := range s.Nodes {
 		n.stub = n.endsAtStartup(stubs)
 		n.collectMatches()
-		all += len(n.matches)
+		all += len(n.Matches)
 	}
 	s.Matches = make([]*event.Match, 0, all)
 	for _, n := range s.Nodes {
-		s.Matches = append(s.Matches, n.matches...)
+		s.Matches = append(s.Matches, n.Matches...)
 	}
 	sortMatches(s.Matches)
 	s.indexMatches()
@@ -242,13 +241,13 @@ func breakLastMatchTieByText(ms []*event.Match) {
 // collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
 // can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
 func (n *Node) collectMatches() {
-	n.matches, n.dropped, n.lineTimes = nil, nil, nil
+	n.Matches, n.dropped, n.lineTimes = nil, nil, nil
 	var latest time.Time
 	all := 0
 	for _, st := range n.streams {
 		all += len(st.matches)
 	}
-	n.matches = make([]*event.Match, 0, all)
+	n.Matches = make([]*event.Match, 0, all)
 	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.streams {
 		overlapping = overlapping || st.first.Before(latest)
@@ -260,15 +259,15 @@ func (n *Node) collectMatches() {
 			if m.Effect == effect.LinesDropped {
 				n.dropped = append(n.dropped, m)
 			}
-			n.matches = append(n.matches, m)
-			for i := len(n.matches) - 1; i > 0; i-- {
-				early := n.matches[i-1].At.Sub(n.matches[i].At)
+			n.Matches = append(n.Matches, m)
+			for i := len(n.Matches) - 1; i > 0; i-- {
+				early := n.Matches[i-1].At.Sub(n.Matches[i].At)
 				if early <= 0 || early > 2*time.Second {
 					break
 				}
-				n.matches[i-1], n.matches[i] = n.matches[i], n.matches[i-1]
+				n.Matches[i-1], n.Matches[i] = n.Matches[i], n.Matches[i-1]
 			}
-			breakLastMatchTieByText(n.matches)
+			breakLastMatchTieByText(n.Matches)
 		}
 		if f := st.first.Add(-n.Offset); !st.first.IsZero() && (n.First.IsZero() || f.Before(n.First)) {
 			n.First = f
@@ -278,9 +277,9 @@ func (n *Node) collectMatches() {
 		}
 	}
 	if overlapping {
-		sortMatches(n.matches)
+		sortMatches(n.Matches)
 	}
-	n.significant = filterSignificant(n.matches)
+	n.Significant = filterSignificant(n.Matches)
 }
 
 // filterSignificant returns the matches that have an effect or a member list. Most have neither, and skipping them
@@ -334,7 +333,7 @@ func extendFact(f *event.Match, until time.Time) {
 
 // significantMatchesBetween returns the significant matches from one time to another, inclusive.
 func (hist *History) significantMatchesBetween(from, to time.Time) []*event.Match {
-	i := sort.Search(len(hist.significant), func(i int) bool { return !hist.significant[i].At.Before(from) })
-	n := sort.Search(len(hist.significant)-i, func(n int) bool { return hist.significant[i+n].At.After(to) })
-	return hist.significant[i : i+n]
+	i := sort.Search(len(hist.Significant), func(i int) bool { return !hist.Significant[i].At.Before(from) })
+	n := sort.Search(len(hist.Significant)-i, func(n int) bool { return hist.Significant[i+n].At.After(to) })
+	return hist.Significant[i : i+n]
 }

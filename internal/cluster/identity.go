@@ -125,8 +125,8 @@ func writerIDs(parts []*stream) map[*stream]string {
 		ids[st] = statedID(st)
 		named[ids[st]] = true
 		for _, m := range st.matches {
-			for _, sv := range parseServers(m.Capture("servers")) {
-				members[sv.address] = sv.id
+			for _, sv := range ParseServers(m.Capture("servers")) {
+				members[sv.Address] = sv.Id
 			}
 		}
 		logs[st.log()] = append(logs[st.log()], st)
@@ -351,7 +351,7 @@ func disjointInTime(a, b *Node) bool {
 func (hist *History) resolveIdentities() {
 	hist.adoptNamesAsIDs()
 	for _, n := range hist.Nodes {
-		for _, m := range n.significant {
+		for _, m := range n.Significant {
 			switch m.Effect {
 			case effect.Started:
 				if v := m.Capture("version"); v != "" {
@@ -365,15 +365,15 @@ func (hist *History) resolveIdentities() {
 			}
 		}
 	}
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		if m.Effect == effect.PeerConnected && m.Capture("peer") != "" {
-			if n := hist.findNode(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
+			if n := hist.FindNode(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
 				hist.addNodeAddress(n, m.Capture("address"))
 			}
 		}
-		for _, sv := range parseServers(m.Capture("servers")) {
-			if n := hist.findNode(sv.id, ""); n != nil {
-				hist.addNodeAddress(n, sv.address)
+		for _, sv := range ParseServers(m.Capture("servers")) {
+			if n := hist.FindNode(sv.Id, ""); n != nil {
+				hist.addNodeAddress(n, sv.Address)
 			}
 		}
 	}

@@ -204,8 +204,8 @@ func (n *Node) collectIDClues() idClues {
 			}
 			if list := m.Capture("servers"); list != "" && !lists[list] {
 				lists[list] = true
-				for _, sv := range parseServers(list) {
-					h.members[sv.id] = true
+				for _, sv := range ParseServers(list) {
+					h.members[sv.Id] = true
 				}
 			}
 		}

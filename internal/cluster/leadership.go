@@ -11,24 +11,24 @@ import (
 	"zlog/internal/textutil"
 )
 
-// membership is a Raft configuration that a node logged at some time.
-type membership struct {
-	at      time.Time
-	node    string
-	servers []server
-	match   *event.Match
+// Membership is a Raft configuration that a node logged at some time.
+type Membership struct {
+	At      time.Time
+	Node    string
+	Servers []Server
+	Match   *event.Match
 }
 
 // collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
 // controllers log in 2.0 and later.
 func (hist *History) collectMemberships() {
 	for _, capture := range []string{"servers", "list"} {
-		for _, m := range hist.significant {
-			if sv := parseServers(m.Capture(capture)); len(sv) > 0 {
-				hist.addMemberships(membership{m.At, m.Node, sv, m})
+		for _, m := range hist.Significant {
+			if sv := ParseServers(m.Capture(capture)); len(sv) > 0 {
+				hist.addMemberships(Membership{m.At, m.Node, sv, m})
 			}
 		}
-		if len(hist.memberships) > 0 {
+		if len(hist.Memberships) > 0 {
 			hist.usesMemberLists = capture == "list"
 			return
 		}
@@ -36,37 +36,37 @@ func (hist *History) collectMemberships() {
 }
 
 // addMemberships appends memberships, and indexes their servers.
-func (hist *History) addMemberships(all ...membership) {
-	hist.memberships = append(hist.memberships, all...)
+func (hist *History) addMemberships(all ...Membership) {
+	hist.Memberships = append(hist.Memberships, all...)
 	for _, m := range all {
-		for _, sv := range m.servers {
-			hist.Inventory.AddMember(sv.id, sv.address)
+		for _, sv := range m.Servers {
+			hist.Inventory.AddMember(sv.Id, sv.Address)
 		}
 	}
 }
 
 // listedMembers returns the members listed in m.
-func (hist *History) listedMembers(m *event.Match) []server {
+func (hist *History) listedMembers(m *event.Match) []Server {
 	if hist.usesMemberLists {
-		return parseServers(m.Capture("list"))
+		return ParseServers(m.Capture("list"))
 	}
-	return parseServers(m.Capture("servers"))
+	return ParseServers(m.Capture("servers"))
 }
 
 // votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
 // none had been logged by then, it uses the first later one.
-func (hist *History) votersAt(node string, at time.Time) []server {
-	var own, others, later []server
-	for _, m := range hist.memberships {
+func (hist *History) votersAt(node string, at time.Time) []Server {
+	var own, others, later []Server
+	for _, m := range hist.Memberships {
 		switch {
-		case m.at.After(at.Add(time.Second)):
+		case m.At.After(at.Add(time.Second)):
 			if later == nil {
-				later = m.servers
+				later = m.Servers
 			}
-		case m.node == node:
-			own = m.servers
+		case m.Node == node:
+			own = m.Servers
 		default:
-			others = m.servers
+			others = m.Servers
 		}
 	}
 	out := own
@@ -76,29 +76,29 @@ func (hist *History) votersAt(node string, at time.Time) []server {
 	if out == nil {
 		out = later
 	}
-	var v []server
+	var v []Server
 	for _, sv := range out {
-		if sv.voter {
+		if sv.Voter {
 			v = append(v, sv)
 		}
 	}
 	return v
 }
 
-// leaderTenure is a period in which a node was leader.
-type leaderTenure struct {
-	node        string
-	term        string
-	from, to    time.Time
-	start       *event.Match
+// Tenure is a period in which a node was leader.
+type Tenure struct {
+	Node        string
+	Term        string
+	From, To    time.Time
+	Start       *event.Match
 	end         *event.Match // nil if it lasted until the end of the log
-	endReason   string       // a key of tenureEndDescriptions
-	transferred bool         // it began with a leadership transfer
+	EndReason   string       // a key of tenureEndDescriptions
+	Transferred bool         // it began with a leadership transfer
 }
 
 // findTenures determines which node was leader when.
 func (hist *History) findTenures() {
-	open := map[string]*leaderTenure{}
+	open := map[string]*Tenure{}
 	terms := map[string]string{}
 	follows := map[string]*event.Match{} // each node's latest change to follower
 	lostLeader := map[string]bool{}      // nodes that lost their leader and have not found another
@@ -107,13 +107,13 @@ func (hist *History) findTenures() {
 	for _, n := range hist.Nodes {
 		raftless[n.Name] = n.lacksRaftLog()
 	}
-	closeAt := func(r *leaderTenure, m *event.Match, reason string) {
+	closeAt := func(r *Tenure, m *event.Match, reason string) {
 		if r != nil {
-			r.to, r.end, r.endReason = m.At, m, reason
-			delete(open, r.node)
+			r.To, r.end, r.EndReason = m.At, m, reason
+			delete(open, r.Node)
 		}
 	}
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		r := open[m.Node]
 		switch m.Effect {
 		case effect.ElectionWon, effect.BecameCandidate:
@@ -128,16 +128,16 @@ func (hist *History) findTenures() {
 			hist.addInferredTenure(m, follows)
 		case effect.BecameLeader:
 			closeAt(r, m, "gone")
-			n := &leaderTenure{node: m.Node, term: terms[m.Node], from: m.At, start: m}
+			n := &Tenure{Node: m.Node, Term: terms[m.Node], From: m.At, Start: m}
 			// A node that wins an election without having lost its leader was asked to by that leader: hashicorp/raft
 			// sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
 			hadLeader := !lostLeader[m.Node] &&
 				(leaderless[m.Node].IsZero() || m.At.Sub(leaderless[m.Node]) < time.Second)
-			n.transferred = len(hist.tenures) > 0 && hadLeader
+			n.Transferred = len(hist.Tenures) > 0 && hadLeader
 			lostLeader[m.Node] = false
 			delete(leaderless, m.Node)
 			open[m.Node] = n
-			hist.tenures = append(hist.tenures, n)
+			hist.Tenures = append(hist.Tenures, n)
 		case effect.Leaderless:
 			if leaderless[m.Node].IsZero() {
 				leaderless[m.Node] = m.At
@@ -149,13 +149,13 @@ func (hist *History) findTenures() {
 				continue
 			}
 			for _, name := range textutil.SortedKeys(open) { // their loss of leadership is not logged
-				if name != m.Node && raftless[name] && !hist.inDifferentClusters(hist.node(name), hist.node(m.Node)) {
+				if name != m.Node && raftless[name] && !hist.InDifferentClusters(hist.Node(name), hist.Node(m.Node)) {
 					closeAt(open[name], m, "newer")
 				}
 			}
 			if r == nil {
-				open[m.Node] = &leaderTenure{node: m.Node, from: m.At, start: m}
-				hist.tenures = append(hist.tenures, open[m.Node])
+				open[m.Node] = &Tenure{Node: m.Node, From: m.At, Start: m}
+				hist.Tenures = append(hist.Tenures, open[m.Node])
 			}
 		case effect.BecameFollower, effect.SteppedDown:
 			if m.Capture("leader") != "" {
@@ -170,8 +170,8 @@ func (hist *History) findTenures() {
 		case effect.Started, effect.Panicked, effect.Aborted:
 			if r != nil {
 				closeAt(r, m, "gone")
-				if run := hist.node(m.Node).lifetimeAt(r.from); run != nil && run.To.Before(r.to) {
-					r.to = run.To // a killed leader's tenure ends at its last line, not at its restart
+				if run := hist.Node(m.Node).LifetimeAt(r.From); run != nil && run.To.Before(r.To) {
+					r.To = run.To // a killed leader's tenure ends at its last line, not at its restart
 				}
 			}
 		}
@@ -180,11 +180,11 @@ func (hist *History) findTenures() {
 }
 
 // endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log.
-func (hist *History) endTenuresAtLogEnd(open map[string]*leaderTenure) {
+func (hist *History) endTenuresAtLogEnd(open map[string]*Tenure) {
 	for _, r := range open {
-		r.endReason = "log-end"
-		if n := hist.node(r.node); n != nil {
-			r.to = n.Last
+		r.EndReason = "log-end"
+		if n := hist.Node(r.Node); n != nil {
+			r.To = n.Last
 		}
 	}
 }
@@ -193,34 +193,34 @@ func (hist *History) endTenuresAtLogEnd(open map[string]*leaderTenure) {
 // follow that leader until the follower lost it.
 func (hist *History) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
 	id, since := lost.Capture("leader"), follows[lost.Node]
-	if id == "" || since == nil || hist.findNode(id, "") != nil {
+	if id == "" || since == nil || hist.FindNode(id, "") != nil {
 		return
 	}
-	for _, r := range hist.tenures { // merge the reports of several followers
-		open := r.endReason == "" // still open, so it comes from the leader's own log
-		if r.node != id || r.from.After(lost.At) || !open && since.At.After(r.to) {
+	for _, r := range hist.Tenures { // merge the reports of several followers
+		open := r.EndReason == "" // still open, so it comes from the leader's own log
+		if r.Node != id || r.From.After(lost.At) || !open && since.At.After(r.To) {
 			continue
 		}
-		if r.endReason != "unseen" {
+		if r.EndReason != "unseen" {
 			return
 		}
-		if since.At.Before(r.from) {
-			r.from, r.start = since.At, since
+		if since.At.Before(r.From) {
+			r.From, r.Start = since.At, since
 		}
-		if lost.At.After(r.to) {
-			r.to, r.end = lost.At, lost
+		if lost.At.After(r.To) {
+			r.To, r.end = lost.At, lost
 		}
 		return
 	}
-	hist.tenures = append(hist.tenures, &leaderTenure{
-		node: id, from: since.At, to: lost.At, start: since, end: lost, endReason: "unseen",
+	hist.Tenures = append(hist.Tenures, &Tenure{
+		Node: id, From: since.At, To: lost.At, Start: since, end: lost, EndReason: "unseen",
 	})
 }
 
 // tenureAt returns the node's tenure as leader at a time, or nil.
-func (hist *History) tenureAt(node string, at time.Time) *leaderTenure {
-	for _, r := range hist.tenures {
-		if r.node == node && !r.from.After(at) && r.to.After(at) {
+func (hist *History) tenureAt(node string, at time.Time) *Tenure {
+	for _, r := range hist.Tenures {
+		if r.Node == node && !r.From.After(at) && r.To.After(at) {
 			return r
 		}
 	}
@@ -231,7 +231,7 @@ func (hist *History) tenureAt(node string, at time.Time) *leaderTenure {
 // connections, or its connections closed before any follower timed out.
 func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
-	for _, m := range hist.significantMatchesBetween(at.Add(-maxDetectionTime), at.Add(maxDetectionTime)) {
+	for _, m := range hist.significantMatchesBetween(at.Add(-MaxDetectionTime), at.Add(MaxDetectionTime)) {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
@@ -240,9 +240,9 @@ func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 			return true
 		}
 	}
-	for _, m := range hist.significantMatchesBetween(lost.Add(-maxDetectionTime), lost.Add(-time.Second)) {
+	for _, m := range hist.significantMatchesBetween(lost.Add(-MaxDetectionTime), lost.Add(-time.Second)) {
 		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) &&
-			lost.Sub(m.At) < maxDetectionTime {
+			lost.Sub(m.At) < MaxDetectionTime {
 			return true
 		}
 	}
@@ -251,10 +251,10 @@ func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 
 // memberIDAt returns the ID of the member with the given address in any configuration, or "".
 func (hist *History) memberIDAt(address string) string {
-	for _, m := range hist.memberships {
-		for _, sv := range m.servers {
-			if address != "" && sv.address == address {
-				return sv.id
+	for _, m := range hist.Memberships {
+		for _, sv := range m.Servers {
+			if address != "" && sv.Address == address {
+				return sv.Id
 			}
 		}
 	}
@@ -263,45 +263,45 @@ func (hist *History) memberIDAt(address string) string {
 
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
 func (hist *History) addLeadershipFacts() {
-	slices.SortStableFunc(hist.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
+	slices.SortStableFunc(hist.Tenures, func(a, b *Tenure) int { return a.From.Compare(b.From) })
 	var unplanned []*event.Match
-	for i, r := range hist.tenures {
+	for i, r := range hist.Tenures {
 		before := hist.previousTenure(i)
-		caps := fields("term", r.term, "leader", r.node)
-		hist.addFact("leader", r.node, r.from, caps, r.start)
+		caps := fields("term", r.Term, "leader", r.Node)
+		hist.addFact("leader", r.Node, r.From, caps, r.Start)
 		if before == nil {
 			continue
 		}
-		caps = append(caps, fields("from", before.node, "how", before.endReason)...)
-		f := hist.addFact("leader-changed", r.node, r.from, caps, r.start, before.end)
+		caps = append(caps, fields("from", before.Node, "how", before.EndReason)...)
+		f := hist.addFact("leader-changed", r.Node, r.From, caps, r.Start, before.end)
 		var run *ProcessLifetime
-		if n := hist.node(before.node); n != nil {
-			run = n.lifetimeAt(before.to)
+		if n := hist.Node(before.Node); n != nil {
+			run = n.LifetimeAt(before.To)
 		}
-		restarted := run != nil && run.Exit == ExitClean && run.To.Before(r.from.Add(time.Second))
+		restarted := run != nil && run.Exit == ExitClean && run.To.Before(r.From.Add(time.Second))
 		switch {
-		case r.transferred:
-			hist.addFact("leader-moved", r.node, r.from, caps, r.start, before.end)
-		case restarted || before.endReason == "stopped":
-			hist.addFact("leader-handed-over", r.node, r.from, caps, r.start, before.end)
-		case r.node == before.node && len(hist.votersAt(r.node, r.from)) < 2:
+		case r.Transferred:
+			hist.addFact("leader-moved", r.Node, r.From, caps, r.Start, before.end)
+		case restarted || before.EndReason == "stopped":
+			hist.addFact("leader-handed-over", r.Node, r.From, caps, r.Start, before.end)
+		case r.Node == before.Node && len(hist.votersAt(r.Node, r.From)) < 2:
 			// the only voter re-elected itself
 		default:
-			if r.node != before.node {
-				hist.addFact("failover", r.node, r.from, caps, r.start, before.end)
+			if r.Node != before.Node {
+				hist.addFact("failover", r.Node, r.From, caps, r.Start, before.end)
 			}
-			if hist.node(before.node) == nil && hist.appearsToHaveExited(before.node, r.from) {
+			if hist.Node(before.Node) == nil && hist.appearsToHaveExited(before.Node, r.From) {
 				continue // only its own log could show whether the exit was planned
 			}
 			unplanned = append(unplanned, f)
 			if k := len(unplanned) - 1; k >= 2 && unplanned[k].At.Sub(unplanned[k-2].At) <= 10*time.Minute {
 				gap := unplanned[k].At.Sub(unplanned[k-2].At) / 2
-				ev := []*event.Match{r.start, before.end}
+				ev := []*event.Match{r.Start, before.end}
 				for _, u := range unplanned[max(0, k-6):k] {
 					ev = append(ev, u.Because...)
 				}
-				captures := fields("times", strconv.Itoa(k+1), "every", formatParsableDuration(gap))
-				extendFact(hist.addFact("flapping", r.node, unplanned[k-2].At, captures, ev...), r.from)
+				captures := fields("times", strconv.Itoa(k+1), "every", FormatParsableDuration(gap))
+				extendFact(hist.addFact("flapping", r.Node, unplanned[k-2].At, captures, ev...), r.From)
 			}
 		}
 	}
@@ -345,7 +345,7 @@ func (hist *History) addSlowFlappingFacts(changes []*event.Match) {
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
 		captures := fields("times", strconv.Itoa(len(period)), "every",
-			formatParsableDuration(every.Round(time.Minute)))
+			FormatParsableDuration(every.Round(time.Minute)))
 		var leaders []string
 		for _, c := range period {
 			appendUnique(&leaders, c.Node)
@@ -373,19 +373,19 @@ func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 }
 
 // previousTenure returns the tenure before the i-th in the same cluster, or nil.
-func (hist *History) previousTenure(i int) *leaderTenure {
-	n := hist.node(hist.tenures[i].node)
+func (hist *History) previousTenure(i int) *Tenure {
+	n := hist.Node(hist.Tenures[i].Node)
 	for i--; i >= 0; i-- {
-		if o := hist.node(hist.tenures[i].node); n == nil || o == nil || o == n || !hist.inDifferentClusters(o, n) {
-			return hist.tenures[i]
+		if o := hist.Node(hist.Tenures[i].Node); n == nil || o == nil || o == n || !hist.InDifferentClusters(o, n) {
+			return hist.Tenures[i]
 		}
 	}
 	return nil
 }
 
-// formatParsableDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its
+// FormatParsableDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its
 // result can be read back by time.ParseDuration, up to 48 hours.
-func formatParsableDuration(d time.Duration) string {
+func FormatParsableDuration(d time.Duration) string {
 	if d < 0 {
 		d = 0
 	}

@@ -21,19 +21,19 @@ const maxStartupPause = 10 * time.Second
 
 // findLifetimes divides the node's log into process lifetimes.
 func (n *Node) findLifetimes() {
-	n.hasController = slices.ContainsFunc(n.matches, func(m *event.Match) bool {
+	n.HasController = slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
 		return m.Effect == effect.Started || m.Effect == effect.Blank
 	})
 	var run *ProcessLifetime
-	for _, m := range n.matches {
-		startup := effect.IsStartup(m.Effect) && (!startsRouterOrClient(m) || !n.hasController)
+	for _, m := range n.Matches {
+		startup := effect.IsStartup(m.Effect) && (!startsRouterOrClient(m) || !n.HasController)
 		if run == nil || startup && run.isSupersededBy(m) {
 			if run != nil {
 				run.endBefore(m)
 			}
 			run = &ProcessLifetime{From: m.At}
 			if m.Effect == effect.Starting || startup && startsRouterOrClient(m) {
-				run.firstLine = m
+				run.FirstLine = m
 			}
 			n.Lifetimes = append(n.Lifetimes, run)
 		}
@@ -41,9 +41,9 @@ func (n *Node) findLifetimes() {
 			run.To = m.LastAt
 		}
 		if startup {
-			run.lastStartupLine = m
+			run.LastStartupLine = m
 		}
-		if m.Effect != effect.RouterStopping || !n.hasController {
+		if m.Effect != effect.RouterStopping || !n.HasController {
 			run.noteStartupOrExit(m)
 		}
 	}
@@ -57,7 +57,7 @@ func (n *Node) findLifetimes() {
 // ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely, and
 // come only once it can no longer fail to start.
 func (l *ProcessLifetime) isSupersededBy(m *event.Match) bool {
-	last := l.lastStartupLine
+	last := l.LastStartupLine
 	startsOver := m.Effect == effect.Launched || last != nil && last.Effect == effect.RouterStarting &&
 		(m.Effect == effect.StartFailed ||
 			last.Signature == m.Signature && last.Wording == m.Wording && m.At.Sub(last.LastAt) > maxStartupPause)
@@ -74,7 +74,7 @@ func (l *ProcessLifetime) endBefore(next *event.Match) {
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
 		l.To = event.Later(l.To, next.At.Add(-next.Silence))
-	} else if l.Exit == ExitSilent && (startsRouterOrClient(next) || startsRouterOrClient(l.lastStartupLine)) {
+	} else if l.Exit == ExitSilent && (startsRouterOrClient(next) || startsRouterOrClient(l.LastStartupLine)) {
 		l.To = next.At // few of its lines match anything
 	}
 }
@@ -84,8 +84,8 @@ func startsRouterOrClient(m *event.Match) bool {
 	return m != nil && (m.Effect == effect.Launched || m.Effect == effect.RouterStarting)
 }
 
-// isFailedStart reports whether the process has no event other than its failure to start.
-func (l *ProcessLifetime) isFailedStart() bool { return l.Failed && l.Start == nil }
+// IsFailedStart reports whether the process has no event other than its failure to start.
+func (l *ProcessLifetime) IsFailedStart() bool { return l.Failed && l.Start == nil }
 
 func (l *ProcessLifetime) endsAfterSnapshot() bool {
 	return l.lastSnapshot != nil && l.To.Sub(l.lastSnapshot.At) < maxSnapshotExitDelay
@@ -125,7 +125,7 @@ func (l *ProcessLifetime) noteStartupOrExit(m *event.Match) {
 // isDuplicateStartup reports whether m repeats the process's last startup line with the same text and millisecond, as
 // happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
 func (l *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
-	f := l.lastStartupLine
+	f := l.LastStartupLine
 	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text &&
 		m.Time.Nanosecond() != 0 && !m.Untimed
 }
@@ -147,27 +147,27 @@ func (n *Node) extendLifetimesToEntries() {
 	}
 }
 
-// lifetimeAt returns the last process that started at or before t, or nil.
-func (n *Node) lifetimeAt(t time.Time) *ProcessLifetime {
+// LifetimeAt returns the last process that started at or before t, or nil.
+func (n *Node) LifetimeAt(t time.Time) *ProcessLifetime {
 	if i := sort.Search(len(n.Lifetimes), func(i int) bool { return n.Lifetimes[i].From.After(t) }); i > 0 {
 		return n.Lifetimes[i-1]
 	}
 	return nil
 }
 
-// isFirstLine reports whether m is the first line of one of the node's processes.
-func (n *Node) isFirstLine(m *event.Match) bool {
+// IsFirstLine reports whether m is the first line of one of the node's processes.
+func (n *Node) IsFirstLine(m *event.Match) bool {
 	i := sort.Search(len(n.Lifetimes), func(i int) bool { return !n.Lifetimes[i].From.Before(m.At) })
 	for ; i < len(n.Lifetimes) && n.Lifetimes[i].From.Equal(m.At); i++ {
-		if n.Lifetimes[i].firstLine == m {
+		if n.Lifetimes[i].FirstLine == m {
 			return true
 		}
 	}
 	return false
 }
 
-// ranThroughout reports whether one process of the node is known to have run for the whole period.
-func (n *Node) ranThroughout(from, to time.Time) bool {
+// RanThroughout reports whether one process of the node is known to have run for the whole period.
+func (n *Node) RanThroughout(from, to time.Time) bool {
 	for _, r := range n.Lifetimes {
 		if !r.From.After(from) && !r.To.Before(to) {
 			return true
@@ -190,7 +190,7 @@ func (hist *History) addRestartFacts(n *Node) {
 		}
 		ended := hist.exitTime(n, i-1)
 		away := next.From.Sub(ended)
-		caps := fields("how", string(prev.Exit), "away", formatParsableDuration(away), "id", n.ID)
+		caps := fields("how", string(prev.Exit), "away", FormatParsableDuration(away), "id", n.ID)
 		f := hist.addFact("restart", n.Name, ended, caps, at, prev.End)
 		extendFact(f, next.From)
 		if prev.Exit == ExitSilent && prev.Start != nil &&
@@ -212,7 +212,7 @@ func (hist *History) addRestartFacts(n *Node) {
 // addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
 // refused.
 func (hist *History) addKilledAtEndFact(n *Node) {
-	last := lastLifetime(n)
+	last := LastLifetime(n)
 	if last == nil || last.Exit != ExitLogEnd || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
@@ -220,14 +220,14 @@ func (hist *History) addKilledAtEndFact(n *Node) {
 		return // its address may be wrong, in which case connections are refused while it runs
 	}
 	var refused []*event.Match
-	for _, m := range hist.mentionsOf(n) {
+	for _, m := range hist.MentionsOf(n) {
 		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
 			m.At.After(last.To.Add(time.Second)) &&
-			hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
 			return // it came back, so its log is incomplete
 		}
 		if m.Effect == effect.Unreachable && m.At.After(last.To.Add(-time.Second)) &&
-			m.Capture("why") == "refused" && hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			m.Capture("why") == "refused" && hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
 			refused = append(refused, m)
 		}
 	}
@@ -240,25 +240,25 @@ func (hist *History) addKilledAtEndFact(n *Node) {
 // wasReachable reports whether any log shows a working connection between n and a peer.
 func (hist *History) wasReachable(n *Node) bool {
 	connected := func(m *event.Match) bool { return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating }
-	return slices.ContainsFunc(n.matches, connected) || slices.ContainsFunc(hist.mentionsOf(n), connected)
+	return slices.ContainsFunc(n.Matches, connected) || slices.ContainsFunc(hist.MentionsOf(n), connected)
 }
 
 // addRouterRestartFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
 // enough for the other restart facts.
 func (hist *History) addRouterRestartFacts(n *Node) {
-	if isController(n) {
+	if IsController(n) {
 		return
 	}
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
-		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.firstLine != nil {
-			away := fields("away", formatParsableDuration(next.From.Sub(prev.End.At)))
-			extendFact(hist.addFact("returned", n.Name, prev.End.At, away, next.lastStartupLine, prev.End), next.From)
+		if prev := n.Lifetimes[i]; prev.Exit == ExitClean && next.FirstLine != nil {
+			away := fields("away", FormatParsableDuration(next.From.Sub(prev.End.At)))
+			extendFact(hist.addFact("returned", n.Name, prev.End.At, away, next.LastStartupLine, prev.End), next.From)
 		}
 	}
 	// The log may end before the new process has logged anything.
-	if last := lastLifetime(n); last != nil && last.Exit == ExitClean {
+	if last := LastLifetime(n); last != nil && last.Exit == ExitClean {
 		if m := lastMatch(n); m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
-			away := fields("away", formatParsableDuration(m.At.Sub(last.End.At)))
+			away := fields("away", FormatParsableDuration(m.At.Sub(last.End.At)))
 			extendFact(hist.addFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
 		}
 	}
@@ -281,12 +281,12 @@ func (hist *History) exitTime(n *Node, i int) time.Time {
 	return prev.To
 }
 
-// assumeStartedAfter is how long a process must run to count as fully started if no line shows it.
-const assumeStartedAfter = time.Minute
+// AssumeStartedAfter is how long a process must run to count as fully started if no line shows it.
+const AssumeStartedAfter = time.Minute
 
 // addStartupFacts adds the fact came-up for each process that completed its startup.
 func (hist *History) addStartupFacts(n *Node) {
-	rest := n.significant
+	rest := n.Significant
 	for _, r := range n.Lifetimes {
 		for len(rest) > 0 && rest[0].At.Before(r.From) {
 			rest = rest[1:]
@@ -300,8 +300,8 @@ func (hist *History) addStartupFacts(n *Node) {
 				started = rest[0]
 			}
 		}
-		if uptime := r.To.Sub(r.From); started != nil || uptime >= assumeStartedAfter {
-			hist.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", formatParsableDuration(uptime)), r.Start,
+		if uptime := r.To.Sub(r.From); started != nil || uptime >= AssumeStartedAfter {
+			hist.addFact("came-up", n.Name, r.From, fields("id", n.ID, "for", FormatParsableDuration(uptime)), r.Start,
 				started)
 		}
 	}
@@ -315,7 +315,7 @@ func (hist *History) exitUnconfirmed(n *Node, i int) bool {
 		return false
 	}
 	before := false
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if m.At.Before(n.Lifetimes[i].From) {
 			before = before || opensStorage(m.Effect)
 		} else if opensStorage(m.Effect) {
@@ -325,7 +325,7 @@ func (hist *History) exitUnconfirmed(n *Node, i int) bool {
 	return before
 }
 
-func lastLifetime(n *Node) *ProcessLifetime {
+func LastLifetime(n *Node) *ProcessLifetime {
 	if len(n.Lifetimes) == 0 {
 		return nil
 	}
@@ -335,7 +335,7 @@ func lastLifetime(n *Node) *ProcessLifetime {
 // lastMatchBefore returns the node's last match before t, or nil.
 func (n *Node) lastMatchBefore(t time.Time) *event.Match {
 	var last *event.Match
-	for _, m := range n.matches {
+	for _, m := range n.Matches {
 		if !m.At.Before(t) {
 			break
 		}
@@ -345,8 +345,29 @@ func (n *Node) lastMatchBefore(t time.Time) *event.Match {
 }
 
 func lastMatch(n *Node) *event.Match {
-	if len(n.matches) == 0 {
+	if len(n.Matches) == 0 {
 		return nil
 	}
-	return n.matches[len(n.matches)-1]
+	return n.Matches[len(n.Matches)-1]
+}
+
+// NodesDownAfterLogEnd returns the nodes whose logs end and whose peers get connection refused from then on.
+func (hist *History) NodesDownAfterLogEnd() map[string]bool {
+	out := map[string]bool{}
+	for _, f := range hist.Facts {
+		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
+			out[f.Node] = true
+		}
+	}
+	return out
+}
+
+// IsController reports whether the log of n shows a controller starting.
+func IsController(n *Node) bool {
+	for _, r := range n.Lifetimes {
+		if r.Start != nil || r.Blank != nil {
+			return true
+		}
+	}
+	return false
 }

@@ -35,7 +35,7 @@ func TestBuilder_DoesNotFoldAcrossRestart(t *testing.T) {
 		lines = append(lines, fmt.Sprintf("ctrl1 %d.5 noise", 31+i))
 	}
 	s := buildHistory(lines...)
-	if r := s.node("ctrl1").Lifetimes; len(r) != 2 || r[0].To.After(r[1].From) {
+	if r := s.Node("ctrl1").Lifetimes; len(r) != 2 || r[0].To.After(r[1].From) {
 		t.Errorf("the first of %d runs ends at %s, after the next began", len(r), r[0].To)
 	}
 	if got := factNodes(s, "killed"); got != "ctrl1" {
@@ -104,7 +104,7 @@ func TestReturned_RouterRestartsCleanly(t *testing.T) {
 		if got := factNodes(s, "killed"); got != "" {
 			t.Errorf("%s: killed on %q", name, got)
 		}
-		if n := s.Nodes[0]; n.hasController && n.Lifetimes[0].Start == nil || name == "starts after a controller" && len(n.Lifetimes) != 1 {
+		if n := s.Nodes[0]; n.HasController && n.Lifetimes[0].Start == nil || name == "starts after a controller" && len(n.Lifetimes) != 1 {
 			t.Errorf("%s: %d runs", name, len(n.Lifetimes))
 		}
 	}

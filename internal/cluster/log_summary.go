@@ -40,7 +40,7 @@ func summarizeLogs(parts []*stream) []*logSummary {
 		log streams.Log
 		id  string
 	}
-	by, known, ids := map[place]*logSummary{}, map[string][]server{}, writerIDs(parts)
+	by, known, ids := map[place]*logSummary{}, map[string][]Server{}, writerIDs(parts)
 	var out []*logSummary
 	for _, st := range parts {
 		stem := st.log().File
@@ -63,7 +63,7 @@ func summarizeLogs(parts []*stream) []*logSummary {
 }
 
 // addStream adds a stream to the summary. known caches parsed member lists, which controllers log repeatedly.
-func (l *logSummary) addStream(st *stream, known map[string][]server) {
+func (l *logSummary) addStream(st *stream, known map[string][]Server) {
 	l.streams = append(l.streams, st)
 	if !st.first.IsZero() && (l.first.IsZero() || st.first.Before(l.first)) {
 		l.first = st.first
@@ -125,7 +125,7 @@ func (l *logSummary) addPeers(m *event.Match) {
 }
 
 // addMemberLists records the members that m lists. known caches parsed lists.
-func (l *logSummary) addMemberLists(m *event.Match, known map[string][]server) {
+func (l *logSummary) addMemberLists(m *event.Match, known map[string][]Server) {
 	for _, k := range []string{"servers", "list"} {
 		text := m.Capture(k)
 		if text == "" {
@@ -133,14 +133,14 @@ func (l *logSummary) addMemberLists(m *event.Match, known map[string][]server) {
 		}
 		sv, ok := known[text]
 		if !ok {
-			sv = parseServers(text)
+			sv = ParseServers(text)
 			known[text] = sv
 		}
 		for _, s := range sv {
 			l.hasMemberList = true
-			l.addKey("controller ", s.id)
-			l.addKey("address ", s.address)
-			appendUnique(&l.members, s.id+" at "+s.address)
+			l.addKey("controller ", s.Id)
+			l.addKey("address ", s.Address)
+			appendUnique(&l.members, s.Id+" at "+s.Address)
 		}
 	}
 }
@@ -216,7 +216,7 @@ const minConcurrentOverlap = 10 * time.Second
 // another process.
 func (l *logSummary) isConcurrentWith(o *logSummary) bool {
 	return l.isMainLog && o.isMainLog &&
-		minTime(l.last, o.last).Sub(event.Later(l.first, o.first)) > minConcurrentOverlap
+		event.Earlier(l.last, o.last).Sub(event.Later(l.first, o.first)) > minConcurrentOverlap
 }
 
 // indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.

@@ -12,11 +12,11 @@ func TestMemberLists_AllFormats(t *testing.T) {
 	for _, list := range []string{memberListJSON, memberListText} {
 		s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 5 members-updated "+list)
 		v := s.votersAt("ctrl1", s.End())
-		if len(v) != 3 || v[2].id != "ctrl3" || v[2].address != "tls:10.0.0.3:6262" {
+		if len(v) != 3 || v[2].Id != "ctrl3" || v[2].Address != "tls:10.0.0.3:6262" {
 			t.Errorf("%s: voters %v", list, v)
 		}
 	}
-	if got := parseServers("ServersWithIndex[Index: 0, Servers: ]"); len(got) > 0 {
+	if got := ParseServers("ServersWithIndex[Index: 0, Servers: ]"); len(got) > 0 {
 		t.Errorf("an empty list has %v", got)
 	}
 }

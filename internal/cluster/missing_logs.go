@@ -99,16 +99,16 @@ func (hist *History) MissingLogLimitations() []diagnosis.Unassessed {
 		return out
 	}
 	out = append(append(out, hist.backwardClockJumpCaveats()...), hist.forwardClockJumpCaveats()...)
-	ids := map[gapKind]string{
-		gapLate:  limitStartsLate,
-		gapHole:  limitHole,
-		gapEarly: limitEndsEarly,
-		gapStart: limitEndsInStartup,
+	ids := map[GapKind]string{
+		GapLate:  limitStartsLate,
+		GapHole:  limitHole,
+		GapEarly: limitEndsEarly,
+		GapStart: limitEndsInStartup,
 	}
 	for _, n := range hist.Nodes {
 		for _, g := range hist.reportableGaps(n) {
 			out = append(out, diagnosis.Unassessed{
-				ID: ids[g.kind], Reason: g.describe("the log from " + n.Name), Need: g.describeNeededLog(),
+				ID: ids[g.Kind], Reason: g.describe("the log from " + n.Name), Need: g.describeNeededLog(),
 			})
 		}
 	}
@@ -134,7 +134,7 @@ func (hist *History) MissingLogLimitations() []diagnosis.Unassessed {
 func (hist *History) controllersWithoutRaftLog() []string {
 	var names []string
 	for _, n := range hist.Nodes {
-		if isController(n) && n.lacksRaftLog() {
+		if IsController(n) && n.lacksRaftLog() {
 			names = append(names, n.Name)
 		}
 	}
@@ -158,10 +158,10 @@ func startupLogRequest(names []string) string {
 	return "the logs from " + listNames(names) + " since their last startup"
 }
 
-// isActiveController reports whether the node's log shows a controller that completed its startup.
-func (n *Node) isActiveController() bool {
+// IsActiveController reports whether the node's log shows a controller that completed its startup.
+func (n *Node) IsActiveController() bool {
 	return slices.ContainsFunc(n.streams, func(st *stream) bool { return len(st.applied) > 0 }) ||
-		slices.ContainsFunc(n.significant, func(m *event.Match) bool {
+		slices.ContainsFunc(n.Significant, func(m *event.Match) bool {
 			return postStartupEffects[m.Effect] || noLeaderEffects[m.Effect] || m.Effect == effect.BecameFollower
 		})
 }
@@ -171,10 +171,10 @@ func (n *Node) isActiveController() bool {
 func (hist *History) controllersWithoutStartup() []string {
 	var names []string
 	for _, n := range hist.Nodes {
-		if isController(n) || len(n.Lifetimes) > 0 && !n.startsMidProcess() {
+		if IsController(n) || len(n.Lifetimes) > 0 && !n.startsMidProcess() {
 			return nil
 		}
-		if n.isActiveController() {
+		if n.IsActiveController() {
 			names = append(names, n.Name)
 		}
 	}
@@ -193,18 +193,18 @@ func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 	}
 	reported := map[string]bool{}
 	for _, n := range hist.Nodes {
-		for _, o := range hist.outages(n) {
-			if o.recovery != nil || o.id == "" || reported[o.id] || o.to.Sub(o.from) < logEndTolerance ||
+		for _, o := range hist.Outages(n) {
+			if o.recovery != nil || o.id == "" || reported[o.id] || o.To.Sub(o.From) < logEndTolerance ||
 				hist.outageResolved(o) {
 				continue
 			}
 			if o.peer != nil {
-				if last := lastLifetime(o.peer); last == nil || last.Exit != ExitLogEnd || o.peer.Last.After(o.to) {
+				if last := LastLifetime(o.peer); last == nil || last.Exit != ExitLogEnd || o.peer.Last.After(o.To) {
 					continue
 				}
 			}
 			reported[o.id] = true
-			cause := o.describeCause()
+			cause := o.DescribeCause()
 			at := ""
 			if o.addr != "" {
 				at = " (" + o.addr + ")"
@@ -212,8 +212,8 @@ func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 			out = append(out, diagnosis.Unassessed{
 				ID: limitUnreachable,
 				Reason: fmt.Sprintf("%s could not reach %s%s from %s until the end of the logs",
-					n.Name, o.id, cause, formatTime(o.from)),
-				Need: "the log from " + o.id + at + ", starting shortly before " + formatTime(o.from),
+					n.Name, o.id, cause, formatTime(o.From)),
+				Need: "the log from " + o.id + at + ", starting shortly before " + formatTime(o.From),
 			})
 		}
 	}
@@ -222,11 +222,11 @@ func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 
 // outageResolved reports whether the unreachable peer was removed from the cluster or was later in contact with any
 // node.
-func (hist *History) outageResolved(o *outage) bool {
+func (hist *History) outageResolved(o *Outage) bool {
 	resolved, known := hist.resolvedOutages[o]
 	if !known { // cached, because every diagnosis needs it
 		if hist.resolvedOutages == nil {
-			hist.resolvedOutages = map[*outage]bool{}
+			hist.resolvedOutages = map[*Outage]bool{}
 		}
 		resolved = hist.peerRemovedOrSeenLater(o)
 		hist.resolvedOutages[o] = resolved
@@ -234,12 +234,12 @@ func (hist *History) outageResolved(o *outage) bool {
 	return resolved
 }
 
-func (hist *History) peerRemovedOrSeenLater(o *outage) bool {
-	for _, m := range hist.significant {
+func (hist *History) peerRemovedOrSeenLater(o *Outage) bool {
+	for _, m := range hist.Significant {
 		switch {
 		case isRemoval(m) && m.Capture("member") == o.id:
 			return true
-		case m.At.Before(o.to):
+		case m.At.Before(o.To):
 		case (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
 			(m.Capture("peer") == o.id || o.addr != "" && m.Capture("address") == o.addr):
 			return true
@@ -272,17 +272,17 @@ func (hist *History) missingMembers() []missingMember {
 	add := func(id, address, why string) {
 		if id != "" && !seen[id] && len(seen) < 1000 {
 			seen[id] = true
-			if hist.findNode(id, address) == nil && len(out) < maxListed {
+			if hist.FindNode(id, address) == nil && len(out) < maxListed {
 				out = append(out, missingMember{id, address, why})
 			}
 		}
 	}
-	for _, m := range hist.memberships {
-		for _, sv := range m.servers {
-			add(sv.id, sv.address, "this controller is a cluster member")
+	for _, m := range hist.Memberships {
+		for _, sv := range m.Servers {
+			add(sv.Id, sv.Address, "this controller is a cluster member")
 		}
 	}
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		switch m.Effect {
 		case effect.PeerConnected:
 			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected to this controller")
@@ -310,17 +310,17 @@ func (hist *History) emptySources() []string {
 
 // reportableGaps returns the gaps in a node's log. Consecutive holes (gaps in the middle of the log) are merged into
 // one.
-func (hist *History) reportableGaps(n *Node) []gap {
-	var out []gap
-	for _, g := range n.gaps {
-		if g.kind == gapStart && hist.hasStuckStart(n) { // the outcome of that startup is known
+func (hist *History) reportableGaps(n *Node) []Gap {
+	var out []Gap
+	for _, g := range n.Gaps {
+		if g.Kind == GapStart && hist.hasStuckStart(n) { // the outcome of that startup is known
 			continue
 		}
 		if g.isQuietEnd() {
 			continue
 		}
-		if k := len(out) - 1; k >= 0 && g.kind == gapHole && out[k].kind == gapHole {
-			out[k].to = g.to
+		if k := len(out) - 1; k >= 0 && g.Kind == GapHole && out[k].Kind == GapHole {
+			out[k].To = g.To
 			out[k].missingEntries += g.missingEntries
 			out[k].extraHoles++
 			continue
@@ -332,12 +332,12 @@ func (hist *History) reportableGaps(n *Node) []gap {
 
 // isQuietEnd reports whether a gap at one end of a log needs no explanation. Logs that were exported one after the
 // other, or are often silent for as long, do not start and end at the same moment.
-func (g *gap) isQuietEnd() bool {
-	length, n := g.to.Sub(g.from), g.node
-	if g.kind != gapLate && g.kind != gapEarly || length > event.Related && g.detectionClause() != "" {
+func (g *Gap) isQuietEnd() bool {
+	length, n := g.To.Sub(g.From), g.node
+	if g.Kind != GapLate && g.Kind != GapEarly || length > event.Related && g.detectionClause() != "" {
 		return false
 	}
-	return 100*length < n.Last.Sub(n.First) || slices.ContainsFunc(n.matches, func(m *event.Match) bool {
+	return 100*length < n.Last.Sub(n.First) || slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
 		return m.Silence > max(event.Settled, length/2)
 	})
 }
@@ -352,16 +352,16 @@ func (hist *History) hasStuckStart(n *Node) bool {
 }
 
 // describe returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
-func (g gap) describe(subject string) string {
-	length, from, to := formatParsableDuration(g.to.Sub(g.from)), formatTime(g.from), formatTime(g.to)
+func (g Gap) describe(subject string) string {
+	length, from, to := FormatParsableDuration(g.To.Sub(g.From)), formatTime(g.From), formatTime(g.To)
 	switch {
-	case g.kind == gapLate:
+	case g.Kind == GapLate:
 		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
-	case g.kind == gapStart && g.node.connectedSinceLastStart():
+	case g.Kind == GapStart && g.node.ConnectedSinceLastStart():
 		return fmt.Sprintf("%s ends shortly after a start, at %s", subject, from)
-	case g.kind == gapStart:
+	case g.Kind == GapStart:
 		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
-	case g.kind == gapEarly:
+	case g.Kind == GapEarly:
 		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length,
 			g.detectionClause())
 	case g.extraHoles > 0:
@@ -371,11 +371,11 @@ func (g gap) describe(subject string) string {
 }
 
 // detectionClause returns a colon and a clause that explains how the gap was detected, or "".
-func (g gap) detectionClause() string {
+func (g Gap) detectionClause() string {
 	switch {
 	case g.missingEntries >= minMissingEntries:
 		return fmt.Sprintf(": %d Raft entries that other nodes applied are missing", g.missingEntries)
-	case g.kind != gapHole || g.extraHoles > 0:
+	case g.Kind != GapHole || g.extraHoles > 0:
 		return ""
 	case g.peerEvidence != nil && g.peerEvidence.Effect == effect.PeerConnected:
 		return ": " + g.peerEvidence.Node + " connected to the node during that time"
@@ -388,14 +388,14 @@ func (g gap) detectionClause() string {
 }
 
 // describeNeededLog describes the part of the log that would fill the gap.
-func (g gap) describeNeededLog() string {
-	switch g.kind {
-	case gapLate:
-		return "the log from " + g.node.Name + " before " + formatTime(g.to)
-	case gapHole:
-		return "the log from " + g.node.Name + " between " + formatTime(g.from) + " and " + formatTime(g.to)
+func (g Gap) describeNeededLog() string {
+	switch g.Kind {
+	case GapLate:
+		return "the log from " + g.node.Name + " before " + formatTime(g.To)
+	case GapHole:
+		return "the log from " + g.node.Name + " between " + formatTime(g.From) + " and " + formatTime(g.To)
 	}
-	return "the log from " + g.node.Name + " after " + formatTime(g.from)
+	return "the log from " + g.node.Name + " after " + formatTime(g.From)
 }
 
 // formatTime formats t in UTC, or as a number of seconds if it comes from a log without dates.
@@ -404,4 +404,18 @@ func formatTime(t time.Time) string {
 		return fmt.Sprintf("second %d (relative time)", t.Unix())
 	}
 	return t.UTC().Format("2006-01-02 15:04:05")
+}
+
+// NeededLogs describes the logs of members that were not provided, and the gaps in those of some nodes.
+func (hist *History) NeededLogs(nodes []*Node) []string {
+	var missing []string
+	for _, a := range hist.missingMembers() {
+		missing = append(missing, a.describeNeededLog(hist.Begin()))
+	}
+	for _, n := range nodes {
+		for _, g := range hist.reportableGaps(n) {
+			missing = append(missing, g.describeNeededLog())
+		}
+	}
+	return missing
 }

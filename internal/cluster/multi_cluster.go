@@ -70,8 +70,8 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 		all.Nodes = append(all.Nodes, p.Nodes...)
 		all.Matches = append(all.Matches, p.Matches...)
 		all.Facts = append(all.Facts, p.Facts...)
-		all.addMemberships(p.memberships...)
-		all.tenures = append(all.tenures, p.tenures...)
+		all.addMemberships(p.Memberships...)
+		all.Tenures = append(all.Tenures, p.Tenures...)
 		all.usesMemberLists = all.usesMemberLists || p.usesMemberLists
 		maps.Copy(mentions, p.index.mentions)
 		maps.Copy(mentioners, p.index.mentioners)
@@ -81,8 +81,8 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 	sortMatches(all.Matches)
 	sortMatches(all.Facts)
 	all.indexMatches()
-	slices.SortStableFunc(all.memberships, func(a, b membership) int { return a.at.Compare(b.at) })
-	slices.SortStableFunc(all.tenures, func(a, b *leaderTenure) int { return a.from.Compare(b.from) })
+	slices.SortStableFunc(all.Memberships, func(a, b Membership) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(all.Tenures, func(a, b *Tenure) int { return a.From.Compare(b.From) })
 	all.crossClusterFacts = all.separateBootstrapFacts()
 	return all
 }

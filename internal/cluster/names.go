@@ -143,8 +143,8 @@ func (hist *History) adoptNamesAsIDs() {
 			case "peer", "leader", "member":
 				mentioned[c.Value] = true
 			case "servers":
-				for _, sv := range parseServers(c.Value) {
-					mentioned[sv.id] = true
+				for _, sv := range ParseServers(c.Value) {
+					mentioned[sv.Id] = true
 				}
 			}
 		}
@@ -153,7 +153,7 @@ func (hist *History) adoptNamesAsIDs() {
 		if n.baseName == "" {
 			n.baseName = n.Name
 		}
-		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && hist.findNode(n.baseName, "") == nil {
+		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && hist.FindNode(n.baseName, "") == nil {
 			n.ID = n.baseName
 			hist.Inventory.AddRaftID(n.Name, n.ID)
 		}

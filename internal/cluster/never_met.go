@@ -46,7 +46,7 @@ func (hist *History) separateBootstrapFacts() []*event.Match {
 				because = append(because, f)
 			}
 			for _, on := range o.Nodes {
-				if isController(on) {
+				if IsController(on) {
 					appendUnique(&others, on.Name)
 				}
 			}
@@ -62,7 +62,7 @@ func (hist *History) separateBootstrapFacts() []*event.Match {
 // members or no bootstrap was logged.
 func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 	for _, n := range p.Nodes {
-		if !isController(n) {
+		if !IsController(n) {
 			continue
 		}
 		if only != nil {
@@ -73,7 +73,7 @@ func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 	if only == nil || only.ID == "" || len(p.missingMembers()) > 0 {
 		return nil, nil
 	}
-	for _, m := range only.significant {
+	for _, m := range only.Significant {
 		if m.Effect == effect.Founded {
 			return only, m
 		}

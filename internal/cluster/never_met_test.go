@@ -1,6 +1,9 @@
 package cluster
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 	bootstrapped := func(log, id, at string) []string {
@@ -13,11 +16,11 @@ func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 		name, want string
 		lines      []string
 	}{
-		{"two bootstraps in one directory", "ctrl1 ctrl2", lines(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2", "ctrl2", "10.0.0.2"))},
-		{"one directory per host", "ctrl1 ctrl2", lines(bootstrapped("a/ctrl1/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2/ziti", "ctrl2", "10.0.0.2"))},
-		{"one next to a cluster", "ctrl3", lines(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), []string{"a/ctrl2 0 started id=ctrl2 address=tls:10.0.0.2:6262"}, meets("a/ctrl1", "a/ctrl2", "ctrl2", "10.0.0.2"), bootstrapped("a/ctrl3", "ctrl3", "10.0.0.3"))},
-		{"two customers", "", lines(bootstrapped("kappa/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("lambda/ctrl2", "ctrl2", "10.0.0.2"))},
-		{"two with the same ID", "", lines(bootstrapped("a/old/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/new/ziti", "ctrl1", "10.0.0.2"))},
+		{"two bootstraps in one directory", "ctrl1 ctrl2", slices.Concat(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2", "ctrl2", "10.0.0.2"))},
+		{"one directory per host", "ctrl1 ctrl2", slices.Concat(bootstrapped("a/ctrl1/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2/ziti", "ctrl2", "10.0.0.2"))},
+		{"one next to a cluster", "ctrl3", slices.Concat(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), []string{"a/ctrl2 0 started id=ctrl2 address=tls:10.0.0.2:6262"}, meets("a/ctrl1", "a/ctrl2", "ctrl2", "10.0.0.2"), bootstrapped("a/ctrl3", "ctrl3", "10.0.0.3"))},
+		{"two customers", "", slices.Concat(bootstrapped("kappa/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("lambda/ctrl2", "ctrl2", "10.0.0.2"))},
+		{"two with the same ID", "", slices.Concat(bootstrapped("a/old/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/new/ziti", "ctrl1", "10.0.0.2"))},
 		{"one alone", "", bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1")},
 	} {
 		got := ""

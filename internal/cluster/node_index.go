@@ -93,7 +93,7 @@ func (hist *History) End() time.Time { return hist.index.end }
 
 // EndOf returns when a node's log ends, or End if there is no such node.
 func (hist *History) EndOf(node string) time.Time {
-	if n := hist.node(node); n != nil {
+	if n := hist.Node(node); n != nil {
 		return n.Last
 	}
 	return hist.End()
@@ -102,33 +102,33 @@ func (hist *History) EndOf(node string) time.Time {
 // Begin returns the time of the first line in any log.
 func (hist *History) Begin() time.Time { return hist.index.begin }
 
-func (hist *History) node(name string) *Node { return hist.index.names[name] }
+func (hist *History) Node(name string) *Node { return hist.index.names[name] }
 
-// findNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
+// FindNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
 // provided.
-func (hist *History) findNode(id, address string) *Node {
-	return hist.node(hist.Inventory.LoggedController(id, address))
+func (hist *History) FindNode(id, address string) *Node {
+	return hist.Node(hist.Inventory.LoggedController(id, address))
 }
 
 // nodesWithID returns every node that has an ID.
 func (hist *History) nodesWithID(id string) []*Node {
 	var nodes []*Node
 	for _, name := range hist.Inventory.WithID(id) {
-		nodes = append(nodes, hist.node(name))
+		nodes = append(nodes, hist.Node(name))
 	}
 	return nodes
 }
 
-// mentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
-func (hist *History) mentionsOf(n *Node) []*event.Match { return hist.index.mentions[n] }
+// MentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
+func (hist *History) MentionsOf(n *Node) []*event.Match { return hist.index.mentions[n] }
 
 // indexPeerMentions builds the index behind mentionsOf and nodesMentioning. Node IDs and addresses must already be
 // resolved.
 func (hist *History) indexPeerMentions() {
 	hist.index.mentions, hist.index.mentioners = map[*Node][]*event.Match{}, map[*Node][]*Node{}
-	for _, m := range hist.significant {
-		peer := hist.findNode(m.Capture("peer"), m.Capture("address"))
-		for i, n := range []*Node{peer, hist.findNode(m.Capture("leader"), "")} {
+	for _, m := range hist.Significant {
+		peer := hist.FindNode(m.Capture("peer"), m.Capture("address"))
+		for i, n := range []*Node{peer, hist.FindNode(m.Capture("leader"), "")} {
 			if n != nil && n.Name != m.Node && (i == 0 || n != peer) {
 				hist.index.mentions[n] = append(hist.index.mentions[n], m)
 			}
@@ -137,7 +137,7 @@ func (hist *History) indexPeerMentions() {
 	for n, mentions := range hist.index.mentions {
 		seen, list := map[*Node]bool{}, []*Node(nil)
 		for _, m := range mentions {
-			if o := hist.node(m.Node); !seen[o] {
+			if o := hist.Node(m.Node); !seen[o] {
 				seen[o] = true
 				list = append(list, o)
 			}
@@ -152,7 +152,7 @@ func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentio
 
 // LastShutdown returns the first line of a node's last orderly shutdown before a time, or nil.
 func (hist *History) LastShutdown(node string, before time.Time) (stop *event.Match) {
-	for _, m := range cmp.Or(hist.node(node), &Node{}).significant {
+	for _, m := range cmp.Or(hist.Node(node), &Node{}).Significant {
 		stops := m.Effect == effect.Stopping || m.Effect == effect.RouterStopping
 		if stops && m.At.Before(before) && (stop == nil || m.At.Sub(stop.At) > event.Nearby) {
 			stop = m
@@ -163,7 +163,7 @@ func (hist *History) LastShutdown(node string, before time.Time) (stop *event.Ma
 
 // NextLine returns the first matched record that a node's own process logged after a time, or nil.
 func (hist *History) NextLine(node string, after time.Time) *event.Match {
-	all := cmp.Or(hist.node(node), &Node{}).matches
+	all := cmp.Or(hist.Node(node), &Node{}).Matches
 	for _, m := range all[sort.Search(len(all), func(i int) bool { return all[i].At.After(after) }):] {
 		if m.Level != event.LevelUnknown {
 			return m
@@ -174,8 +174,8 @@ func (hist *History) NextLine(node string, after time.Time) *event.Match {
 
 // NextStart returns when a node's log first shows a startup after a time. It is zero if there is none.
 func (hist *History) NextStart(node string, after time.Time) time.Time {
-	if n := hist.node(node); n != nil {
-		for _, m := range n.matches {
+	if n := hist.Node(node); n != nil {
+		for _, m := range n.Matches {
 			if effect.IsStartup(m.Effect) && m.At.After(after) {
 				return m.At
 			}
@@ -186,7 +186,7 @@ func (hist *History) NextStart(node string, after time.Time) time.Time {
 
 // LoggedSpan returns the times of a node's first and last lines, on its own clock.
 func (hist *History) LoggedSpan(node string) (first, last time.Time) {
-	if n := hist.node(node); n != nil && !n.First.IsZero() {
+	if n := hist.Node(node); n != nil && !n.First.IsZero() {
 		return n.First.Add(n.Offset), n.Last.Add(n.Offset)
 	}
 	return first, last
@@ -194,7 +194,7 @@ func (hist *History) LoggedSpan(node string) (first, last time.Time) {
 
 // Observed reports whether a node's log shows what it did up to a time: the log begins earlier, or with its startup.
 func (hist *History) Observed(node string, at time.Time) bool {
-	n := hist.node(node)
+	n := hist.Node(node)
 	if n == nil || n.First.Before(at) {
 		return true
 	}
@@ -204,10 +204,10 @@ func (hist *History) Observed(node string, at time.Time) bool {
 
 // indexMatches selects the subsets of Matches that are searched repeatedly.
 func (hist *History) indexMatches() {
-	hist.significant = filterSignificant(hist.Matches)
-	for _, m := range hist.significant {
+	hist.Significant = filterSignificant(hist.Matches)
+	for _, m := range hist.Significant {
 		if m.Effect == effect.PeerConnected || m.Effect == effect.Replicating {
-			hist.peerContacts = append(hist.peerContacts, m)
+			hist.PeerContacts = append(hist.PeerContacts, m)
 		}
 	}
 }

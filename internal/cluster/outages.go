@@ -14,12 +14,13 @@ import (
 	"zlog/internal/textutil"
 )
 
-// An outage summarizes the failed attempts in a span in which one member could not reach another.
-type outage struct {
-	loss
+// An Outage summarizes the failed attempts in a span in which one member could not reach another.
+type Outage struct {
+	*health.Span
+	Node     *Node
 	peer     *Node // nil if its log was not provided
 	id, addr string
-	from, to time.Time
+	From, To time.Time
 	timeouts int
 	refused  int
 	errors   map[string]int // the number of lines, by the name of their error
@@ -27,36 +28,36 @@ type outage struct {
 	recovery *event.Match // the line that shows recovery, or nil
 }
 
-// minOutage is how long two members must be out of contact for a fact and for a timeline event.
-const minOutage = 5 * time.Second
+// MinOutage is how long two members must be out of contact for a fact and for a timeline event.
+const MinOutage = 5 * time.Second
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
 // it ends. The captures record whether the peer was running and whether a path through other voters remained.
 func (hist *History) addLinkFacts() {
-	var all []*outage
+	var all []*Outage
 	for _, n := range hist.Nodes {
-		all = append(all, hist.outages(n)...)
+		all = append(all, hist.Outages(n)...)
 	}
 	for _, o := range all {
-		if o.to.Sub(o.from) < minOutage {
+		if o.To.Sub(o.From) < MinOutage {
 			continue
 		}
 		peer := "unseen" // its log was not provided
 		if o.peer != nil {
 			peer = "down"
-			if o.peer.ranThroughout(o.from, o.to) {
+			if o.peer.RanThroughout(o.From, o.To) {
 				peer = "up"
 			}
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
-		voters := hist.votersAt(o.node.Name, o.from)
+		voters := hist.votersAt(o.Node.Name, o.From)
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}
 		addr := o.addr
 		for _, v := range voters {
-			if addr == "" && v.id == o.id {
-				addr = v.address
+			if addr == "" && v.Id == o.id {
+				addr = v.Address
 			}
 		}
 		why := "other"
@@ -66,34 +67,24 @@ func (hist *History) addLinkFacts() {
 		case o.timeouts > 0:
 			why = "timeout"
 		}
-		captures := fields("peer", o.id, "address", addr, "for", formatParsableDuration(o.to.Sub(o.from)), "why", why,
+		captures := fields("peer", o.id, "address", addr, "for", FormatParsableDuration(o.To.Sub(o.From)), "why", why,
 			"peer-state", peer, "scope", scope)
-		extendFact(hist.addFact("link-down", o.node.Name, o.from, captures, o.evidence...), o.confirmedUntil())
+		extendFact(hist.addFact("link-down", o.Node.Name, o.From, captures, o.evidence...), o.confirmedUntil())
 		if o.recovery != nil {
-			hist.addFact("link-up", o.node.Name, o.to, fields("peer", o.id, "address", addr), o.recovery)
+			hist.addFact("link-up", o.Node.Name, o.To, fields("peer", o.id, "address", addr), o.recovery)
 		}
 	}
 }
 
-// firstLine returns the line at which the views start o. A node dials a lost peer only when it next needs it.
-func (o *outage) firstLine() *event.Match {
-	if o.from.Sub(o.Time) <= event.Nearby {
+// FirstLine returns the line at which the views start o. A node dials a lost peer only when it next needs it.
+func (o *Outage) FirstLine() *event.Match {
+	if o.From.Sub(o.Time) <= event.Nearby {
 		return o.Match
 	}
 	return o.evidence[0]
 }
 
-// outageEnd returns how an outage ended. It is never later than the outage's own end, because a follower stops
-// dialing when it no longer needs the peer.
-func (hist *History) outageEnd(o *outage) lossEnd {
-	end := hist.endOf(o.loss)
-	if end.At.IsZero() || end.At.After(o.to) {
-		end.At = o.to
-	}
-	return end
-}
-
-func endsInTimeout(s *health.Span) bool {
+func EndsInTimeout(s *health.Span) bool {
 	return len(s.Attempts) > 0 && s.Attempts[len(s.Attempts)-1].Capture("why") == "timeout"
 }
 
@@ -102,11 +93,11 @@ const minDialTimeout = 5 * time.Second
 
 // confirmedUntil returns the latest time at which the outage is known to have lasted. A dial timeout is logged when the
 // dial is abandoned, but only shows that the peer was unreachable when it began.
-func (o *outage) confirmedUntil() time.Time {
-	if o.recovery == nil && endsInTimeout(o.Span) {
-		return event.Later(o.from, o.to.Add(-minDialTimeout))
+func (o *Outage) confirmedUntil() time.Time {
+	if o.recovery == nil && EndsInTimeout(o.Span) {
+		return event.Later(o.From, o.To.Add(-minDialTimeout))
 	}
-	return o.to
+	return o.To
 }
 
 // addAbandonedAddressFacts adds the fact address-left: a member keeps refusing connections at an address where n had
@@ -117,7 +108,7 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 		why      []*event.Match
 	}
 	reached, refusing := map[string]bool{}, map[string]*refusal{}
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		at := m.Capture("address")
 		switch {
 		case at == "":
@@ -137,10 +128,10 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 		}
 	}
 	for _, at := range textutil.SortedKeys(refusing) {
-		c, o := refusing[at], hist.findNode("", at)
-		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= maxListenDelay &&
-			o.ranThroughout(c.from.Add(-time.Second), c.to) {
-			captures := fields("member", o.ID, "old", at, "for", formatParsableDuration(c.to.Sub(c.from)))
+		c, o := refusing[at], hist.FindNode("", at)
+		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= MaxListenDelay &&
+			o.RanThroughout(c.from.Add(-time.Second), c.to) {
+			captures := fields("member", o.ID, "old", at, "for", FormatParsableDuration(c.to.Sub(c.from)))
 			extendFact(hist.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
 		}
 	}
@@ -148,26 +139,26 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 
 // hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
 // link failed; otherwise the cluster was partitioned.
-func hasAlternatePath(all []*outage, o *outage, voters []server) bool {
-	reached, queue := map[string]bool{o.node.ID: true}, []string{o.node.ID}
+func hasAlternatePath(all []*Outage, o *Outage, voters []Server) bool {
+	reached, queue := map[string]bool{o.Node.ID: true}, []string{o.Node.ID}
 	for len(queue) > 0 {
 		at := queue[0]
 		queue = queue[1:]
 		for _, v := range voters {
-			if reached[v.id] || at == o.node.ID && v.id == o.id || hasConcurrentOutage(all, at, v.id, o) {
+			if reached[v.Id] || at == o.Node.ID && v.Id == o.id || hasConcurrentOutage(all, at, v.Id, o) {
 				continue
 			}
-			reached[v.id] = true
-			queue = append(queue, v.id)
+			reached[v.Id] = true
+			queue = append(queue, v.Id)
 		}
 	}
 	return reached[o.id]
 }
 
 // hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
-func hasConcurrentOutage(all []*outage, a, b string, o *outage) bool {
+func hasConcurrentOutage(all []*Outage, a, b string, o *Outage) bool {
 	for _, x := range all {
-		if (x.node.ID == a && x.id == b || x.node.ID == b && x.id == a) && x.from.Before(o.to) && x.to.After(o.from) {
+		if (x.Node.ID == a && x.id == b || x.Node.ID == b && x.id == a) && x.From.Before(o.To) && x.To.After(o.From) {
 			return true
 		}
 	}
@@ -183,21 +174,21 @@ var raftStates = map[effect.Effect]connection.State{
 
 var exitEffects = effectSet(effect.Started, effect.Stopping, effect.Panicked, effect.Aborted)
 
-// raftSpans returns the states of n's connections to other members. The instance of each is the member's ID, if that is
+// RaftSpans returns the states of n's connections to other members. The instance of each is the member's ID, if that is
 // known. The result is cached, so all nodes must be identified first.
-func (hist *History) raftSpans(n *Node) health.Spans {
+func (hist *History) RaftSpans(n *Node) health.Spans {
 	if n.raftPeers != nil {
 		return n.raftPeers
 	}
 	idOf := map[string]string{}
-	for _, m := range hist.memberships {
-		for _, sv := range m.servers {
-			idOf[sv.address] = sv.id
+	for _, m := range hist.Memberships {
+		for _, sv := range m.Servers {
+			idOf[sv.Address] = sv.Id
 		}
 	}
 	var events []connection.Event
 	var exits []health.Exit
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if exitEffects[m.Effect] {
 			exits = append(exits, health.Exit{At: m.At, Next: m.At})
 		}
@@ -206,13 +197,13 @@ func (hist *History) raftSpans(n *Node) health.Spans {
 		}
 		id, address := cmp.Or(m.Capture("peer"), m.Capture("leader")), m.Capture("address")
 		if id == "" || strings.Contains(id, ":") {
-			id = cmp.Or(idOf[address], cmp.Or(hist.findNode("", address), &Node{}).ID, id)
+			id = cmp.Or(idOf[address], cmp.Or(hist.FindNode("", address), &Node{}).ID, id)
 		}
 		e := connection.Event{
 			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
 			State: raftStates[m.Effect], Time: m.At, Repeated: m.LastAt.Sub(m.At), Match: m,
 		}
-		if peer := hist.findNode(id, address); peer != nil && peer != n {
+		if peer := hist.FindNode(id, address); peer != nil && peer != n {
 			e.Peer = peer.Name
 		}
 		if dialsItself := id != "" && id == n.ID; e.Peer != "" && !dialsItself { // at its own former address
@@ -223,44 +214,38 @@ func (hist *History) raftSpans(n *Node) health.Spans {
 	return n.raftPeers
 }
 
-// outages returns the spans in which n failed to reach a known member.
-func (hist *History) outages(n *Node) []*outage {
+// Outages returns the spans in which n failed to reach a known member.
+func (hist *History) Outages(n *Node) []*Outage {
 	if n.outages != nil {
 		return n.outages
 	}
-	n.outages = []*outage{}
-	for _, s := range hist.raftSpans(n) {
+	n.outages = []*Outage{}
+	for _, s := range hist.RaftSpans(n) {
 		if len(s.Attempts) == 0 || s.Instance == "" {
 			continue
 		}
 		first := s.Attempts[0]
-		o := &outage{
-			loss: loss{s, n}, peer: hist.node(s.Peer), id: s.Instance, addr: first.Capture("address"), from: first.At,
+		o := &Outage{
+			Span: s, Node: n,
+			peer: hist.Node(s.Peer), id: s.Instance, addr: first.Capture("address"), From: first.At,
 			errors: map[string]int{},
 		}
 		for _, m := range s.Attempts {
 			o.addFailure(m)
 		}
-		o.to = minTime(o.to, cmp.Or(s.Until, o.to))
+		o.To = event.Earlier(o.To, cmp.Or(s.Until, o.To))
 		// Raft logs no recovery after a stall, so a much later connection does not date the end.
-		if s.Recovery != nil && (o.refused+o.timeouts > 0 || s.Until.Sub(o.to) <= health.MaxRedialPause) {
-			o.to, o.recovery = s.Until, s.Recovery.Match
+		if s.Recovery != nil && (o.refused+o.timeouts > 0 || s.Until.Sub(o.To) <= health.MaxRedialPause) {
+			o.To, o.recovery = s.Until, s.Recovery.Match
 		}
 		n.outages = append(n.outages, o)
 	}
 	return n.outages
 }
 
-func minTime(a, b time.Time) time.Time {
-	if a.Before(b) {
-		return a
-	}
-	return b
-}
-
 // addFailure extends o to a further line that reports it.
-func (o *outage) addFailure(m *event.Match) {
-	o.to = m.LastAt
+func (o *Outage) addFailure(m *event.Match) {
+	o.To = m.LastAt
 	if len(o.evidence) < 8 {
 		o.evidence = append(o.evidence, m)
 	}
@@ -276,10 +261,29 @@ func (o *outage) addFailure(m *event.Match) {
 	}
 }
 
-// describeErrors lists the known errors of o, the most frequent first. A host that reboots is unreachable for longer
+// DescribeErrors lists the known errors of o, the most frequent first. A host that reboots is unreachable for longer
 // than it refuses connections, and a refusal alone would suggest that it stayed up.
-func (o *outage) describeErrors() string {
+func (o *Outage) DescribeErrors() string {
 	names := textutil.SortedKeys(o.errors)
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(o.errors[b], o.errors[a]) })
 	return strings.Join(names, ", ")
+}
+
+// Cause returns the value of DownLink.Why for o.
+func (o *Outage) Cause() string {
+	switch {
+	case o.refused > 0:
+		return "refused"
+	case o.timeouts > 0:
+		return "timeout"
+	}
+	return "missed"
+}
+
+// DescribeCause returns the errors of o in parentheses, or "" if none is known.
+func (o *Outage) DescribeCause() string {
+	if len(o.errors) == 0 {
+		return ""
+	}
+	return " (" + o.DescribeErrors() + ")"
 }

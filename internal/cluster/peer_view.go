@@ -31,7 +31,7 @@ func (p peerView) neverLostContact() bool { return p.connected && p.lostContact 
 // connections immediately, but a host failure takes up to maxDetectionTime to detect.
 const (
 	inFlightWindow   = bucketMillis * time.Millisecond
-	maxDetectionTime = 10 * time.Second
+	MaxDetectionTime = 10 * time.Second
 )
 
 // peerViewOfExit returns how peers saw the end of n's i-th process.
@@ -41,7 +41,7 @@ func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 	if i+1 < len(n.Lifetimes) {
 		until = n.Lifetimes[i+1].From.Add(5 * time.Second)
 	}
-	last, known := n.lastIndex(r.To)
+	last, known := n.LastIndex(r.To)
 	for _, o := range hist.nodesMentioning(n) {
 		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !hist.wasConnected(o, n, r.To) ||
 			o.exitedSilentlyAround(r.To) {
@@ -53,7 +53,7 @@ func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 		if lost != nil {
 			by = lost.At.Add(-inFlightWindow)
 			if lost.Effect == effect.ContactMissed {
-				by = lost.At.Add(-maxDetectionTime)
+				by = lost.At.Add(-MaxDetectionTime)
 			}
 			if p.lostContact == nil || lost.At.Before(p.lostContact.At) {
 				p.lostContact = lost
@@ -77,7 +77,7 @@ func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 // exits. A power failure stops all hosts at once.
 func (n *Node) exitedSilentlyAround(at time.Time) bool {
 	for _, r := range n.Lifetimes {
-		if r.Exit == ExitSilent && !r.From.After(at) && r.To.After(at.Add(-maxDetectionTime)) &&
+		if r.Exit == ExitSilent && !r.From.After(at) && r.To.After(at.Add(-MaxDetectionTime)) &&
 			r.To.Before(at.Add(time.Second)) {
 			return true
 		}
@@ -85,9 +85,9 @@ func (n *Node) exitedSilentlyAround(at time.Time) bool {
 	return false
 }
 
-// lastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
+// LastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
 // to rely on that.
-func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
+func (n *Node) LastIndex(at time.Time) (last uint64, known bool) {
 	for _, st := range n.streams {
 		known = known || len(st.applied) > 0
 		if len(st.applied) >= MaxApplied {
@@ -105,7 +105,7 @@ func (n *Node) lastIndex(at time.Time) (last uint64, known bool) {
 // wasConnected reports whether o's log shows it connected to n at a time.
 func (hist *History) wasConnected(o, n *Node, at time.Time) bool {
 	up := false
-	for _, m := range o.significant {
+	for _, m := range o.Significant {
 		if m.At.After(at.Add(100 * time.Millisecond)) {
 			break
 		}
@@ -114,7 +114,7 @@ func (hist *History) wasConnected(o, n *Node, at time.Time) bool {
 			up = false
 		case m.Effect == effect.BecameFollower && m.Capture("leader") != "":
 			up = up || m.Capture("leader") == n.ID
-		case hist.findNode(m.Capture("peer"), m.Capture("address")) != n:
+		case hist.FindNode(m.Capture("peer"), m.Capture("address")) != n:
 		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating:
 			up = true
 		case lostContactEffects[m.Effect] && !m.At.After(at): // a disconnect just after at means it was still connected
@@ -127,15 +127,15 @@ func (hist *History) wasConnected(o, n *Node, at time.Time) bool {
 // firstContactLoss returns the first line between two times in which o lost contact with n and did not reconnect
 // immediately, or nil.
 func (hist *History) firstContactLoss(o, n *Node, after, until time.Time) *event.Match {
-	for _, m := range o.significant {
+	for _, m := range o.Significant {
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
 			continue
 		}
 		if m.Effect == effect.LostLeader && m.Capture("leader") == n.ID {
 			return m
 		}
-		if lostContactEffects[m.Effect] && hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
-			if back := hist.raftSpans(o).NextUp(n.Name, m.LastAt); back.IsZero() || back.Sub(m.At) > time.Second {
+		if lostContactEffects[m.Effect] && hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+			if back := hist.RaftSpans(o).NextUp(n.Name, m.LastAt); back.IsZero() || back.Sub(m.At) > time.Second {
 				return m
 			}
 		}
@@ -145,7 +145,7 @@ func (hist *History) firstContactLoss(o, n *Node, after, until time.Time) *event
 
 // openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
 func (l *ProcessLifetime) openedStorage(n *Node) bool {
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if !m.At.Before(l.From) && !m.At.After(l.To) && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
 			return true
 		}
@@ -156,11 +156,11 @@ func (l *ProcessLifetime) openedStorage(n *Node) bool {
 // endsDuringStartup reports whether the log of l, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
 func (l *ProcessLifetime) endsDuringStartup(n *Node) bool {
-	if n.Last.Sub(l.From) >= maxStorageOpenDelay || l.Start == nil && len(n.Lifetimes) < 2 && l.firstLine == nil {
+	if n.Last.Sub(l.From) >= maxStorageOpenDelay || l.Start == nil && len(n.Lifetimes) < 2 && l.FirstLine == nil {
 		return false
 	}
 	clustered, open := false, false
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if m.At.Before(l.From) {
 			continue
 		}

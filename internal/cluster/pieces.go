@@ -77,7 +77,7 @@ func (b *Builder) extendToPiece(st *stream) {
 		st.last = end
 	}
 	if st.first.IsZero() || p.First.Before(st.first) {
-		st.first = minTime(p.First, st.last)
+		st.first = event.Earlier(p.First, st.last)
 	}
 }
 
@@ -101,7 +101,7 @@ func (b *Builder) resume(earlier, later streamKey, joined map[streamKey]*stream)
 	whole.applied = append(whole.applied, next.applied...)
 	whole.pieces = append(whole.pieces, next.pieces...)
 	maps.Copy(whole.failed, next.failed)
-	whole.first, whole.last = minTime(whole.first, next.first), event.Later(whole.last, next.last)
+	whole.first, whole.last = event.Earlier(whole.first, next.first), event.Later(whole.last, next.last)
 	whole.continues = whole.continues || next.continues
 	joined[earlier], joined[later] = whole, whole
 }

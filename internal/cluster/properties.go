@@ -42,7 +42,7 @@ func (hist *History) Property(controller, property string) string {
 	case "listed":
 		for _, sv := range hist.lastMembersWithout(n) {
 			if n.is(sv) {
-				return sv.id
+				return sv.Id
 			}
 		}
 	case "removed":
@@ -52,8 +52,8 @@ func (hist *History) Property(controller, property string) string {
 	case "other-voters":
 		var ids []string
 		for _, sv := range hist.lastMembersWithout(n) {
-			if sv.voter && !n.is(sv) {
-				ids = append(ids, sv.id)
+			if sv.Voter && !n.is(sv) {
+				ids = append(ids, sv.Id)
 			}
 		}
 		if len(ids) > 1 {
@@ -67,17 +67,17 @@ func (hist *History) Property(controller, property string) string {
 
 // controller returns the node with the given name, ID or address. Without a log, the node has only a name.
 func (hist *History) controller(name string) *Node {
-	return cmp.Or(hist.node(name), hist.findNode(name, name), &Node{Name: name})
+	return cmp.Or(hist.Node(name), hist.FindNode(name, name), &Node{Name: name})
 }
 
 // is reports whether a member of a Raft configuration is n.
-func (n *Node) is(sv server) bool {
-	return sv.id == cmp.Or(n.ID, n.Name) || sv.address != "" && sv.address == cmp.Or(n.Address, n.Name)
+func (n *Node) is(sv Server) bool {
+	return sv.Id == cmp.Or(n.ID, n.Name) || sv.Address != "" && sv.Address == cmp.Or(n.Address, n.Name)
 }
 
 // endsAsCandidate reports whether n's last election produced no leader that it knows of.
 func (n *Node) endsAsCandidate() bool {
-	for _, m := range slices.Backward(n.significant) {
+	for _, m := range slices.Backward(n.Significant) {
 		if m.Effect == effect.BecameCandidate {
 			return true
 		}
@@ -91,10 +91,10 @@ func (n *Node) endsAsCandidate() bool {
 
 // JoinedAt returns when a Raft configuration first listed all of the given controllers, or the zero time.
 func (hist *History) JoinedAt(controllers []string) time.Time {
-	for _, m := range hist.memberships {
-		absent := func(name string) bool { return !slices.ContainsFunc(m.servers, hist.controller(name).is) }
-		if len(m.servers) > 1 && !slices.ContainsFunc(controllers, absent) {
-			return m.at
+	for _, m := range hist.Memberships {
+		absent := func(name string) bool { return !slices.ContainsFunc(m.Servers, hist.controller(name).is) }
+		if len(m.Servers) > 1 && !slices.ContainsFunc(controllers, absent) {
+			return m.At
 		}
 	}
 	return time.Time{}
@@ -102,14 +102,14 @@ func (hist *History) JoinedAt(controllers []string) time.Time {
 
 // lastMembersWithout returns the latest Raft configuration that a node other than n logged. It prefers that of another
 // cluster, which is then the one that n is to join.
-func (hist *History) lastMembersWithout(n *Node) (servers []server) {
-	for _, m := range slices.Backward(hist.memberships) {
-		switch id := hist.controller(m.node).ClusterID; {
-		case m.node == n.Name:
+func (hist *History) lastMembersWithout(n *Node) (servers []Server) {
+	for _, m := range slices.Backward(hist.Memberships) {
+		switch id := hist.controller(m.Node).ClusterID; {
+		case m.Node == n.Name:
 		case id != "" && id != n.ClusterID:
-			return m.servers
+			return m.Servers
 		case servers == nil:
-			servers = m.servers
+			servers = m.Servers
 		}
 	}
 	return servers
@@ -120,7 +120,7 @@ func (hist *History) lastMembersWithout(n *Node) (servers []server) {
 func (hist *History) StoppedVoters(besides []string) []string {
 	var names []string
 	for _, sv := range hist.lastVoters(hist.End(), nil) {
-		n := hist.findNode(sv.id, sv.address)
+		n := hist.FindNode(sv.Id, sv.Address)
 		if n != nil && n.State == "stopped" && !slices.Contains(besides, n.Name) {
 			names = append(names, n.Name)
 		}
@@ -135,7 +135,7 @@ var databasePath = regexp.MustCompile(`dbPath[\\":=\[ ]+(/[^\s"\\\]]+)/[^\s"/\\\
 
 // dataDir returns the directory in which the node last opened its database, or "".
 func (n *Node) dataDir() string {
-	for _, m := range slices.Backward(n.significant) {
+	for _, m := range slices.Backward(n.Significant) {
 		if m.Effect != effect.StorageOpened {
 			continue
 		}
@@ -181,7 +181,7 @@ func (hist *History) WritesBefore(controller string, until time.Time) string {
 
 // Texts returns the text of the first limit matches of a node.
 func (hist *History) Texts(node string, limit int) []string {
-	matches := hist.controller(node).matches
+	matches := hist.controller(node).Matches
 	texts := make([]string, min(len(matches), limit))
 	for i := range texts {
 		texts[i] = matches[i].Text

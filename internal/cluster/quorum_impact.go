@@ -61,8 +61,8 @@ const (
 func (hist *History) quorumState(targets []string) *quorumState {
 	st := &quorumState{history: hist, at: hist.timeBeforeFinalShutdown()}
 	for _, sv := range hist.lastVoters(st.at, targets) {
-		v := voter{id: sv.id, name: sv.id, address: sv.address, state: hist.voterStateAt(sv, st.at)}
-		if n := hist.findNode(sv.id, sv.address); n != nil {
+		v := voter{id: sv.Id, name: sv.Id, address: sv.Address, state: hist.voterStateAt(sv, st.at)}
+		if n := hist.FindNode(sv.Id, sv.Address); n != nil {
 			v.name = n.Name
 		}
 		st.voters = append(st.voters, v)
@@ -75,14 +75,14 @@ func (hist *History) quorumState(targets []string) *quorumState {
 func (hist *History) timeBeforeFinalShutdown() time.Time {
 	end, first := hist.End(), time.Time{}
 	for _, n := range hist.Nodes {
-		last := lastLifetime(n)
-		if !isController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
+		last := LastLifetime(n)
+		if !IsController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
 			continue
 		}
 		if last.Exit == ExitLogEnd {
 			return end
 		}
-		for _, m := range n.significant {
+		for _, m := range n.Significant {
 			if (m.Effect == effect.Stopping || m.Effect == effect.Stopped) && !m.At.Before(last.From) {
 				if first.IsZero() || m.At.Before(first) {
 					first = m.At
@@ -100,55 +100,55 @@ func (hist *History) timeBeforeFinalShutdown() time.Time {
 // lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
 // targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
 // one.
-func (hist *History) lastVoters(at time.Time, targets []string) []server {
+func (hist *History) lastVoters(at time.Time, targets []string) []Server {
 	leader := ""
-	for _, r := range hist.tenures {
-		if !r.from.After(at) && !slices.Contains(targets, r.node) {
-			leader = r.node
+	for _, r := range hist.Tenures {
+		if !r.From.After(at) && !slices.Contains(targets, r.Node) {
+			leader = r.Node
 		}
 	}
-	var found []server
+	var found []Server
 	best := -1
-	for _, m := range hist.memberships {
+	for _, m := range hist.Memberships {
 		rank := 1
 		switch {
-		case m.at.After(at):
+		case m.At.After(at):
 			continue
-		case m.node == leader:
+		case m.Node == leader:
 			rank = 2
-		case slices.Contains(targets, m.node):
+		case slices.Contains(targets, m.Node):
 			rank = 0
 		}
 		if rank >= best {
-			best, found = rank, m.servers
+			best, found = rank, m.Servers
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(found), func(sv server) bool { return !sv.voter })
+	return slices.DeleteFunc(slices.Clone(found), func(sv Server) bool { return !sv.Voter })
 }
 
 // voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
-func (hist *History) voterStateAt(sv server, at time.Time) voterState {
+func (hist *History) voterStateAt(sv Server, at time.Time) voterState {
 	for _, n := range hist.Nodes {
-		for _, o := range hist.outages(n) {
-			if o.id == sv.id && !o.from.After(at) && (o.recovery == nil || o.to.After(at)) && !hist.outageResolved(o) {
+		for _, o := range hist.Outages(n) {
+			if o.id == sv.Id && !o.From.After(at) && (o.recovery == nil || o.To.After(at)) && !hist.outageResolved(o) {
 				return voterDown
 			}
 		}
 	}
-	if n := hist.findNode(sv.id, sv.address); n != nil {
-		run := n.lifetimeAt(at)
+	if n := hist.FindNode(sv.Id, sv.Address); n != nil {
+		run := n.LifetimeAt(at)
 		switch {
 		case run == nil:
 			return voterUnknown
-		case run.To.Before(at) && (run != lastLifetime(n) || run.Exit != ExitLogEnd) ||
-			hist.nodesDownAfterLogEnd()[n.Name]:
+		case run.To.Before(at) && (run != LastLifetime(n) || run.Exit != ExitLogEnd) ||
+			hist.NodesDownAfterLogEnd()[n.Name]:
 			return voterDown
 		}
 		return voterUp
 	}
-	for _, m := range hist.significant {
-		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.id ||
-			m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id) {
+	for _, m := range hist.Significant {
+		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.Id ||
+			m.Effect == effect.BecameFollower && m.Capture("leader") == sv.Id) {
 			return voterUp
 		}
 	}
@@ -225,11 +225,11 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 // step.
 func (st *quorumState) allLoggedOrRemoved(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
-		n := st.history.node(m)
+		n := st.history.Node(m)
 		if n == nil {
-			n = st.history.findNode(m, m)
+			n = st.history.FindNode(m, m)
 		}
-		return !slices.Contains(st.removed, m) && (n == nil || !isController(n))
+		return !slices.Contains(st.removed, m) && (n == nil || !IsController(n))
 	})
 }
 
@@ -252,16 +252,16 @@ func (st *quorumState) otherVoters(at int) (up, down, unknown []string) {
 // describeDataCopies returns a sentence on which other members have a copy of a member's data.
 func (st *quorumState) describeDataCopies(members []string) string {
 	for _, m := range members {
-		n := st.history.node(m)
+		n := st.history.Node(m)
 		if n == nil {
-			n = st.history.findNode(m, "")
+			n = st.history.FindNode(m, "")
 		}
 		if n == nil {
 			continue
 		}
 		var have []string
 		for _, v := range st.voters {
-			if o := st.history.node(v.name); o != nil && o != n && v.state == voterUp && o.hasAllEntriesOf(n) {
+			if o := st.history.Node(v.name); o != nil && o != n && v.state == voterUp && o.hasAllEntriesOf(n) {
 				have = append(have, v.name)
 			}
 		}
@@ -283,8 +283,8 @@ func joinNamesWithVerb(names []string, one, several string) string {
 
 // hasAllEntriesOf reports whether n applied at least as many entries as o, and none that conflict with o's.
 func (n *Node) hasAllEntriesOf(o *Node) bool {
-	last, known := n.lastIndex(n.Last)
-	want, wanted := o.lastIndex(o.Last)
+	last, known := n.LastIndex(n.Last)
+	want, wanted := o.LastIndex(o.Last)
 	if !known || !wanted || last < want {
 		return false
 	}

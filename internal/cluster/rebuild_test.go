@@ -15,7 +15,7 @@ import (
 func dumpHistory(s *History) string {
 	var out string
 	for _, n := range s.Nodes {
-		out += fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n", n.Name, n.ID, n.Sources, n.First, n.Last, len(n.matches), len(n.streams[0].applied))
+		out += fmt.Sprintf("node %s %s %v %s-%s %d lines %d applied\n", n.Name, n.ID, n.Sources, n.First, n.Last, len(n.Matches), len(n.streams[0].applied))
 		for _, r := range n.Lifetimes {
 			out += fmt.Sprintf("run %s-%s %s\n", r.From, r.To, r.Exit)
 		}

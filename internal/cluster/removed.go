@@ -26,19 +26,19 @@ func (hist *History) addRemovedRunningFacts() {
 	end := hist.End()
 	last := map[string]*event.Match{} // the last membership change for each ID
 	wasMember := map[string]bool{}    // removing a non-member changes nothing
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		if id := m.Capture("member"); m.Effect == effect.MembersChanged && (wasMember[id] || !isRemoval(m)) {
 			last[id] = m
 		}
-		for _, sv := range parseServers(m.Capture("servers")) {
-			wasMember[sv.id] = true
+		for _, sv := range ParseServers(m.Capture("servers")) {
+			wasMember[sv.Id] = true
 		}
 	}
 	if hist.usesMemberLists {
 		last = hist.removalsFromMemberLists()
 	}
 	for _, n := range hist.Nodes {
-		m, r := last[n.ID], lastLifetime(n)
+		m, r := last[n.ID], LastLifetime(n)
 		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !hist.usesMemberLists ||
 			hist.hasConcurrentDuplicate(n) {
 			continue
@@ -48,7 +48,7 @@ func (hist *History) addRemovedRunningFacts() {
 			continue
 		}
 		captures := fields("id", n.ID, "address", n.Address, "for",
-			formatParsableDuration(r.To.Sub(event.Later(m.At, r.From))))
+			FormatParsableDuration(r.To.Sub(event.Later(m.At, r.From))))
 		hist.addFact("removed-running", n.Name, m.At, captures, m, r.Start)
 	}
 }
@@ -59,18 +59,18 @@ func (hist *History) removalsFromMemberLists() map[string]*event.Match {
 	out := map[string]*event.Match{}
 	for _, n := range hist.Nodes {
 		seen, gone := map[string]bool{}, map[string]*event.Match{}
-		for _, l := range hist.memberships {
-			if l.node != n.Name {
+		for _, l := range hist.Memberships {
+			if l.Node != n.Name {
 				continue
 			}
 			current := map[string]bool{}
-			for _, sv := range l.servers {
-				current[sv.id], seen[sv.id] = true, true
-				delete(gone, sv.id)
+			for _, sv := range l.Servers {
+				current[sv.Id], seen[sv.Id] = true, true
+				delete(gone, sv.Id)
 			}
 			for id := range seen {
 				if !current[id] && gone[id] == nil {
-					gone[id] = l.match
+					gone[id] = l.Match
 				}
 			}
 		}

@@ -1,6 +1,9 @@
 package cluster
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestRemovedRunning_LeaderRemovesItself(t *testing.T) {
 	two := "servers=[{Suffrage:Voter~ID:ctrl2~Address:tls:10.0.0.2:6262}~{Suffrage:Voter~ID:ctrl3~Address:tls:10.0.0.3:6262}]"
@@ -10,7 +13,7 @@ func TestRemovedRunning_LeaderRemovesItself(t *testing.T) {
 		{"process keeps running", "ctrl1 70 other", "ctrl1"},
 		{"it is stopped", "ctrl1 25 stopping", ""},
 	} {
-		if got := factNodes(buildHistory(lines(begin, []string{x.end, "ctrl2 71 other"})...), "removed-running"); got != x.goesOn {
+		if got := factNodes(buildHistory(slices.Concat(begin, []string{x.end, "ctrl2 71 other"})...), "removed-running"); got != x.goesOn {
 			t.Errorf("%s: removed and running %q, want %q", x.name, got, x.goesOn)
 		}
 	}

@@ -18,10 +18,10 @@ func (hist *History) RejoinedEmptyAt(at time.Time) bool {
 
 // IsRemoved reports whether the last membership change concerning a member, given by name or ID, removed it.
 func (hist *History) IsRemoved(member string) bool {
-	if n := hist.node(member); n != nil && n.ID != "" {
+	if n := hist.Node(member); n != nil && n.ID != "" {
 		member = n.ID
 	}
-	for _, m := range slices.Backward(hist.significant) {
+	for _, m := range slices.Backward(hist.Significant) {
 		if m.Effect == effect.MembersChanged && m.Capture("member") == member {
 			return isRemoval(m)
 		}

@@ -38,7 +38,7 @@ func (hist *History) addSameIDFacts() {
 					older, newer = b, a
 				}
 				captures := fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
-				hist.addFact("same-id", b.Name, newer.First, captures, firstStartup(b), firstStartup(a))
+				hist.addFact("same-id", b.Name, newer.First, captures, FirstStartup(b), FirstStartup(a))
 			}
 		}
 	}
@@ -53,7 +53,7 @@ func (hist *History) addReplacementFacts() {
 	}
 	removals := map[string]removal{} // by logging node and member ID
 	addresses := map[string]string{} // by member ID
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		id := m.Capture("member")
 		switch key := m.Node + "\x00" + id; {
 		case m.Effect != effect.MembersChanged:
@@ -67,14 +67,14 @@ func (hist *History) addReplacementFacts() {
 				break
 			}
 			name := "member-replaced"
-			if old := hist.findNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
+			if old := hist.FindNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
 				name = "address-changed"
 			}
 			hist.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m,
 				r.m)
 		}
-		for _, sv := range parseServers(m.Capture("servers")) {
-			addresses[sv.id] = sv.address
+		for _, sv := range ParseServers(m.Capture("servers")) {
+			addresses[sv.Id] = sv.Address
 		}
 	}
 }
@@ -84,15 +84,15 @@ func (hist *History) addReplacementFacts() {
 func (hist *History) addAddressChangeFacts() {
 	known := map[string]string{}
 	reported := map[string]bool{}
-	for _, m := range hist.significant {
+	for _, m := range hist.Significant {
 		for _, v := range hist.listedMembers(m) {
-			known[v.id] = v.address
+			known[v.Id] = v.Address
 		}
 		id, addr := m.Capture("peer"), m.Capture("address")
 		if m.Effect == effect.PeerConnected && strings.Contains(addr, ":") &&
 			known[id] != "" && known[id] != addr && !reported[id+addr] {
 			reported[id+addr] = true
-			n := hist.findNode(id, "")
+			n := hist.FindNode(id, "")
 			if n == nil || restartedRecently(n, m.At) {
 				hist.addFact("address-changed", m.Node, m.At, fields("member", id, "old", known[id], "new", addr), m)
 			}
@@ -103,10 +103,10 @@ func (hist *History) addAddressChangeFacts() {
 // configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
 func (hist *History) configuredID(n *Node) string {
 	own := ownAddresses(n)
-	for _, m := range hist.memberships {
-		for _, sv := range m.servers {
-			if slices.Contains(own, sv.address) {
-				return sv.id
+	for _, m := range hist.Memberships {
+		for _, sv := range m.Servers {
+			if slices.Contains(own, sv.Address) {
+				return sv.Id
 			}
 		}
 	}

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// server is one entry of a Raft configuration.
-type server struct {
-	id, address string
-	voter       bool
+// Server is one entry of a Raft configuration.
+type Server struct {
+	Id, Address string
+	Voter       bool
 }
 
 // The formats of a logged member. The last one does not show whether the member is a voter.
@@ -22,26 +22,26 @@ var (
 	serverArrow  = regexp.MustCompile(`[ ,]([^\s,>]+)->([^\s,\]]+)`)
 )
 
-// parseServers parses a cluster member list in any of the three formats in which Raft and the controller log it. It is
+// ParseServers parses a cluster member list in any of the three formats in which Raft and the controller log it. It is
 // called for most matches, so substring checks guard the regular expressions.
-func parseServers(text string) []server {
+func ParseServers(text string) []Server {
 	if text == "" {
 		return nil
 	}
-	var out []server
+	var out []Server
 	if strings.Contains(text, "{Suffrage:") {
 		for _, m := range serverStruct.FindAllStringSubmatch(text, 64) {
-			out = append(out, server{m[2], m[3], m[1] == "Voter"})
+			out = append(out, Server{m[2], m[3], m[1] == "Voter"})
 		}
 	}
 	if strings.Contains(text, `{"Suffrage":`) {
 		for _, m := range serverJSON.FindAllStringSubmatch(text, 64) {
-			out = append(out, server{m[2], m[3], m[1] == "0"})
+			out = append(out, Server{m[2], m[3], m[1] == "0"})
 		}
 	}
 	if strings.Contains(text, "->") {
 		for _, m := range serverArrow.FindAllStringSubmatch(text, 64) {
-			out = append(out, server{m[1], m[2], true})
+			out = append(out, Server{m[1], m[2], true})
 		}
 	}
 	return out

@@ -17,19 +17,19 @@ const maxStorageOpenDelay = 8 * time.Second
 // assumed to be waiting for the lock, regardless of the clocks.
 func (hist *History) addStuckStartFacts(n *Node) {
 	end := hist.End()
-	for i, m := range n.matches {
+	for i, m := range n.Matches {
 		if m.Effect != effect.Started || end.Sub(m.At) < maxStorageOpenDelay && !n.stub {
 			continue
 		}
-		other := n.logContinuesWithoutExit(i) || i == len(n.matches)-1 && hist.previousProcessSurvived(n, m)
+		other := n.logContinuesWithoutExit(i) || i == len(n.Matches)-1 && hist.previousProcessSurvived(n, m)
 		for _, o := range hist.nodesWithID(n.ID) {
 			twin := o != n && n.ID != ""
-			other = other || twin && (o.ranThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub &&
+			other = other || twin && (o.RanThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub &&
 				o.everOpenedStorage())
 		}
 		opened, ended := !other, false
 	after:
-		for _, o := range n.matches[i+1:] {
+		for _, o := range n.Matches[i+1:] {
 			soon := o.At.Sub(m.At) <= maxStorageOpenDelay
 			switch o.Effect {
 			case effect.Panicked, effect.Aborted, effect.StartFailed, effect.Stopping:
@@ -51,17 +51,17 @@ func (hist *History) addStuckStartFacts(n *Node) {
 // n.matches[i], although the previous process had not logged an exit. That process must be clustered, because a
 // standalone controller does not log opening its storage.
 func (n *Node) logContinuesWithoutExit(i int) bool {
-	m := n.matches[i]
+	m := n.Matches[i]
 	for k, r := range n.Lifetimes {
 		if r.Start == m && (k == 0 || n.Lifetimes[k-1].Exit != ExitSilent) {
 			return false
 		}
 	}
 	clustered := false
-	for _, o := range n.matches[:i] {
+	for _, o := range n.Matches[:i] {
 		clustered = clustered || opensStorage(o.Effect)
 	}
-	return clustered && n.matches[len(n.matches)-1].At.Sub(m.At) > maxStorageOpenDelay
+	return clustered && n.Matches[len(n.Matches)-1].At.Sub(m.At) > maxStorageOpenDelay
 }
 
 // previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
@@ -82,7 +82,7 @@ func opensStorage(what effect.Effect) bool {
 
 // everOpenedStorage reports whether any process of the node opened its Raft storage.
 func (n *Node) everOpenedStorage() bool {
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		if opensStorage(m.Effect) {
 			return true
 		}

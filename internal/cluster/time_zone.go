@@ -165,7 +165,7 @@ func (hist *History) timeZoneCaveats() []diagnosis.Unassessed {
 
 // OffsetOf returns how far the clock of a source and stream is ahead of the common clock.
 func (hist *History) OffsetOf(source, stream string) time.Duration {
-	if n := hist.node(hist.NodeOf(source, stream)); n != nil {
+	if n := hist.Node(hist.NodeOf(source, stream)); n != nil {
 		return n.Offset
 	}
 	return 0

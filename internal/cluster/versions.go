@@ -45,7 +45,7 @@ func (hist *History) addVersionFacts() {
 // hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
 // which could hide a restart.
 func (hist *History) hasHoleAfterLastStartup(n *Node) bool {
-	last := lastLifetime(n)
+	last := LastLifetime(n)
 	return last != nil && n.hasHole(last.From, hist.End())
 }
 
@@ -70,10 +70,10 @@ func (hist *History) ControllerVersions() map[string]string {
 		}
 	}
 	for _, n := range hist.Nodes {
-		if _, known := versions[n.Name]; !known && (isController(n) || n.isActiveController()) {
+		if _, known := versions[n.Name]; !known && (IsController(n) || n.IsActiveController()) {
 			versions[n.Name] = ""
 		}
-		for _, m := range n.matches {
+		for _, m := range n.Matches {
 			if m.Effect == effect.Started {
 				note(n.Name, m.Capture("version"), m.At)
 			} else if m.Effect == effect.ReadOnly {

@@ -35,13 +35,13 @@ func (hist *History) View() View {
 	for _, n := range hist.Nodes {
 		version := n.Version
 		if version == "" {
-			version = hist.nonStartupVersion(n)
+			version = hist.NonStartupVersion(n)
 		}
 		starts := 0
 		for _, r := range n.Lifetimes {
 			if r.Failed {
 				starts += r.End.Count
-			} else if r.Start != nil || !n.hasController && r.firstLine != nil {
+			} else if r.Start != nil || !n.HasController && r.FirstLine != nil {
 				starts++
 			}
 		}
@@ -54,7 +54,7 @@ func (hist *History) View() View {
 			Starts:        starts,
 			LastState:     n.State,
 			ClockOffsetMS: n.Offset.Milliseconds(),
-			Kind:          hist.kind(n),
+			Kind:          hist.Kind(n),
 			Clock:         hist.clockNote(n),
 			Sources:       n.Sources,
 		})
@@ -62,8 +62,8 @@ func (hist *History) View() View {
 	return v
 }
 
-// kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
-func (hist *History) kind(n *Node) diagnosis.Kind {
+// Kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
+func (hist *History) Kind(n *Node) diagnosis.Kind {
 	// Each of these embeds the next, of which alone a short piece may have lines.
 	for _, kind := range []diagnosis.Kind{
 		diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler, diagnosis.Client, diagnosis.UnknownKind,
@@ -72,16 +72,16 @@ func (hist *History) kind(n *Node) diagnosis.Kind {
 			return kind
 		}
 	}
-	if isController(n) || n.isActiveController() {
+	if IsController(n) || n.IsActiveController() {
 		return diagnosis.Controller
 	}
 	return diagnosis.UnknownKind
 }
 
-// nonStartupVersion returns the last OpenZiti version that a node logged, or "". It does not consider a controller's
+// NonStartupVersion returns the last OpenZiti version that a node logged, or "". It does not consider a controller's
 // startup line.
-func (hist *History) nonStartupVersion(n *Node) string {
-	for _, m := range slices.Backward(n.matches) {
+func (hist *History) NonStartupVersion(n *Node) string {
+	for _, m := range slices.Backward(n.Matches) {
 		if v := m.Capture("release"); v != "" {
 			return v
 		}
@@ -134,7 +134,7 @@ func (hist *History) IncompleteLogReason(node string, from, to time.Time) string
 		}
 		return ""
 	}
-	n := hist.node(node)
+	n := hist.Node(node)
 	if n == nil {
 		return ""
 	}
@@ -148,7 +148,7 @@ func (hist *History) IncompleteLogReason(node string, from, to time.Time) string
 func (n *Node) droppedLinesReason(from, to time.Time) string {
 	for _, m := range n.dropped {
 		if (from.IsZero() || m.LastAt.After(from)) && (to.IsZero() || m.At.Before(to.Add(time.Minute))) {
-			return n.Name + " dropped log lines at about " + timeOfDay(m.At)
+			return n.Name + " dropped log lines at about " + event.TimeOfDay(m.At)
 		}
 	}
 	return ""
@@ -157,16 +157,16 @@ func (n *Node) droppedLinesReason(from, to time.Time) string {
 // coverageReason describes how the node's log fails to cover the period between from and to, or returns "".
 func (n *Node) coverageReason(from, to time.Time) string {
 	if !from.IsZero() && from.Before(n.First) && n.startsMidProcess() {
-		return "the log from " + n.Name + " starts at " + timeOfDay(n.First) + ", after the process started"
+		return "the log from " + n.Name + " starts at " + event.TimeOfDay(n.First) + ", after the process started"
 	}
-	last := lastLifetime(n)
+	last := LastLifetime(n)
 	if !to.IsZero() && to.After(n.Last) && last != nil && (last.Exit == ExitLogEnd || last.Exit == ExitSilent) {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
-			n.Name, timeOfDay(n.Last), formatParsableDuration(to.Sub(n.Last)))
+			n.Name, event.TimeOfDay(n.Last), FormatParsableDuration(to.Sub(n.Last)))
 	}
-	for _, g := range n.gaps {
-		if g.kind == gapHole && (to.IsZero() || g.from.Before(to)) && (from.IsZero() || g.to.After(from)) {
-			return "the log from " + n.Name + " has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
+	for _, g := range n.Gaps {
+		if g.Kind == GapHole && (to.IsZero() || g.From.Before(to)) && (from.IsZero() || g.To.After(from)) {
+			return "the log from " + n.Name + " has a gap from " + event.TimeOfDay(g.From) + " to " + event.TimeOfDay(g.To)
 		}
 	}
 	return ""
@@ -181,7 +181,7 @@ func (hist *History) sourceGapReason(n *Node, from, to time.Time) string {
 		}
 		for _, g := range src.Gaps {
 			if (to.IsZero() || g.From.Add(-n.Offset).Before(to)) && (from.IsZero() || g.To.Add(-n.Offset).After(from)) {
-				return fmt.Sprintf("%s has a gap starting at %s: %s", src.Name, timeOfDay(g.From.Time), g.Reason)
+				return fmt.Sprintf("%s has a gap starting at %s: %s", src.Name, event.TimeOfDay(g.From.Time), g.Reason)
 			}
 		}
 	}
@@ -196,7 +196,7 @@ func (n *Node) startsMidProcess() bool {
 // lacksRaftLog reports whether a controller opened its Raft storage but its log has no Raft messages.
 func (n *Node) lacksRaftLog() bool {
 	opened := false
-	for _, m := range n.significant {
+	for _, m := range n.Significant {
 		switch m.Effect {
 		case effect.StorageOpened:
 			opened = true
@@ -212,11 +212,11 @@ func (n *Node) lacksRaftLog() bool {
 // info line proves nothing. A process that starts and keeps running always logs at info level.
 func (n *Node) hasOnlyWarnings() bool {
 	starts := false
-	for _, m := range n.matches {
+	for _, m := range n.Matches {
 		if m.Level != event.LevelUnknown && m.Level < event.LevelWarning {
 			return false
 		}
 		starts = starts || m.Effect == effect.Starting
 	}
-	return len(n.matches) >= 20 || starts && n.Last.Sub(n.First) > maxStorageOpenDelay
+	return len(n.Matches) >= 20 || starts && n.Last.Sub(n.First) > maxStorageOpenDelay
 }

@@ -2,7 +2,7 @@
 //
 //	candidates ─► judge ─► link ─► rank ─► describe ─► assess
 //
-// Each stage is a package in this directory, and none changes what an earlier one decided.
+// Each stage is a package in this directory, and returns a type of its own; see package finding.
 package decide
 
 import (
@@ -17,7 +17,6 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/decide/judge"
 	"zlog/internal/decide/link"
-	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
 	"zlog/internal/textutil"
@@ -39,7 +38,7 @@ type Input struct {
 
 // Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages.
 func Run(in Input, r *diagnosis.Result) {
-	var all, doubts []*finding.Candidate
+	var all, doubts []*finding.Judged
 	var undecided []diagnosis.Unassessed
 	listed := make([][]*finding.Candidate, len(in.Clusters))
 	for i, s := range in.Clusters {
@@ -49,44 +48,38 @@ func Run(in Input, r *diagnosis.Result) {
 	report := in.Evidence.Check(candidates.LogsForChecks(in.Whole, slices.Concat(listed...)), time.Now)
 	checks := candidates.FromChecks(in.Whole, report.Outcomes)
 
-	brief := make([]judge.BriefFailures, len(in.Clusters))
+	brief := make([]link.BriefFailures, len(in.Clusters))
 	for i, s := range in.Clusters {
-		var judged []*finding.Candidate
+		var judged []*finding.Judged
 		judged, brief[i] = judge.Run(s, listed[i])
 		doubts = append(doubts, finding.OfKind(judged, finding.Doubt)...)
 		all = append(all,
-			slices.DeleteFunc(judged, func(c *finding.Candidate) bool { return c.Kind == finding.Doubt })...)
-	}
-	judge.Checks(checks)
-
-	for _, c := range slices.Concat(all, doubts) {
-		c.LineIDs = c.Scope.Rules.LineIDs(c.ID, c.Lines)
+			slices.DeleteFunc(judged, func(c *finding.Judged) bool { return c.Kind == finding.Doubt })...)
 	}
 
-	linked := link.Run(append(all, checks...))
+	linked := link.Run(append(all, judge.Checks(checks)...))
 	found := linked.Found
 	r.Interruptions = linked.Interruptions
 	for _, failures := range brief {
 		r.Interruptions = r.Interruptions.Merge(failures.Summarize(found))
 	}
 
-	rank.Sort(found, func(c **finding.Candidate) *diagnosis.Diagnosis { return &(*c).Diagnosis })
-
 	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
 	r.Signatures, r.NotAssessable = describe.Signatures(r, in.Clusters, found), mergeUndecided(undecided)
 	in.Complete(r, report)
 
-	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, all))
+	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, linked.All))
 }
 
 // openQuestions describes the doubts of each cluster, except those that the user has accepted or excluded.
-func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Candidate) []assess.Open {
+func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Judged) []assess.Open {
 	open := make([]assess.Open, len(in.Clusters))
 	for i, s := range in.Clusters {
 		open[i].Scope = s
-		for _, c := range doubts {
+		for _, doubt := range doubts {
+			c := finding.NewLinked(doubt)
 			listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
-			if c.Scope == s && in.Selected(&c.Diagnosis) && slices.ContainsFunc(r.Signatures, listed) {
+			if c.Scope == s && in.Selected(c.Outline()) && slices.ContainsFunc(r.Signatures, listed) {
 				open[i].Doubts = append(open[i].Doubts, describe.Alone(c, r.Nodes))
 			}
 		}
@@ -95,15 +88,15 @@ func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Candidate)
 }
 
 // firstUnknown describes the unknown message that a reader should see first, or returns nil if there is none.
-func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Candidate) *diagnosis.Diagnosis {
-	unknown := slices.DeleteFunc(finding.OfKind(all, finding.Unknown), func(c *finding.Candidate) bool {
-		return !c.Reaches(r.Filters.Since.Time)
+func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked) *diagnosis.Diagnosis {
+	unknown := slices.DeleteFunc(finding.OfKind(all, finding.Unknown), func(c *finding.Linked) bool {
+		return !c.Outline().Reaches(r.Filters.Since.Time)
 	})
 	if len(unknown) == 0 {
 		return nil
 	}
-	c := slices.MaxFunc(unknown, func(a, b *finding.Candidate) int { return a.Severity.Rank() - b.Severity.Rank() })
-	if !in.Selected(&c.Diagnosis) {
+	c := slices.MaxFunc(unknown, func(a, b *finding.Linked) int { return a.Severity.Rank() - b.Severity.Rank() })
+	if !in.Selected(c.Outline()) {
 		return nil
 	}
 	d := describe.Alone(c, r.Nodes)
@@ -136,10 +129,10 @@ func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
 // FailedCheck returns the finding for one failed evidence check, or nil if its rule is disabled.
 func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	checks := candidates.FromChecks(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{})}, []evidence.Outcome{*o})
-	judge.Checks(checks)
-	if checks = link.Run(checks).Found; len(checks) == 0 {
+	found := link.Run(judge.Checks(checks)).Found
+	if len(found) == 0 {
 		return nil
 	}
-	d := describe.One(checks[0], nil)
+	d := describe.One(found[0], nil)
 	return &d
 }

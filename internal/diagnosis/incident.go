@@ -85,9 +85,11 @@ func (d *Diagnosis) Alarming() bool {
 }
 
 // Duration returns the total time covered by d's occurrences.
-func (d *Diagnosis) Duration() time.Duration {
-	var total time.Duration
-	for _, o := range d.Occurrences {
+func (d *Diagnosis) Duration() time.Duration { return TotalDuration(d.Occurrences) }
+
+// TotalDuration returns the time that some disjoint occurrences cover.
+func TotalDuration(all []Occurrence) (total time.Duration) {
+	for _, o := range all {
 		total += o.End().Sub(o.From.Time)
 	}
 	return total

@@ -35,3 +35,14 @@ func Later(a, b time.Time) time.Time {
 	}
 	return a
 }
+
+// Earlier returns the earlier of two times.
+func Earlier(a, b time.Time) time.Time {
+	if a.Before(b) {
+		return a
+	}
+	return b
+}
+
+// TimeOfDay formats the time of day in UTC.
+func TimeOfDay(t time.Time) string { return t.UTC().Format(time.TimeOnly) }

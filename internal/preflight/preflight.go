@@ -53,7 +53,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 
 func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 	if name == "" {
-		if name, _ = o.History.Preflight(""); name == "" {
+		if name, _ = (logChecker{o.Views}).check(""); name == "" {
 			return o.Evidence.JoiningController()
 		}
 	}
@@ -73,7 +73,7 @@ func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 }
 
 func controllers(o *analysis.Outcome) []string {
-	names := o.History.Controllers()
+	names := (logChecker{o.Views}).controllers()
 	for _, n := range o.Evidence.Controllers() {
 		names = append(names, n.Name)
 	}
@@ -84,7 +84,7 @@ func controllers(o *analysis.Outcome) []string {
 // checkJoiner returns the results of each preflight check for the joining controller. Each check is run on both the
 // logs and the evidence files; a problem takes precedence over a pass, and a pass over an unknown result.
 func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
-	_, fromLogs := o.History.Preflight(joiner.Name)
+	_, fromLogs := (logChecker{o.Views}).check(joiner.Name)
 	var fromFiles []diagnosis.Check
 	for _, c := range o.Evidence.CheckJoin(joiner) {
 		if c.Failure != nil {

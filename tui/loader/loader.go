@@ -318,7 +318,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		l.index.Merge()
 	}
 	l.publish(ctx, func(u *tui.Update) {
-		u.Result, u.Share, u.Events, u.States, u.NodeOf = result, share, moments, st.StatesAt, nodeOf
+		u.Result, u.Share, u.Events, u.States, u.NodeOf = result, share, moments, o.Views.StatesAt, nodeOf
 		u.CircuitIn = o.Rules.CircuitIn
 		u.Subjects, u.Dials, u.Changes = subjects, o.Network.Runs, o.Changes
 	})

@@ -30,7 +30,7 @@ func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis
 }
 
 func newCandidate(s *finding.Scope, kind finding.Kind, id string) *finding.Candidate {
-	return &finding.Candidate{Diagnosis: diagnosis.Diagnosis{ID: id, Cluster: s.Cluster}, Kind: kind, Scope: s}
+	return &finding.Candidate{ID: id, Kind: kind, Scope: s}
 }
 
 func fromRule(s *finding.Scope, e solve.Evaluation) *finding.Candidate {

@@ -16,7 +16,7 @@ import (
 const maxQuotedLogLines = 3
 
 // describeCheck describes the failures of one evidence check. The steps address the first of them.
-func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
+func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	logged := buildEvidence(c.Scope, c.Supporting)
 	logged = logged[:min(len(logged), maxQuotedLogLines)]
 	if len(logged) == 0 {
@@ -28,10 +28,10 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 	describeRule(d, &first, nodes)
 	d.Evidence = d.Evidence[:0]
 	sentences, described := []string{d.Summary}, 1
-	for _, other := range c.Others {
+	for _, other := range c.JudgedOthers {
 		if other.Rule != nil {
 			var next diagnosis.Diagnosis
-			if describeRule(&next, other, nodes); !slices.Contains(sentences, next.Summary) {
+			if describeRule(&next, finding.NewLinked(other), nodes); !slices.Contains(sentences, next.Summary) {
 				sentences = append(sentences, next.Summary)
 			}
 			described++
@@ -57,7 +57,7 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 
 // ruledOut returns the checks that would have explained an unresolved finding, but passed for all of its nodes and
 // failed for no other.
-func ruledOut(c *finding.Candidate, outcomes []evidence.Outcome) []diagnosis.RuledOut {
+func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledOut {
 	if len(outcomes) == 0 || c.Status == diagnosis.Resolved || c.Kind == finding.Check || len(c.Nodes) == 0 {
 		return nil
 	}

@@ -16,14 +16,11 @@ import (
 // Findings describes ranked findings. r has the sources and nodes, to which it adds how each node is installed. whole
 // holds the logs of all clusters, and dropped the candidates that are no findings.
 func Findings(
-	r *diagnosis.Result, whole *finding.Scope, found, dropped []*finding.Candidate, checks []evidence.Outcome,
+	r *diagnosis.Result, whole *finding.Scope, found, dropped []*finding.Linked, checks []evidence.Outcome,
 ) []diagnosis.Diagnosis {
 	out := make([]diagnosis.Diagnosis, len(found))
-	if len(found) > 0 {
-		adoptPrecedingReason(found[0], dropped)
-	}
 	adapter := detectInstallations(found, r, whole)
-	repaired := map[*finding.Candidate]bool{}
+	repaired := map[*finding.Linked]bool{}
 	for i, c := range found { // causes come before their consequences
 		d := &out[i]
 		*d = One(c, r.Nodes)
@@ -31,7 +28,7 @@ func Findings(
 			if slices.Contains(c.Explains, effect.ID) && !slices.Contains(d.Explains, effect.ID) {
 				d.Explains = append(d.Explains, effect.ID)
 			}
-			if effect.Origin == c && c.IsControllerSideOf(effect) && effect.Symptom {
+			if effect.Origin == c && c.IsControllerSideOf(&effect.Candidate) && effect.Symptom {
 				addOtherSide(d, effect)
 			}
 		}
@@ -61,7 +58,7 @@ func Findings(
 }
 
 // Alone describes a candidate that is not among the findings.
-func Alone(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
+func Alone(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := One(c, nodes)
 	d.Remediation = diagnosis.AskForBranch(d.Remediation, nil)
 	finishSteps(&d, c.Scope.Rules, nodes)
@@ -69,8 +66,8 @@ func Alone(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 }
 
 // One describes a candidate without regard to the others. nodes are those of all clusters.
-func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
-	d := c.Diagnosis
+func One(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
+	d := *c.Outline()
 	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
 	d.Explains, d.References = []string{}, []string{}
 	d.Evidence = buildEvidenceOf(c.Scope, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
@@ -104,7 +101,7 @@ func One(c *finding.Candidate, nodes []diagnosis.Node) diagnosis.Diagnosis {
 
 // restartCanCause reports whether the lines of c may be due to a restart: their error is a passing one or, if they have
 // no known error, their signature is expected after one or is a mere symptom of a lost connection.
-func restartCanCause(c *finding.Candidate) bool {
+func restartCanCause(c *finding.Linked) bool {
 	set := c.Scope.Rules
 	if slices.ContainsFunc(c.Scope.Matches, func(m *event.Match) bool { // such as a high count of attempts
 		return m.Capture("persists") != "" && slices.ContainsFunc(c.Lines, m.Coincides)
@@ -126,7 +123,7 @@ func restartCanCause(c *finding.Candidate) bool {
 }
 
 // addOtherSide adds to a controller's finding the evidence and nodes of the failure that it causes in another program.
-func addOtherSide(d *diagnosis.Diagnosis, other *finding.Candidate) {
+func addOtherSide(d *diagnosis.Diagnosis, other *finding.Linked) {
 	d.Evidence = append(d.Evidence, buildEvidence(other.Scope, other.Lines)...)
 	slices.SortStableFunc(d.Evidence, func(a, b diagnosis.Evidence) int { return a.Time.Compare(b.Time.Time) })
 	d.Nodes = slices.Concat(d.Nodes, other.Nodes)

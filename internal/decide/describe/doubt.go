@@ -11,7 +11,7 @@ import (
 )
 
 // describeDoubt says what the lines of an excerpt mean, when they are harmless, and which logs would settle it.
-func describeDoubt(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeDoubt(d *diagnosis.Diagnosis, c *finding.Linked) {
 	last := c.LastLine()
 	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, last.Capture)
 	d.Title, d.Summary, d.Cause = m.Title, m.Summary, c.Signature.HarmlessNote
@@ -73,7 +73,7 @@ func journalStep(do, unit string) diagnosis.Step {
 }
 
 // succeededLater reports whether the node that logged the last line of c then logged a success of the same operation.
-func succeededLater(c *finding.Candidate) bool {
+func succeededLater(c *finding.Linked) bool {
 	var successes []string
 	if retry := c.Scope.Rules.RetrySettings(c.Signature); retry != nil {
 		successes = retry.Success

@@ -133,7 +133,7 @@ func newEvidence(s *finding.Scope, m *event.Match) diagnosis.Evidence {
 }
 
 // markKeyEvidence marks the lines that show the cause or the recovery.
-func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	key := map[event.Position]bool{}
 	for _, m := range event.Logged(slices.Concat(c.Best.Evidence, c.Recoveries)...) {
 		key[m.Position()] = true
@@ -145,7 +145,7 @@ func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 
 // addIncidentEvidence adds what shows an incident beyond the lines of its lead. The first failing connection of two
 // observers is key evidence of a fault, and one line stands for each further layer.
-func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	const maxObservers, maxLayers = 2, 3
 	add := func(m *event.Match, key bool) {
 		for _, line := range quoteWithRepeats(c, m) {
@@ -185,7 +185,7 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) {
 
 // quoteWithRepeats returns the first logged line behind m, if there is one. It stands for its repeats in the incident,
 // except those that c has as evidence of its own.
-func quoteWithRepeats(c *finding.Candidate, m *event.Match) []diagnosis.Evidence {
+func quoteWithRepeats(c *finding.Linked, m *event.Match) []diagnosis.Evidence {
 	logged := event.Logged(m)
 	if len(logged) == 0 {
 		return nil
@@ -244,7 +244,7 @@ func noteFrame(d *diagnosis.Diagnosis, sig *rules.Signature) {
 
 // supportDuringIncident returns the supporting lines of c. A finding may rest on part of a long incident, so its nodes'
 // later lines count too: those of a rule's evidence, or the repeats of a signature's lines.
-func supportDuringIncident(c *finding.Candidate) []*event.Match {
+func supportDuringIncident(c *finding.Linked) []*event.Match {
 	if c.Incident == nil {
 		return c.Supporting
 	}
@@ -268,7 +268,7 @@ func supportDuringIncident(c *finding.Candidate) []*event.Match {
 }
 
 // repeatsOf returns those of some lines that have the same message and error as a line of c.
-func repeatsOf(c *finding.Candidate, lines []*event.Match) (repeats []*event.Match) {
+func repeatsOf(c *finding.Linked, lines []*event.Match) (repeats []*event.Match) {
 	known := map[lineKind]bool{}
 	for _, text := range c.Scope.Read(c.Lines...) {
 		known[lineKind{phrase: text.Phrase, message: text.Message}] = true

@@ -13,7 +13,7 @@ import (
 
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
 // replaces that of the lead, which is about one of the connections.
-func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) bool {
+func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) bool {
 	headline, value := faultHeadline(c)
 	if headline == "" {
 		return false
@@ -52,7 +52,7 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnos
 
 // faultHeadline returns the headline of the fault behind the incident of c, or "" if there is none, and the values for
 // the rest of its text.
-func faultHeadline(c *finding.Candidate) (string, rules.ValueFunc) {
+func faultHeadline(c *finding.Linked) (string, rules.ValueFunc) {
 	fault := c.Incident.Fault
 	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
 		return "", nil
@@ -76,7 +76,7 @@ func failingAt(dials *diagnosis.DialIncident, place []string) *diagnosis.DialInc
 }
 
 // faultValues returns the placeholders of the text of a fault.
-func faultValues(c *finding.Candidate) map[string]string {
+func faultValues(c *finding.Linked) map[string]string {
 	fault := c.Incident.Fault
 	ports, errors := map[string]bool{}, map[string]int{}
 	values := map[string]string{

@@ -15,7 +15,7 @@ import (
 )
 
 // impactStatement says which services and clients an incident affects, or what kept working.
-func impactStatement(c *finding.Candidate, impact *diagnosis.Impact) string {
+func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
 	inc := c.Incident
 	var sentences []string
 	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand })
@@ -60,7 +60,7 @@ func dialCounts(impact *diagnosis.Impact) string {
 }
 
 // dialingClients returns a clause that names the clients whose dials fail, or "". There may be others without a log.
-func dialingClients(c *finding.Candidate) string {
+func dialingClients(c *finding.Linked) string {
 	names := slices.DeleteFunc(c.Incident.Dialers.Names(), c.Scope.Rules.IsGenericName)
 	if len(names) == 0 || len(c.Scope.Nodes) < 2 {
 		return ""
@@ -69,7 +69,7 @@ func dialingClients(c *finding.Candidate) string {
 }
 
 // failingAPIClients says which clients cannot use the API as a result of an incident, or returns "".
-func failingAPIClients(c *finding.Candidate) string {
+func failingAPIClients(c *finding.Linked) string {
 	clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)
 	for _, f := range c.Incident.Members[1:] {
 		op := c.Scope.Rules.Operation(f.Of.Operation())
@@ -86,7 +86,7 @@ func failingAPIClients(c *finding.Candidate) string {
 
 // affectedHosts names the hosting tunnelers that the map of d marks as affected and that its text leaves out, or
 // returns "".
-func affectedHosts(d *diagnosis.Diagnosis, c *finding.Candidate) string {
+func affectedHosts(d *diagnosis.Diagnosis, c *finding.Linked) string {
 	if d.Map == nil || len(c.Incident.Services) == 0 || len(c.Scope.Nodes) < 2 {
 		return ""
 	}
@@ -105,7 +105,7 @@ func affectedHosts(d *diagnosis.Diagnosis, c *finding.Candidate) string {
 }
 
 // strandedClients says which tunnelers lost all of their edge routers.
-func strandedClients(c *finding.Candidate) string {
+func strandedClients(c *finding.Linked) string {
 	n, names := len(c.Incident.Stranded), clientNames(c, c.Incident.Stranded)
 	return names + pick(c, textutil.Plural(n, " has", " have"), " had") + " no edge router, so " +
 		textutil.Plural(n, "it", "they") + pick(c, " cannot", " could not") + " dial or host services."
@@ -113,7 +113,7 @@ func strandedClients(c *finding.Candidate) string {
 
 // connectedClients says which edge routers the affected tunnelers kept, and whether their dials succeeded. afterAPI is
 // set if the previous sentence names the clients of the API.
-func connectedClients(c *finding.Candidate, impact *diagnosis.Impact, afterAPI bool) string {
+func connectedClients(c *finding.Linked, impact *diagnosis.Impact, afterAPI bool) string {
 	n, subject := len(c.Incident.Connected), clientNames(c, c.Incident.Connected)
 	if afterAPI && maps.Equal(c.Incident.Connected, c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)) {
 		subject = textutil.Plural(n, "It", "They")
@@ -130,7 +130,7 @@ func connectedClients(c *finding.Candidate, impact *diagnosis.Impact, afterAPI b
 }
 
 // clientNames names some tunnelers at the start of a sentence. The name of a single log is that of a file.
-func clientNames(c *finding.Candidate, clients inventory.Set) string {
+func clientNames(c *finding.Linked, clients inventory.Set) string {
 	if names := clients.Names(); len(c.Scope.Nodes) > 1 && !slices.ContainsFunc(names, c.Scope.Rules.IsGenericName) {
 		return listNames(names)
 	}
@@ -139,7 +139,7 @@ func clientNames(c *finding.Candidate, clients inventory.Set) string {
 
 // addCriticalConsequences puts the critical consequences of a finding on the first screen, as part of its impact.
 func addCriticalConsequences(
-	d *diagnosis.Diagnosis, c *finding.Candidate, found []*finding.Candidate, all []diagnosis.Diagnosis,
+	d *diagnosis.Diagnosis, c *finding.Linked, found []*finding.Linked, all []diagnosis.Diagnosis,
 ) {
 	for i, effect := range found {
 		origin := effect.Origin

@@ -34,7 +34,7 @@ func withKinds(set *rules.Set, s inventory.Set) string {
 }
 
 // describeIncident names the place and the cause of the incident that a finding leads, and says what it affects.
-func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
+func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	inc := c.Incident
 	d.Layer = string(inc.Lead().Layer)
 	if !describeFault(d, c, nodes) && c.Kind != finding.Unknown {
@@ -57,7 +57,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diag
 }
 
 // addConfigurationError makes a mistake in the configuration, which the lines of a diagnosis report, its cause.
-func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Candidate, r *rules.Reason) {
+func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Linked, r *rules.Reason) {
 	set, lines := c.Scope.Rules, c.Incident.Lead().Lines
 	i := slices.IndexFunc(lines, func(m *event.Match) bool { return set.InnermostReason(m.Text) == r })
 	if i < 0 || c.Rule.Layer != "" { // a diagnosis with a layer of its own is about one cause already
@@ -88,7 +88,7 @@ func hasStepFor(rule *rules.Diagnosis, line string) bool {
 }
 
 // incidentValues returns the placeholders of a headline that are about an incident.
-func incidentValues(c *finding.Candidate) rules.ValueFunc {
+func incidentValues(c *finding.Linked) rules.ValueFunc {
 	inc, lead := c.Incident, c.Incident.Lead()
 	named := func(s inventory.Set) string { return listNames(s.Names()) }
 	return func(name string) string {
@@ -119,7 +119,7 @@ func incidentValues(c *finding.Candidate) rules.ValueFunc {
 }
 
 // namePlace makes the headline of a finding name the entities that it is about.
-func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 	lead, value := c.Incident.Lead(), incidentValues(c)
 	if sig := c.Signature; sig != nil {
 		orCapture := func(name string) string { return cmp.Or(value(name), c.LastLine().Capture(name)) }
@@ -164,7 +164,7 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Candidate) {
 
 // unreachablePeers returns a clause that names the controllers that the others could not reach during a critical Raft
 // incident, or "" if its headline names one already.
-func unreachablePeers(c *finding.Candidate, headline string) string {
+func unreachablePeers(c *finding.Linked, headline string) string {
 	peers := inventory.Set{}
 	for _, f := range c.Incident.Members {
 		for _, e := range f.Edges {
@@ -183,7 +183,7 @@ func unreachablePeers(c *finding.Candidate, headline string) string {
 }
 
 // pick returns the text that suits the status of c.
-func pick(c *finding.Candidate, current, resolved string) string {
+func pick(c *finding.Linked, current, resolved string) string {
 	if c.Status == diagnosis.Resolved {
 		return resolved
 	}

@@ -20,7 +20,7 @@ type stepAdapter struct {
 }
 
 // detectInstallations records in r how each node is installed, if there are findings that it could matter for.
-func detectInstallations(found []*finding.Candidate, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
+func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
 	a := &stepAdapter{whole.Rules, whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
 	if whole.History == nil || len(found) == 0 {
 		return a
@@ -122,7 +122,7 @@ const maxDetectionLines = 200
 // maxEvidenceRead is how many lines of each finding are searched before those.
 const maxEvidenceRead = 20
 
-func (a *stepAdapter) detectFromMessages(found []*finding.Candidate, history *cluster.History) {
+func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *cluster.History) {
 	read := map[string]int{}
 	look := func(node, text string) {
 		if read[node]++; read[node] <= maxDetectionLines && a.installations[node].ID() == "" {

@@ -11,7 +11,7 @@ import (
 
 // narrowFault limits the fault on the map of a resource error to the nodes that the headline names, if it names any.
 // The other nodes of such a rule only received the error from a peer.
-func narrowFault(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func narrowFault(d *diagnosis.Diagnosis, c *finding.Linked) {
 	named := func(e diagnosis.MapElement) bool {
 		return e.State == diagnosis.MapFailed && evidence.ContainsWord(d.Headline, e.Name)
 	}

@@ -18,7 +18,7 @@ import (
 const maxLinesPerOccurrence = 100
 
 // titleOccurrences gives each occurrence of a signature's finding a title with its own errors, if they differ.
-func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if len(d.Occurrences) < 2 || c.Reason == nil || d.Title != c.Signature.Title+": "+c.Reason.Summary {
 		return
 	}
@@ -42,7 +42,7 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Candidate) {
 
 // titleOccurrencesByIncident gives each occurrence the headline of its own incident, and notes whether the finding's
 // headline is true of all of them.
-func titleOccurrencesByIncident(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func titleOccurrencesByIncident(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if len(c.Led) < 2 {
 		return
 	}
@@ -72,7 +72,7 @@ func hasSameCause(a, b *finding.Incident) bool {
 
 // headlineOf returns the headline of one of the incidents that c leads, or "" if neither its fault nor the signature
 // has one.
-func headlineOf(c *finding.Candidate, inc *finding.Incident) string {
+func headlineOf(c *finding.Linked, inc *finding.Incident) string {
 	other := *c
 	other.Incident, other.Status = inc, inc.Status
 	headline, _ := faultHeadline(&other)
@@ -88,7 +88,7 @@ func occurrenceOf(all []diagnosis.Occurrence, m *event.Match) int {
 }
 
 // commonErrors returns the known errors that make up at least a tenth of some lines, the most frequent first.
-func commonErrors(c *finding.Candidate, lines []*event.Match) []string {
+func commonErrors(c *finding.Linked, lines []*event.Match) []string {
 	counts, total := map[string]int{}, 0
 	for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesPerOccurrence {
 		if r := c.ReasonIn(lines[i]); r != nil {
@@ -102,7 +102,7 @@ func commonErrors(c *finding.Candidate, lines []*event.Match) []string {
 }
 
 // predatesLogs reports whether a repeated failure starts with the logs of all its nodes, give or take two repeats.
-func predatesLogs(c *finding.Candidate) bool {
+func predatesLogs(c *finding.Linked) bool {
 	history := c.Scope.History
 	if history == nil || c.Count < 2 || !c.Last.After(c.From.Time) || c.From.IsZero() || len(c.Nodes) == 0 {
 		return false

@@ -13,7 +13,7 @@ import (
 
 // withClusterState adds to value what the cluster's history shows about the controllers that it names, such as
 // {joiner.datadir}.
-func withClusterState(c *finding.Candidate, value rules.ValueFunc) rules.ValueFunc {
+func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc {
 	h := c.Scope.History
 	if h == nil {
 		return value
@@ -43,7 +43,7 @@ func withClusterState(c *finding.Candidate, value rules.ValueFunc) rules.ValueFu
 
 // procedure returns the steps of a diagnosis rule for the versions and the installation of the nodes of c.
 func procedure(
-	c *finding.Candidate, list []rules.RemediationStep, value rules.ValueFunc, at rules.LineContext,
+	c *finding.Linked, list []rules.RemediationStep, value rules.ValueFunc, at rules.LineContext,
 	nodes []diagnosis.Node,
 ) []diagnosis.Step {
 	assumed := assumedInstallation(c, nodes)
@@ -89,7 +89,7 @@ func fitVersions(steps []diagnosis.Step, possible []rules.VersionRange) []diagno
 }
 
 // possibleVersions returns the versions that each node of c can have.
-func possibleVersions(c *finding.Candidate) []rules.VersionRange {
+func possibleVersions(c *finding.Linked) []rules.VersionRange {
 	if len(c.Nodes) == 0 {
 		return []rules.VersionRange{{}}
 	}
@@ -102,7 +102,7 @@ func possibleVersions(c *finding.Candidate) []rules.VersionRange {
 
 // assumedInstallation returns the rule's default installation if no log shows one, and a log names a data directory.
 // That directory would have revealed the image or the chart.
-func assumedInstallation(c *finding.Candidate, nodes []diagnosis.Node) (in rules.DetectedInstallation) {
+func assumedInstallation(c *finding.Linked, nodes []diagnosis.Node) (in rules.DetectedInstallation) {
 	h := c.Scope.History
 	if c.Rule.DefaultInstallation == "" || h == nil ||
 		!slices.ContainsFunc(c.Nodes, func(name string) bool { return h.Property(name, "datadir") != "" }) ||

@@ -22,7 +22,7 @@ const maxEvidenceLen = 120
 // quoteError puts the log's own words into a finding: the innermost error opens the summary, or becomes the
 // headline if all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left
 // alone, since no single error decides them.
-func quoteError(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
+func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	ev, e := decisiveEvidence(d, c)
 	if ev == nil {
 		return
@@ -103,7 +103,7 @@ var zitiFramePattern = textutil.LazyRegexp(`(?m)^(github\.com/openziti/\S+)\(.*\
 // decisiveEvidence returns the line to quote for a finding, as evidence and parsed: the last of the most severe lines
 // that its rule matched, preferably with the error that the title names. It returns nil if no single line decides the
 // finding.
-func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Candidate) (best *diagnosis.Evidence, parsed *event.Event) {
+func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Linked) (best *diagnosis.Evidence, parsed *event.Event) {
 	if len(d.Evidence) == 0 || c.Signature == nil && (c.Kind != finding.Rule || !c.Symptom) {
 		return nil, nil
 	}

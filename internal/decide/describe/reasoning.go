@@ -15,7 +15,7 @@ import (
 )
 
 // describeReasoning lists what was observed about the incident of c, and how each explanation fared.
-func describeReasoning(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeReasoning(d *diagnosis.Diagnosis, c *finding.Linked) {
 	const maxObservations = 3
 	add := func(kind diagnosis.ArgumentKind, text string, line *event.Match) {
 		a := diagnosis.Argument{Kind: kind, Text: text}
@@ -61,7 +61,7 @@ func describeReasoning(d *diagnosis.Diagnosis, c *finding.Candidate) {
 }
 
 // observation says who logged the first message of a failure, how often and about whom. It is "" without a rule.
-func observation(c *finding.Candidate, f *finding.Failure) string {
+func observation(c *finding.Linked, f *finding.Failure) string {
 	first := f.Lines[0]
 	sig := c.Scope.Rules.Signature(first.Signature)
 	if sig == nil {
@@ -83,7 +83,7 @@ func observation(c *finding.Candidate, f *finding.Failure) string {
 
 // describeChanges lists the changes before the incident of c. The last related one is quoted as evidence, and its steps
 // come first.
-func describeChanges(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeChanges(d *diagnosis.Diagnosis, c *finding.Linked) {
 	const maxChanges = 20
 	all := c.Incident.Changes
 	trigger := relatedChange(c)
@@ -113,7 +113,7 @@ func describeChanges(d *diagnosis.Diagnosis, c *finding.Candidate) {
 }
 
 // relatedChange returns the last change that is related to the incident of c, or nil.
-func relatedChange(c *finding.Candidate) (last *finding.Change) {
+func relatedChange(c *finding.Linked) (last *finding.Change) {
 	for i := 0; c.Incident != nil && i < len(c.Incident.Changes); i++ {
 		if change := &c.Incident.Changes[i]; change.Related {
 			last = change
@@ -122,7 +122,7 @@ func relatedChange(c *finding.Candidate) (last *finding.Change) {
 	return last
 }
 
-func quoteTrigger(d *diagnosis.Diagnosis, c *finding.Candidate, line *event.Match, note string) {
+func quoteTrigger(d *diagnosis.Diagnosis, c *finding.Linked, line *event.Match, note string) {
 	e := newEvidence(c.Scope, line)
 	e.Key, e.Note = true, note
 	d.Evidence = append(slices.DeleteFunc(d.Evidence,
@@ -130,7 +130,7 @@ func quoteTrigger(d *diagnosis.Diagnosis, c *finding.Candidate, line *event.Matc
 }
 
 // describeShape adds the schedule of an incident, and what its failed dials have in common.
-func describeShape(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeShape(d *diagnosis.Diagnosis, c *finding.Linked) {
 	inc := c.Incident
 	if s := inc.Schedule; s != nil {
 		every := textutil.Duration(s.Every.Round(5 * time.Minute))

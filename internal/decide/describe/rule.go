@@ -15,7 +15,7 @@ import (
 )
 
 // describeRule fills in the headline, summary, cause and steps of a diagnosis rule.
-func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
+func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	rule, value := c.Rule, placeholderValues(c)
 	d.Title, d.Prevention = rule.Title, strings.TrimSpace(rule.Prevention)
 	d.Alternatives = append(d.Alternatives, rule.Alternatives.Get()...)
@@ -53,7 +53,7 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosi
 
 // withControllersThatReport returns the nodes of failing dials. Their fact is placed at whichever node logged first. If
 // that is a controller, it is no more affected than the others that rejected such dials.
-func withControllersThatReport(c *finding.Candidate) []string {
+func withControllersThatReport(c *finding.Linked) []string {
 	isController := func(name string) bool { return c.Scope.Node(name).Kind == diagnosis.Controller }
 	if !slices.ContainsFunc(c.Nodes, isController) {
 		return c.Nodes
@@ -70,7 +70,7 @@ func withControllersThatReport(c *finding.Candidate) []string {
 }
 
 // placeholderValues returns the values that the text of a rule may refer to.
-func placeholderValues(c *finding.Candidate) rules.ValueFunc {
+func placeholderValues(c *finding.Linked) rules.ValueFunc {
 	return func(name string) string {
 		switch name {
 		case "nodes":
@@ -97,7 +97,7 @@ func placeholderValues(c *finding.Candidate) rules.ValueFunc {
 }
 
 // affectedServices returns the services whose dials fail, over all solutions of a rule.
-func affectedServices(c *finding.Candidate) []string {
+func affectedServices(c *finding.Linked) []string {
 	services := map[string]bool{}
 	for _, m := range c.Facts() {
 		if dials := c.Scope.Dials; dials != nil && dials.Incident(m) != nil {

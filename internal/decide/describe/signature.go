@@ -15,7 +15,7 @@ import (
 )
 
 // describeSignature fills in the title, summary, causes and steps of a finding that rests on one signature.
-func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
+func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	set, last, bug := c.Scope.Rules, c.LastLine(), c.Signature.Bug
 	value := last.Capture
 	if c.Stack != nil {
@@ -79,7 +79,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []dia
 }
 
 // describeRepetition adds to the summary how often the failure came, and what is unknown about its end.
-func describeRepetition(d *diagnosis.Diagnosis, c *finding.Candidate) {
+func describeRepetition(d *diagnosis.Diagnosis, c *finding.Linked) {
 	set := c.Scope.Rules
 	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
 	// Neither does it if they are only a part of the occurrence that is reported.
@@ -103,7 +103,7 @@ func describeRepetition(d *diagnosis.Diagnosis, c *finding.Candidate) {
 
 // peerOf returns the controller or router that c fails to connect to. Its name and its kind are empty unless they are
 // the same for all lines.
-func peerOf(c *finding.Candidate) (peer inventory.Entity) {
+func peerOf(c *finding.Linked) (peer inventory.Entity) {
 	if c.Incident == nil {
 		return peer
 	}
@@ -120,7 +120,7 @@ func peerOf(c *finding.Candidate) (peer inventory.Entity) {
 }
 
 // describeRecurrence describes how brief failures add up to a problem.
-func describeRecurrence(c *finding.Candidate) string {
+func describeRecurrence(c *finding.Linked) string {
 	pattern, p, failure := c.Pattern, c.Recurrence, "The failure"
 	if n := len(c.Occurrences); n > 1 && !p.From.Before(c.Occurrences[n-1].From.Time) {
 		failure = "The last occurrence" // the status line counts the occurrences, and this their episodes

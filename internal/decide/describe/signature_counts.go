@@ -13,7 +13,7 @@ import (
 
 // Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
 // them. A signature counts as explained only if it is in every cluster. r has the described findings.
-func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.Candidate) []diagnosis.Signature {
+func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.Linked) []diagnosis.Signature {
 	by, during, quoted := map[string]*diagnosis.Signature{}, map[string]int{}, r.QuotedSignatures()
 	incidents := slices.Concat(r.Incidents())
 	for _, s := range scopes {
@@ -79,15 +79,15 @@ func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
 
 // isReportedBug reports whether a known bug is a finding or the cause of one. Otherwise its title would state as a fact
 // what its lines only suggest.
-func isReportedBug(bug *rules.Signature, found []*finding.Candidate) bool {
+func isReportedBug(bug *rules.Signature, found []*finding.Linked) bool {
 	return slices.ContainsFunc(found,
-		func(c *finding.Candidate) bool { return c.Signature == bug || c.Bugs.Confirmed == bug })
+		func(c *finding.Linked) bool { return c.Signature == bug || c.Bugs.Confirmed == bug })
 }
 
 // explainers returns, for each signature in a cluster's logs, the rule or else the check that accounts for it.
-func explainers(s *finding.Scope, found []*finding.Candidate) map[string]string {
+func explainers(s *finding.Scope, found []*finding.Linked) map[string]string {
 	by := map[string]string{}
-	for _, c := range slices.SortedStableFunc(slices.Values(found), func(a, b *finding.Candidate) int {
+	for _, c := range slices.SortedStableFunc(slices.Values(found), func(a, b *finding.Linked) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.ID, b.ID))
 	}) {
 		lines, listed := c.Lines, []string(nil)

@@ -12,7 +12,7 @@ import (
 )
 
 // describeUnknown describes a message that no rule matches, in the log's own words.
-func describeUnknown(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) {
+func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	set, g := c.Scope.Rules, c.Unknown
 	e := finding.Parse(g.Text)
 	f, program := rules.ParseFailure(e), cmp.Or(g.Program, e.Program)
@@ -70,31 +70,10 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: "zlog rules show " + sig.ID})
 }
 
-// adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.
-func adoptPrecedingReason(c *finding.Candidate, dropped []*finding.Candidate) {
-	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
-		return
-	}
-	var before []*event.Match
-	for _, u := range finding.OfKind(dropped, finding.Unknown) {
-		before = append(before, u.Lines[0])
-	}
-	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
-		if f := c.Incident.Members[i]; f.Of != c && f.Class != "" {
-			before = append(before, f.Lines[0])
-		}
-	}
-	for _, m := range before {
-		if c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
-			c.Preceding = m
-		}
-	}
-}
-
 // addPrecedingUnknown quotes the unknown warning or error that was first logged just before a signature's finding
 // began, on any node. Such a message often names the cause that the finding's own lines lack.
 func addPrecedingUnknown(
-	d *diagnosis.Diagnosis, c *finding.Candidate, dropped []*finding.Candidate, nodes []diagnosis.Node,
+	d *diagnosis.Diagnosis, c *finding.Linked, dropped []*finding.Linked, nodes []diagnosis.Node,
 ) {
 	if c.Kind != finding.Signature || !c.IsProblem() || d.Defect != nil || rules.HasAPIError(c.Lines[0].Text) ||
 		c.Incident != nil && c.Incident.Fault != nil {

@@ -14,7 +14,7 @@ import (
 
 // inferredValues returns the values that the incident of c supplies for read-only commands: when it began, an
 // affected service, and the router or address that it is about, if that is only one.
-func inferredValues(c *finding.Candidate) rules.ValueFunc {
+func inferredValues(c *finding.Linked) rules.ValueFunc {
 	return func(name string) string {
 		if name == "time" {
 			return journalTime(c.From.Add(-time.Minute))
@@ -48,7 +48,7 @@ func inferredValues(c *finding.Candidate) rules.ValueFunc {
 }
 
 // evidenceContext returns what the evidence of a finding shows, for choosing its steps and filling them in.
-func evidenceContext(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagnosis.Node) rules.LineContext {
+func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) rules.LineContext {
 	var text strings.Builder
 	for i := range d.Evidence {
 		text.WriteString(d.Evidence[i].Text + "\n")
@@ -60,7 +60,7 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Candidate, nodes []diagn
 }
 
 // answeredQuestions returns what no step for c needs to ask.
-func answeredQuestions(c *finding.Candidate) (answered []rules.Question) {
+func answeredQuestions(c *finding.Linked) (answered []rules.Question) {
 	if c.Status == diagnosis.Resolved {
 		answered = append(answered, rules.AsksRecovery)
 	}

@@ -22,7 +22,7 @@ type Edge struct {
 
 // A Failure is one run of a candidate: its observers fail at one layer toward its targets, for one reason.
 type Failure struct {
-	Of          *Candidate
+	Of          *Linked
 	Lines       []*event.Match
 	Occurrences []diagnosis.Occurrence
 	Start, Last time.Time

@@ -12,8 +12,8 @@ import (
 // An attribution records which lines the judged rules already account for: their own, and similar lines from the same
 // time. A rule that is only a symptom leaves its lines to signatures that name a cause.
 type attribution struct {
-	lines   map[event.Position]*finding.Candidate
-	similar map[similarityKey][]*finding.Candidate
+	lines   map[event.Position]*finding.Judged
+	similar map[similarityKey][]*finding.Judged
 }
 
 // similarityKey groups similar lines. If a signature matches a rule's lines but the rule does not name it, only its
@@ -22,8 +22,8 @@ type similarityKey struct{ signature, node, address string }
 
 const anyNode, anyAddress = "", "*"
 
-func (j *judge) newAttribution(found []*finding.Candidate) attribution {
-	a := attribution{map[event.Position]*finding.Candidate{}, map[similarityKey][]*finding.Candidate{}}
+func (j *judge) newAttribution(found []*finding.Judged) attribution {
+	a := attribution{map[event.Position]*finding.Judged{}, map[similarityKey][]*finding.Judged{}}
 	for _, c := range found {
 		if c.Symptom {
 			continue
@@ -46,7 +46,7 @@ func (j *judge) newAttribution(found []*finding.Candidate) attribution {
 	return a
 }
 
-func (a attribution) add(k similarityKey, c *finding.Candidate) {
+func (a attribution) add(k similarityKey, c *finding.Judged) {
 	if !slices.Contains(a.similar[k], c) {
 		a.similar[k] = append(a.similar[k], c)
 	}
@@ -55,11 +55,11 @@ func (a attribution) add(k similarityKey, c *finding.Candidate) {
 // explains reports whether a rule accounts for a line whose error names the layer at the given depth. A rule about a
 // later layer does not: it only describes the effect, as a link that is down does for an expired certificate.
 func (a attribution) explains(m *event.Match, depth int) bool {
-	covers := func(c *finding.Candidate) bool {
+	covers := func(c *finding.Judged) bool {
 		layer := c.Rule.EffectiveLayer()
 		return layer.Depth() <= depth || layer == rules.RaftLayer && depth > rules.HostLayer.Depth()
 	}
-	during := func(c *finding.Candidate) bool {
+	during := func(c *finding.Judged) bool {
 		return covers(c) && diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
 	}
 	return a.lines[m.Position()] != nil && covers(a.lines[m.Position()]) ||

@@ -35,7 +35,7 @@ func (j *judge) bugMatches() map[event.Position][]bugMatch {
 
 // judgeBugs compares the logged version with the known bugs that can cause the lines of c. An inconclusive bug is only
 // a possible explanation unless the version is known to have it.
-func (j *judge) judgeBugs(c *finding.Candidate) {
+func (j *judge) judgeBugs(c *finding.Judged) {
 	version, bug := j.Node(c.LastLine().Node).Version, c.Signature.Bug
 	if bug == nil {
 		if j.findBugs(c); c.Bugs.Confirmed == nil {
@@ -52,7 +52,7 @@ func (j *judge) judgeBugs(c *finding.Candidate) {
 
 // findBugs finds the known bugs that log the same lines as an ordinary signature. The version alone never proves a
 // bug: it must be conclusive, or its text must be the innermost recognized error.
-func (j *judge) findBugs(c *finding.Candidate) {
+func (j *judge) findBugs(c *finding.Judged) {
 	var all []bugMatch
 	for _, m := range c.Lines {
 		all = append(all, j.bugMatches()[m.Position()]...)

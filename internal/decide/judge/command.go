@@ -25,7 +25,7 @@ func IsCommandOutput(s *finding.Scope, m *event.Match) bool {
 }
 
 // resolveByLaterRun marks c as resolved if all its lines are output of commands that later ran without them.
-func (j *judge) resolveByLaterRun(c *finding.Candidate) {
+func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	runs := j.Of(CommandFact)
 	if len(runs) == 0 || len(c.Lines) == 0 ||
 		slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return !isSuperseded(m, c, runs) }) {
@@ -35,7 +35,7 @@ func (j *judge) resolveByLaterRun(c *finding.Candidate) {
 }
 
 // isSuperseded reports whether the command that printed m, a line of c, last ran without a line of c.
-func isSuperseded(m *event.Match, c *finding.Candidate, runs []*event.Match) bool {
+func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 	i := slices.IndexFunc(runs, func(run *event.Match) bool { return printed(run, m) })
 	if i < 0 {
 		return false

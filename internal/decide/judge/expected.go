@@ -118,7 +118,7 @@ type expectedEventWindows struct {
 // maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
 const maxSideEffect = 30 * time.Minute
 
-func newExpectedEventWindows(sv *judge, found []*finding.Candidate) *expectedEventWindows {
+func newExpectedEventWindows(sv *judge, found []*finding.Judged) *expectedEventWindows {
 	x := &expectedEventWindows{sv: sv, restarts: map[string][]interval{}}
 	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
 	for _, d := range found {

@@ -10,7 +10,7 @@ import (
 
 // limitToInput lowers the confidence and the status of a candidate to what the quality of the input supports. In an
 // excerpt, neither a single line nor messages that healthy systems log too can show that a problem is ongoing.
-func (j *judge) limitToInput(c *finding.Candidate) {
+func (j *judge) limitToInput(c *finding.Judged) {
 	if slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return j.Pasted[m.Position()] }) {
 		c.Confidence = diagnosis.Possible
 	}
@@ -30,7 +30,7 @@ func (j *judge) limitToInput(c *finding.Candidate) {
 }
 
 // doubtOngoing makes the status of c unknown if it would be ongoing.
-func doubtOngoing(c *finding.Candidate) {
+func doubtOngoing(c *finding.Judged) {
 	if c.Status != diagnosis.Ongoing {
 		return
 	}
@@ -43,11 +43,11 @@ func doubtOngoing(c *finding.Candidate) {
 }
 
 // judgeDoubt keeps the lines of c that the excerpt does not show to be harmless, and reports whether there are any.
-func (j *judge) judgeDoubt(c *finding.Candidate, found []*finding.Candidate) bool {
+func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 	c.Lines = slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
 		return !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since)) ||
-			slices.ContainsFunc(found, func(f *finding.Candidate) bool { return isResolvedWith(m, f) })
+			slices.ContainsFunc(found, func(f *finding.Judged) bool { return isResolvedWith(m, f) })
 	})
 	c.Severity, c.Confidence, c.Status = c.Signature.Severity, diagnosis.Possible, diagnosis.UnknownStatus
 	c.Nodes = c.SummarizeLines()
@@ -55,7 +55,7 @@ func (j *judge) judgeDoubt(c *finding.Candidate, found []*finding.Candidate) boo
 }
 
 // isResolvedWith reports whether m belongs to a resolved finding, such as a completed restart.
-func isResolvedWith(m *event.Match, c *finding.Candidate) bool {
+func isResolvedWith(m *event.Match, c *finding.Judged) bool {
 	return c.Status == diagnosis.Resolved && !m.LastAt.After(c.Until.Time) &&
 		slices.ContainsFunc(c.AllLines(), func(l *event.Match) bool {
 			return l.Signature == m.Signature && l.Node == m.Node

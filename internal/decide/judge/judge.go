@@ -30,7 +30,8 @@ type judge struct {
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
 // failures that ended.
-func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, BriefFailures) {
+func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, []health.Outage) {
+	all := finding.NewJudged(candidates)
 	j := &judge{Scope: s}
 	if s.History != nil && s.Excerpt == nil {
 		_, j.networkEnd = s.History.Period()
@@ -55,6 +56,7 @@ func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, Brie
 	}
 	for _, c := range out {
 		j.resolveByLaterRun(c)
+		c.LineIDs = s.Rules.LineIDs(c.ID, c.Lines)
 	}
 	j.brief = slices.DeleteFunc(j.brief,
 		func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
@@ -62,10 +64,11 @@ func Run(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, Brie
 }
 
 // Checks judges failed evidence checks. They describe the present state, so they have no times of their own.
-func Checks(all []*finding.Candidate) {
+func Checks(candidates []*finding.Candidate) []*finding.Judged {
+	all := finding.NewJudged(candidates)
 	for _, c := range all {
 		nodes := map[string]bool{}
-		for _, one := range append([]*finding.Candidate{c}, c.Others...) {
+		for _, one := range append([]*finding.Judged{c}, c.JudgedOthers...) {
 			if one.Rule != nil {
 				one.Best, one.Nodes = solutions(one)[0], one.Outcome.Nodes[:1]
 				one.Severity = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity)
@@ -77,4 +80,5 @@ func Checks(all []*finding.Candidate) {
 		}
 		c.Nodes = textutil.SortedKeys(nodes)
 	}
+	return all
 }

@@ -15,9 +15,9 @@ import (
 )
 
 // judgeRules judges the diagnosis rules that hold, and returns those that stand.
-func (j *judge) judgeRules(all []*finding.Candidate) []*finding.Candidate {
+func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
 	j.suppress(all)
-	return slices.DeleteFunc(all, func(c *finding.Candidate) bool {
+	return slices.DeleteFunc(all, func(c *finding.Judged) bool {
 		if len(c.Subjects) == 0 {
 			return true
 		}
@@ -26,7 +26,7 @@ func (j *judge) judgeRules(all []*finding.Candidate) []*finding.Candidate {
 	})
 }
 
-func (j *judge) judgeRule(c *finding.Candidate) {
+func (j *judge) judgeRule(c *finding.Judged) {
 	c.SetOccurrences(ruleOccurrences(c)...)
 	c.Status = cmp.Or(c.Status, diagnosis.UnknownStatus) // no line has a time
 	sols := solutions(c)
@@ -76,14 +76,14 @@ func (j *judge) keptFailing(lines []*event.Match) bool {
 }
 
 // leftNoPath reports whether dials kept failing for want of a path while the links of c were down.
-func (j *judge) leftNoPath(c *finding.Candidate) bool {
+func (j *judge) leftNoPath(c *finding.Judged) bool {
 	return c.Rule.Layer == rules.LinkLayer && slices.ContainsFunc(c.Occurrences, func(o diagnosis.Occurrence) bool {
 		return !j.isTolerable(o.From.Time, o.End()) && j.Dials.FailureReasons(o.From.Time, o.End())["no-path"]
 	})
 }
 
 // solutions returns the solutions of all subjects, ordered by variant.
-func solutions(c *finding.Candidate) []*solve.Solution {
+func solutions(c *finding.Judged) []*solve.Solution {
 	var out []*solve.Solution
 	for i := range c.Rule.When {
 		for _, p := range c.Subjects {
@@ -98,7 +98,7 @@ func solutions(c *finding.Candidate) []*solve.Solution {
 }
 
 // ruleOccurrences returns the occurrences of each subject of a rule.
-func ruleOccurrences(c *finding.Candidate) [][]diagnosis.Occurrence {
+func ruleOccurrences(c *finding.Judged) [][]diagnosis.Occurrence {
 	var out [][]diagnosis.Occurrence
 	for _, p := range c.Subjects {
 		failures := make([]health.Outage, 0, len(p.Solutions))
@@ -127,11 +127,11 @@ func ruleOccurrences(c *finding.Candidate) [][]diagnosis.Occurrence {
 }
 
 // suppress removes the solutions that another rule suppresses at the same time on the same nodes.
-func (j *judge) suppress(all []*finding.Candidate) {
-	when := map[*finding.Candidate][]diagnosis.Occurrence{}
+func (j *judge) suppress(all []*finding.Judged) {
+	when := map[*finding.Judged][]diagnosis.Occurrence{}
 	for _, c := range all {
 		if len(c.Rule.Suppresses) > 0 {
-			var d diagnosis.Diagnosis
+			var d health.Course
 			d.SetOccurrences(ruleOccurrences(c)...)
 			when[c] = d.Occurrences
 		}
@@ -146,7 +146,7 @@ func (j *judge) suppress(all []*finding.Candidate) {
 }
 
 // involvedNodes returns the nodes that logged, or are named in, the lines of a rule.
-func (j *judge) involvedNodes(c *finding.Candidate) map[string]bool {
+func (j *judge) involvedNodes(c *finding.Judged) map[string]bool {
 	out := map[string]bool{}
 	for _, a := range solutions(c) {
 		for _, n := range a.Nodes() {
@@ -174,7 +174,7 @@ func (j *judge) involvedNodes(c *finding.Candidate) map[string]bool {
 }
 
 // removeSolutions removes the solutions of c at the given times on the given nodes.
-func removeSolutions(c *finding.Candidate, times []diagnosis.Occurrence, nodes map[string]bool) {
+func removeSolutions(c *finding.Judged, times []diagnosis.Occurrence, nodes map[string]bool) {
 	for _, p := range c.Subjects {
 		p.Solutions = slices.DeleteFunc(p.Solutions, func(a *solve.Solution) bool {
 			from, to := a.Span()
@@ -187,7 +187,7 @@ func removeSolutions(c *finding.Candidate, times []diagnosis.Occurrence, nodes m
 }
 
 // isMisapplied reports whether a rule is meant for controllers, but the affected nodes are all routers or clients.
-func (j *judge) isMisapplied(c *finding.Candidate) bool {
+func (j *judge) isMisapplied(c *finding.Judged) bool {
 	return c.Rule.Program != "any" && len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, func(n string) bool {
 		kind := j.Node(n).Kind
 		return kind == "" || kind == diagnosis.Controller || kind == diagnosis.UnknownKind
@@ -199,7 +199,7 @@ const maxBriefPerDay = 4
 
 // isBrief reports whether every occurrence of c recovered within its rule's limit, no day had more than maxBriefPerDay
 // of them, and the logs continue long enough to show that. If the logs end too soon to tell, it marks c as provisional.
-func (j *judge) isBrief(c *finding.Candidate) bool {
+func (j *judge) isBrief(c *finding.Judged) bool {
 	if c.Rule.Retried == nil || c.Rule.Retried.Limit.Duration == 0 || len(c.Occurrences) == 0 || j.End == nil {
 		return false
 	}
@@ -222,7 +222,7 @@ func (j *judge) isBrief(c *finding.Candidate) bool {
 }
 
 // bestSolution returns the most confident solution, preferring those in the occurrence that c reports.
-func bestSolution(sols []*solve.Solution, c *finding.Candidate) *solve.Solution {
+func bestSolution(sols []*solve.Solution, c *finding.Judged) *solve.Solution {
 	best, now := sols[0], false
 	reported := slices.IndexFunc(c.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == c.From })
 	for _, a := range sols {
@@ -235,7 +235,7 @@ func bestSolution(sols []*solve.Solution, c *finding.Candidate) *solve.Solution 
 }
 
 // assignNodes sets the affected nodes of c and of each of its occurrences.
-func (j *judge) assignNodes(c *finding.Candidate, sols []*solve.Solution) {
+func (j *judge) assignNodes(c *finding.Judged, sols []*solve.Solution) {
 	during := map[*diagnosis.Occurrence][]*solve.Solution{}
 	for _, a := range sols {
 		from, to := a.Span()
@@ -281,7 +281,7 @@ func (j *judge) blamedNodes(sols []*solve.Solution) []string {
 
 // collectSupport finds the lines that ended the occurrences of c, and those during them that its rule lists as
 // evidence. Lines that another node logged about an unaffected peer are left out.
-func (j *judge) collectSupport(c *finding.Candidate) {
+func (j *judge) collectSupport(c *finding.Judged) {
 	for _, o := range c.Occurrences {
 		for _, p := range c.Subjects {
 			ended := func(m *event.Match) bool { return !o.Until.IsZero() && m.At.Equal(o.Until.Time) }

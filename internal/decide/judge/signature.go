@@ -20,9 +20,9 @@ const staleAfter = day
 
 // judgeSignatures returns the signatures that have lines which no rule in found accounts for and which are not harmless
 // in their context.
-func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Candidate {
+func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := j.newAttribution(found)
-	var out, dismissed []*finding.Candidate
+	var out, dismissed []*finding.Judged
 	for _, c := range all {
 		lines := c.Lines
 		if !c.IsConclusiveBug() {
@@ -30,7 +30,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 			lines = slices.DeleteFunc(slices.Clone(lines),
 				func(m *event.Match) bool { return known.explains(m, depth) })
 		}
-		hasRule := slices.ContainsFunc(found, func(f *finding.Candidate) bool { return f.ID == c.ID })
+		hasRule := slices.ContainsFunc(found, func(f *finding.Judged) bool { return f.ID == c.ID })
 		if !hasRule && (c.Signature.IsFinding() || c.FailedCommand) && j.judgeSignature(c, lines, true) {
 			if c.FailedCommand && c.Severity == diagnosis.Info {
 				c.Severity = diagnosis.Warning
@@ -45,7 +45,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Candidate) []*finding.Cand
 
 // depthOfOwnError returns the depth of the layer whose failure the lines of c name, as "too many open files" names the
 // host and an expired certificate names trust. For other lines it returns the depth of the last layer.
-func (j *judge) depthOfOwnError(c *finding.Candidate) int {
+func (j *judge) depthOfOwnError(c *finding.Judged) int {
 	class := c.Signature.Class
 	if r := c.ReasonIn(c.LastLine()); class == "" && r != nil && !c.Symptom {
 		class = r.Class
@@ -66,7 +66,7 @@ type problems struct {
 
 // judgeSignature reports whether some of the lines are a problem and, if so, makes them the lines of c. Unless
 // mayBeHarmless is set, all of them are.
-func (j *judge) judgeSignature(c *finding.Candidate, lines []*event.Match, mayBeHarmless bool) bool {
+func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHarmless bool) bool {
 	sig, policy := c.Signature, newRetryPolicy(j.Rules, c.Signature)
 	var p problems
 	byNode := map[string][]*event.Match{}
@@ -161,7 +161,7 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 
 // isStale reports whether nothing shows a recovery from c, but its logs continue for a day without it. Damage that is
 // logged once does not go away with time. A crash does, since the log continues.
-func (j *judge) isStale(c *finding.Candidate) bool {
+func (j *judge) isStale(c *finding.Judged) bool {
 	sig := c.Signature
 	lasting := sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
 	return c.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
@@ -175,11 +175,11 @@ func (j *judge) isStale(c *finding.Candidate) bool {
 //
 //	client      09:12:04.611  enrollment failed: not valid      the symptom
 //	controller  09:12:04.598  no CA matches the certificate     the reason
-func (j *judge) judgeControllerSide(dismissed, found []*finding.Candidate) []*finding.Candidate {
-	return slices.DeleteFunc(dismissed, func(c *finding.Candidate) bool {
+func (j *judge) judgeControllerSide(dismissed, found []*finding.Judged) []*finding.Judged {
+	return slices.DeleteFunc(dismissed, func(c *finding.Judged) bool {
 		var symptoms []*event.Match
 		for _, f := range found {
-			if f.Symptom && !c.Symptom && c.Signature.Severity != diagnosis.Info && c.IsControllerSideOf(f) {
+			if f.Symptom && !c.Symptom && c.Signature.Severity != diagnosis.Info && c.IsControllerSideOf(&f.Candidate) {
 				symptoms = append(symptoms, f.Lines...)
 			}
 		}

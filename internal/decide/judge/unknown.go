@@ -14,10 +14,9 @@ const minRecurrences = 10
 
 // judgeUnknown judges a message that no rule matches. An error stands on its own if it ends the process, or begins
 // during the log and recurs to its end.
-func (j *judge) judgeUnknown(c *finding.Candidate) {
+func (j *judge) judgeUnknown(c *finding.Judged) {
 	g := c.Unknown
 	c.Severity, c.Confidence, c.Status = diagnosis.Warning, diagnosis.Possible, diagnosis.UnknownStatus
-	c.Unmatched = true
 	c.Nodes, c.Count, c.First, c.From, c.Last = g.Nodes, g.Count, g.First, g.First, g.Last
 	if g.Severity >= event.LevelError {
 		c.Severity, c.Exits = diagnosis.Error, c.FailedCommand || j.endsProcess(g)

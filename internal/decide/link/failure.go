@@ -38,7 +38,7 @@ type reading struct {
 }
 
 // newNetwork resolves the entities that the lines of the candidates mention.
-func newNetwork(s *finding.Scope, all []*finding.Candidate) *network {
+func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
 	n := &network{Scope: s, readings: map[*event.Match]*reading{}}
 	if s.History != nil {
 		n.from, n.to = s.History.Period()
@@ -74,7 +74,7 @@ func (n *network) place(m *event.Match, text *rules.Reading) *reading {
 }
 
 // failures splits a candidate where it pauses, because each run may belong to another incident.
-func (n *network) failures(c *finding.Candidate) []*finding.Failure {
+func (n *network) failures(c *finding.Linked) []*finding.Failure {
 	var runs []*finding.Failure
 	for _, o := range c.Occurrences {
 		if len(runs) == 0 || o.From.Sub(runs[len(runs)-1].Last) > 2*lag {
@@ -101,7 +101,7 @@ func (n *network) failures(c *finding.Candidate) []*finding.Failure {
 		}
 		slices.SortStableFunc(f.Lines, event.ByTime)
 		if c.Kind == finding.Rule && c.Rule.Layer == rules.LinkLayer { // a link returns long after its fault has ended
-			f.Last = minTime(f.Last, f.Lines[len(f.Lines)-1].LastAt)
+			f.Last = event.Earlier(f.Last, f.Lines[len(f.Lines)-1].LastAt)
 		}
 		if !isClusterRule(c) && final(f).Status != diagnosis.Resolved { // any of its lines shows that it goes on
 			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
@@ -273,7 +273,7 @@ func (n *network) layerOf(f *finding.Failure) rules.Layer {
 }
 
 // dialOf returns the failing dials that a candidate rests on, or nil.
-func (n *network) dialOf(c *finding.Candidate) *diagnosis.DialIncident {
+func (n *network) dialOf(c *finding.Linked) *diagnosis.DialIncident {
 	for i := 0; c.Best != nil && n.Dials != nil && i < len(c.Best.Evidence); i++ {
 		if d := n.Dials.Incident(c.Best.Evidence[i]); d != nil {
 			return d

@@ -39,7 +39,8 @@ func parseFailures(text string) []*finding.Failure {
 		words := strings.Fields(spec)
 		from, to, _ := strings.Cut(words[2], "-")
 		observer, target, _ := strings.Cut(words[3], ">")
-		c := &finding.Candidate{Kind: finding.Signature, Signature: &rules.Signature{Layer: rules.Layer(words[1])}}
+		c := &finding.Linked{}
+		c.Kind, c.Signature = finding.Signature, &rules.Signature{Layer: rules.Layer(words[1])}
 		c.ID, c.Severity, c.Scope = words[0], diagnosis.Error, &finding.Scope{}
 		f := &finding.Failure{
 			Of: c, Layer: rules.Layer(words[1]), Start: minute(from), Last: minute(to),

@@ -21,7 +21,7 @@ func (n *network) findImpact(g *group) {
 		maps.Copy(observers, f.Observers)
 	}
 	if n.Dials != nil && g.Lead().Layer.IsConnection() {
-		linksDown, end := g.Lead().Layer == rules.LinkLayer, minTime(g.end(), g.last.Add(lag))
+		linksDown, end := g.Lead().Layer == rules.LinkLayer, event.Earlier(g.end(), g.last.Add(lag))
 		for _, name := range n.Dials.ServicesCutOff(observers.Names(), linksDown, g.start, end) {
 			g.Services.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, ""))
 		}

@@ -16,8 +16,8 @@ import (
 
 // linkIncidents groups the problems of one cluster into incidents, and makes each finding either the lead of some or a
 // consequence. It returns the findings that remain, and a summary of those that were only interruptions.
-func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candidate, *diagnosis.Interruptions) {
-	problems := keep(all, func(c *finding.Candidate) bool {
+func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, *diagnosis.Interruptions) {
+	problems := keep(all, func(c *finding.Linked) bool {
 		return (c.IsProblem() || isPlanned(c)) && len(c.Occurrences) > 0 && len(c.Lines) > 0 &&
 			(c.Kind != finding.Unknown || len(c.Explains) == 0 && !c.Exits)
 	})
@@ -35,7 +35,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 		g.From.Time, g.Last.Time = g.start, g.last
 		brief = brief.Merge(interruption(g))
 	}
-	in := map[*finding.Candidate][]*group{} // the incidents that each candidate has a part in
+	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
 		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
 	})
@@ -58,8 +58,8 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 			}
 		}
 	}
-	problems = keep(problems, func(c *finding.Candidate) bool { return !isPlanned(c) || len(in[c]) > 0 })
-	severities := map[*finding.Candidate]diagnosis.Severity{}
+	problems = keep(problems, func(c *finding.Linked) bool { return !isPlanned(c) || len(in[c]) > 0 })
+	severities := map[*finding.Linked]diagnosis.Severity{}
 	for _, c := range problems {
 		severities[c] = c.Severity
 	}
@@ -81,12 +81,12 @@ func linkIncidents(s *finding.Scope, all []*finding.Candidate) ([]*finding.Candi
 	for _, c := range all {
 		foldLinkOutage(c, incidents)
 	}
-	return keep(all, func(c *finding.Candidate) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
+	return keep(all, func(c *finding.Linked) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
 }
 
 // foldLinkOutage makes a link outage that ended a consequence, if it began only during an incident in which the same
 // routers failed to establish links. On its own it is a routine event.
-func foldLinkOutage(c *finding.Candidate, incidents []*group) {
+func foldLinkOutage(c *finding.Linked, incidents []*group) {
 	if !c.Transient || c.Kind != finding.Rule || c.Rule.Layer != rules.LinkLayer || c.Origin != nil {
 		return
 	}
@@ -125,7 +125,7 @@ func (n *network) mergeByFault(groups []*group) []*group {
 
 // isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade
 // does. It is a problem only if something else fails because of it.
-func isPlanned(c *finding.Candidate) bool {
+func isPlanned(c *finding.Linked) bool {
 	return c.Transient && c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer && c.Duration() > lag
 }
 
@@ -153,7 +153,7 @@ func reported(all []*group) *group {
 }
 
 // narrow reduces a signature's candidate to some of its lines, and drops what was true only of the others.
-func narrow(c *finding.Candidate, lines []*event.Match) {
+func narrow(c *finding.Linked, lines []*event.Match) {
 	c.Lines = lines
 	c.Nodes = c.SummarizeLines()
 	if c.Recurrence != nil && c.Recurrence.From.After(c.LastLine().LastAt) {
@@ -166,7 +166,7 @@ func narrow(c *finding.Candidate, lines []*event.Match) {
 
 // lead gives a candidate the times, the severity and the impact of the incidents that it leads, which are in order.
 // Its lines in other incidents are left to those. severities are those of the candidates on their own.
-func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]diagnosis.Severity) {
+func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagnosis.Severity) {
 	main := reported(led)
 	c.Incident, c.Transient = &main.Incident, false
 	var occurrences []diagnosis.Occurrence
@@ -215,7 +215,7 @@ func lead(c *finding.Candidate, led []*group, severities map[*finding.Candidate]
 
 // coverIncidents extends the last time and the count of a candidate to the incidents that it leads. A lost connection
 // is logged once, and the attempts to restore it under another signature.
-func coverIncidents(c *finding.Candidate, led []*group) {
+func coverIncidents(c *finding.Linked, led []*group) {
 	counted := map[event.Position]bool{}
 	for _, m := range c.Lines {
 		counted[m.Position()] = true
@@ -244,7 +244,7 @@ func coverIncidents(c *finding.Candidate, led []*group) {
 }
 
 // follow makes a candidate that leads no incident a consequence, and ends its occurrences with their incidents.
-func follow(c *finding.Candidate, in []*group) {
+func follow(c *finding.Linked, in []*group) {
 	main := reported(in)
 	direct := c.Origin != nil && (c.Origin.Kind == finding.Check || c.Origin.Kind == finding.Unknown ||
 		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }))

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/decide/rank"
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/rules"
 )
 
@@ -18,19 +19,24 @@ const maxUnknown = 3
 
 // Result is the outcome of linking.
 type Result struct {
-	Found         []*finding.Candidate
-	Dropped       []*finding.Candidate     // the candidates that turned out to be no findings
+	All           []*finding.Linked        // in the order given
+	Found         []*finding.Linked        // in the order of the report
+	Dropped       []*finding.Linked        // the candidates that turned out to be no findings
 	Interruptions *diagnosis.Interruptions // brief failures whose end only another node's log shows
 }
 
 // Run links the candidates of all clusters.
-func Run(all []*finding.Candidate) Result {
+func Run(judged []*finding.Judged) Result {
+	all := make([]*finding.Linked, len(judged))
+	for i, j := range judged {
+		all[i] = finding.NewLinked(j)
+	}
 	found := slices.Clone(all)
 	for _, r := range relations {
 		found = r.apply(found)
 	}
 	unknown := 0
-	found = slices.DeleteFunc(found, func(c *finding.Candidate) bool {
+	found = slices.DeleteFunc(found, func(c *finding.Linked) bool {
 		if len(c.Explains) > 0 {
 			return false
 		}
@@ -39,9 +45,9 @@ func Run(all []*finding.Candidate) Result {
 		}
 		return c.Conditional || c.Kind == finding.Unknown && unknown > maxUnknown
 	})
-	var out Result
+	out := Result{All: all}
 	var scopes []*finding.Scope
-	byScope := map[*finding.Scope][]*finding.Candidate{}
+	byScope := map[*finding.Scope][]*finding.Linked{}
 	for _, c := range found {
 		if byScope[c.Scope] = append(byScope[c.Scope], c); len(byScope[c.Scope]) == 1 {
 			scopes = append(scopes, c.Scope)
@@ -57,14 +63,18 @@ func Run(all []*finding.Candidate) Result {
 	}
 	assignRoles(out.Found)
 	out.Dropped = slices.DeleteFunc(slices.Clone(all),
-		func(c *finding.Candidate) bool { return slices.Contains(out.Found, c) })
+		func(c *finding.Linked) bool { return slices.Contains(out.Found, c) })
+	rank.Sort(out.Found, (*finding.Linked).Outline)
+	if len(out.Found) > 0 {
+		adoptPrecedingReason(out.Found[0], out.Dropped)
+	}
 	return out
 }
 
 // assignRoles derives the role of each candidate from the links. A finding that nothing explains is a root cause if it
 // names a cause, explains one that does, or is the first of its cluster.
-func assignRoles(all []*finding.Candidate) {
-	roots := map[*finding.Candidate]bool{}
+func assignRoles(all []*finding.Linked) {
+	roots := map[*finding.Linked]bool{}
 	for _, c := range all {
 		if c.Kind == finding.Rule || c.Kind == finding.Check || c.IsConclusiveBug() || c.Incident != nil &&
 			(c.Incident.Fault != nil || c.Incident.Lead().Class == rules.Resource) {
@@ -80,11 +90,8 @@ func assignRoles(all []*finding.Candidate) {
 		case roots[c]:
 			c.Role = diagnosis.RootCause
 		}
-		if c.Origin != nil {
-			c.ExplainedBy = c.Origin.ID
-		}
 	}
-	rank.Sort(all, func(c **finding.Candidate) *diagnosis.Diagnosis { return &(*c).Diagnosis })
+	rank.Sort(all, (*finding.Linked).Outline)
 	seen := map[*finding.Scope]bool{}
 	for _, c := range all {
 		if !seen[c.Scope] && c.Role == diagnosis.Contributing {
@@ -95,7 +102,7 @@ func assignRoles(all []*finding.Candidate) {
 }
 
 // lastFailedCommand returns c or, if c ended a command, the last error of its session. The user got past the others.
-func lastFailedCommand(c *finding.Candidate, all []*finding.Candidate) *finding.Candidate {
+func lastFailedCommand(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 	for _, o := range all {
 		if c.FailedCommand && o.FailedCommand && o.Role == c.Role && o.LastLine().Source == c.LastLine().Source &&
 			o.LastLine().Line > c.LastLine().Line && o.Past() == c.Past() {
@@ -106,7 +113,7 @@ func lastFailedCommand(c *finding.Candidate, all []*finding.Candidate) *finding.
 }
 
 // firstLogged returns c or, if it has no timestamps, the candidate of equal rank that comes first in its log.
-func firstLogged(c *finding.Candidate, all []*finding.Candidate) *finding.Candidate {
+func firstLogged(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 	for _, o := range all {
 		untimed := c.First.IsZero() && o.First.IsZero() && len(c.Lines) > 0
 		equal := o.Role == c.Role && o.Kind == c.Kind && o.Severity == c.Severity
@@ -120,8 +127,8 @@ func firstLogged(c *finding.Candidate, all []*finding.Candidate) *finding.Candid
 }
 
 // apply tests the relation for every pair of candidates, and returns those that were not replaced.
-func (r *relation) apply(all []*finding.Candidate) []*finding.Candidate {
-	var kept []*finding.Candidate
+func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
+	var kept []*finding.Linked
 	for e, effect := range all {
 		replaced := false
 		for c, cause := range all {
@@ -146,7 +153,7 @@ func (r *relation) apply(all []*finding.Candidate) []*finding.Candidate {
 
 // explain makes effect a consequence of cause. Only the pack declares chains of causes, and several causes for one
 // effect. An inferred relation makes effect and its consequences part of the incident that cause belongs to.
-func explain(cause, effect *finding.Candidate, all []*finding.Candidate, declared bool) {
+func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool) {
 	if declared {
 		cause.Explains, effect.Origin = append(cause.Explains, effect.ID), cmp.Or(effect.Origin, cause)
 		return
@@ -161,7 +168,7 @@ func explain(cause, effect *finding.Candidate, all []*finding.Candidate, declare
 }
 
 // dateCheck gives a failed check the times of the first finding that it explains, or else of the lines that it does.
-func dateCheck(c *finding.Candidate, all []*finding.Candidate) {
+func dateCheck(c *finding.Linked, all []*finding.Linked) {
 	c.Status = diagnosis.UnknownStatus
 	for _, d := range all {
 		if slices.Contains(c.Explains, d.ID) && !d.First.IsZero() && d.Kind != finding.Check {
@@ -172,5 +179,26 @@ func dateCheck(c *finding.Candidate, all []*finding.Candidate) {
 	}
 	for _, m := range c.Lines {
 		c.First.Time, c.Last.Time, c.Count = cmp.Or(c.First.Time, m.Time), m.Last, c.Count+m.Count
+	}
+}
+
+// adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.
+func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
+	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
+		return
+	}
+	var before []*event.Match
+	for _, u := range finding.OfKind(dropped, finding.Unknown) {
+		before = append(before, u.Lines[0])
+	}
+	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
+		if f := c.Incident.Members[i]; f.Of != c && f.Class != "" {
+			before = append(before, f.Lines[0])
+		}
+	}
+	for _, m := range before {
+		if c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
+			c.Preceding = m
+		}
 	}
 }

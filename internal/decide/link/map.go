@@ -9,6 +9,7 @@ import (
 	"zlog/internal/decide/finding"
 	"zlog/internal/diagnosis"
 	"zlog/internal/inventory"
+	"zlog/internal/views"
 	"zlog/rules"
 )
 
@@ -263,7 +264,7 @@ func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 	}
 	controller := func(name string) *inventory.Entity { return n.Inventory.Find(inventory.Controller, name) }
 	stopped := inventory.Set{}
-	for _, s := range n.History.StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {
+	for _, s := range views.New(n.History, nil).StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {
 		e := controller(s.Node)
 		if e != nil && m.isCutOff(e) && (s.Role == "gone" || s.Role == "stopped") {
 			stopped.Add(e)

@@ -94,6 +94,6 @@ func fromHistory(f *finding.Failure) bool {
 	return isClusterRule(f.Of) || f.Of.Kind == finding.Rule && f.Layer == rules.TrustLayer
 }
 
-func isClusterRule(c *finding.Candidate) bool {
+func isClusterRule(c *finding.Linked) bool {
 	return c.Kind == finding.Rule && c.Rule.Program != "any"
 }

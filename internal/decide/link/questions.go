@@ -62,7 +62,7 @@ func (h *hypothesis) onset() time.Time {
 	first := limit
 	for _, e := range h.edges {
 		if h.Place[e.Target] && e.Class != rules.Silence {
-			first = minTime(first, e.Line.At)
+			first = event.Earlier(first, e.Line.At)
 		}
 	}
 	if first.Equal(limit) || first.Before(h.g.start) {
@@ -288,7 +288,7 @@ func failsAlone(h *hypothesis) answer {
 	from, to := h.middle()
 	for _, e := range h.peersOf(h.Place) {
 		for _, target := range h.Others.Sorted() {
-			if h.n.History.StayedConnected(e.Name, target.Name, from, minTime(to, h.g.last)) {
+			if h.n.History.StayedConnected(e.Name, target.Name, from, event.Earlier(to, h.g.last)) {
 				return yes.because(nil, "%s stayed connected to %s", e.Name, target.Name)
 			}
 		}
@@ -327,5 +327,3 @@ func (h *hypothesis) peersOf(nodes inventory.Set) []*inventory.Entity {
 	}
 	return peers.Without(nodes).Sorted()
 }
-
-func minTime(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }

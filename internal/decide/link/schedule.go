@@ -32,7 +32,7 @@ func findSchedules(groups []*group) {
 }
 
 // finding returns the candidate that g is reported as.
-func (g *group) finding() *finding.Candidate { return cmp.Or(g.lastTurn, g).Lead().Of }
+func (g *group) finding() *finding.Linked { return cmp.Or(g.lastTurn, g).Lead().Of }
 
 // scheduleOf returns the schedule on which some incidents begin, or nil if they have none.
 func scheduleOf(turns []*group) *finding.Schedule {

@@ -10,11 +10,11 @@ import (
 // disconnected" can lead incidents with different ones. The text of a fault replaces that of its lead, so any of its
 // failures can take the lead instead. groups must be in order of their start.
 func separateFaults(groups []*group) {
-	led := map[*finding.Candidate][]*group{}
+	led := map[*finding.Linked][]*group{}
 	for _, g := range groups {
 		led[g.Lead().Of] = append(led[g.Lead().Of], g)
 	}
-	described := map[*finding.Candidate]*finding.Fault{} // for each candidate that leads; nil if it names no fault
+	described := map[*finding.Linked]*finding.Fault{} // for each candidate that leads; nil if it names no fault
 	for c, all := range led {
 		described[c] = reported(all).Fault
 	}

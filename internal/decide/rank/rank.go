@@ -21,18 +21,18 @@ const (
 
 // Findings sorts findings into report order.
 func Findings(all []diagnosis.Diagnosis) {
-	Sort(all, func(d *diagnosis.Diagnosis) *diagnosis.Diagnosis { return d })
+	Sort(all, func(d diagnosis.Diagnosis) *diagnosis.Diagnosis { return &d })
 }
 
 // Sort sorts things that hold a finding into report order: current problems, earlier incidents by impact, information,
 // consequences and transient events. Within a section, ongoing outages come first, then root causes, then findings that
 // have a rule, then the most severe, most certain and oldest.
-func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
+func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 	type key struct{ cluster, id string }
 	lasting := map[key]bool{} // the findings with an ongoing consequence
 	lines := map[key]int{}    // of each finding and its consequences
 	for i := range list {
-		d := of(&list[i])
+		d := of(list[i])
 		lines[key{d.Cluster, cmp.Or(d.ExplainedBy, d.ID)}] += d.Count
 		if d.Alarming() && d.Status == diagnosis.Ongoing {
 			lasting[key{d.Cluster, d.ExplainedBy}] = true
@@ -52,7 +52,7 @@ func Sort[T any](list []T, of func(*T) *diagnosis.Diagnosis) {
 		return currentSection
 	}
 	slices.SortStableFunc(list, func(x, y T) int {
-		a, b := of(&x), of(&y)
+		a, b := of(x), of(y)
 		order := cmp.Compare(section(a), section(b))
 		if order == 0 && section(a) == earlierSection {
 			order = cmp.Compare(impact(b, lines[key{b.Cluster, b.ID}]), impact(a, lines[key{a.Cluster, a.ID}]))

@@ -16,7 +16,7 @@ func TestClock_RecurringFinding(t *testing.T) {
 			Status: diagnosis.Resolved, Title: title}
 	}
 	c, d := Clock{Days: true}, &diagnosis.Diagnosis{SharedTitle: "Refresh failed"}
-	d.SetOccurrences([]diagnosis.Occurrence{on(6, 12, "Refresh failed: timeout"), on(6, 22, "Refresh failed: EOF")})
+	setOccurrences(d, []diagnosis.Occurrence{on(6, 12, "Refresh failed: timeout"), on(6, 22, "Refresh failed: EOF")})
 	if got := c.daysOrTime(d); got != "12–22 Jun" {
 		t.Errorf("got %q", got)
 	}
@@ -27,7 +27,7 @@ func TestClock_RecurringFinding(t *testing.T) {
 	if got := c.When(d); !strings.HasSuffix(got, " · one of 2 occurrences, which differ") {
 		t.Errorf("got %q", got)
 	}
-	d.SetOccurrences([]diagnosis.Occurrence{on(5, 30, ""), on(6, 2, "")})
+	setOccurrences(d, []diagnosis.Occurrence{on(5, 30, ""), on(6, 2, "")})
 	if got := c.daysOrTime(d); got != "30 May–2 Jun" {
 		t.Errorf("got %q", got)
 	}
@@ -43,4 +43,10 @@ func TestClock_LastRepeat(t *testing.T) {
 			t.Errorf("after %s: got %q, want %q", after, got, want)
 		}
 	}
+}
+
+// setOccurrences gives d some occurrences, and the status and times of the last.
+func setOccurrences(d *diagnosis.Diagnosis, all []diagnosis.Occurrence) {
+	last := all[len(all)-1]
+	d.Occurrences, d.Status, d.From, d.Until = all, last.Status, last.From, last.Until
 }

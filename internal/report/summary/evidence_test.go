@@ -15,7 +15,7 @@ func TestEvidence_OngoingIncidentCountsItsLatestLines(t *testing.T) {
 	d := &diagnosis.Diagnosis{Evidence: []diagnosis.Evidence{
 		{Source: "a.log", Line: 1, Time: atHour(1), Count: 258}, {Source: "a.log", Line: 900, Time: atHour(4), Count: 1},
 	}}
-	d.SetOccurrences([]diagnosis.Occurrence{{From: atHour(1), Last: atHour(1), Status: diagnosis.Ongoing}})
+	setOccurrences(d, []diagnosis.Occurrence{{From: atHour(1), Last: atHour(1), Status: diagnosis.Ongoing}})
 	if got := selectEvidence(&diagnosis.Result{}, d); len(got) != 1 || got[0].Count != 259 {
 		t.Errorf("got %+v, want one row for 259 lines", got)
 	}

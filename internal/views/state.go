@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
@@ -14,26 +15,26 @@ import (
 
 // StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
 // missing.
-func (hist *History) StatesAt(at time.Time) []diagnosis.State {
+func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 	var out []diagnosis.State
-	for _, p := range hist.parts {
+	for _, p := range v.parts {
 		out = append(out, p.StatesAt(at)...)
 	}
 	if out != nil {
 		return out
 	}
-	for _, n := range hist.Nodes {
-		out = append(out, hist.nodeStateAt(n, at))
+	for _, n := range v.Nodes {
+		out = append(out, v.nodeStateAt(n, at))
 	}
 	seen := map[string]bool{}
-	for _, mb := range hist.memberships {
-		if mb.at.After(at) {
+	for _, mb := range v.Memberships {
+		if mb.At.After(at) {
 			break
 		}
-		for _, sv := range mb.servers {
-			if !seen[sv.id] && hist.findNode(sv.id, sv.address) == nil {
-				seen[sv.id] = true
-				out = append(out, hist.missingMemberStateAt(sv, at))
+		for _, sv := range mb.Servers {
+			if !seen[sv.Id] && v.FindNode(sv.Id, sv.Address) == nil {
+				seen[sv.Id] = true
+				out = append(out, v.missingMemberStateAt(sv, at))
 			}
 		}
 	}
@@ -41,13 +42,13 @@ func (hist *History) StatesAt(at time.Time) []diagnosis.State {
 		st := &out[i]
 		st.Voter, st.Links = "no", []diagnosis.Link{}
 		if st.Raft {
-			st.Voter = hist.voterStatusAt(st.ID, at)
-			st.Links = append(st.Links, hist.raftLinksAt(st, at, out)...)
+			st.Voter = v.voterStatusAt(st.ID, at)
+			st.Links = append(st.Links, v.raftLinksAt(st, at, out)...)
 		}
-		if n := hist.node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
-			st.Links = append(st.Links, hist.connectionsAt(n, at)...)
+		if n := v.Node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
+			st.Links = append(st.Links, v.connectionsAt(n, at)...)
 		}
-		for _, in := range hist.incidentSpans(st.Node) {
+		for _, in := range v.incidentSpans(st.Node) {
 			if !at.Before(in.From.Time) && (in.Status == diagnosis.Ongoing || at.Before(in.To.Time)) {
 				st.Incidents = append(st.Incidents, in)
 			}
@@ -60,49 +61,49 @@ func (hist *History) StatesAt(at time.Time) []diagnosis.State {
 func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
 
 // runsRaft reports whether the logs show that n is a clustered controller.
-func (hist *History) runsRaft(n *Node) bool {
-	if n.isActiveController() ||
-		slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool { return r.Blank != nil }) {
+func (v *Views) runsRaft(n *cluster.Node) bool {
+	if n.IsActiveController() ||
+		slices.ContainsFunc(n.Lifetimes, func(r *cluster.ProcessLifetime) bool { return r.Blank != nil }) {
 		return true
 	}
-	return n.ID != "" && slices.ContainsFunc(hist.memberships, func(mb membership) bool {
-		return slices.ContainsFunc(mb.servers, func(sv server) bool { return sv.id == n.ID })
+	return n.ID != "" && slices.ContainsFunc(v.Memberships, func(mb cluster.Membership) bool {
+		return slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.Id == n.ID })
 	})
 }
 
 // nodeStateAt returns the state of a node whose log is present, without its connections.
-func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
+func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
-		Node: n.Name, Kind: hist.kind(n), Raft: hist.runsRaft(n), ID: n.ID, Address: n.Address,
-		Version: cmp.Or(n.Version, hist.nonStartupVersion(n)), ClusterID: n.ClusterID,
+		Node: n.Name, Kind: v.Kind(n), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
+		Version: cmp.Or(n.Version, v.NonStartupVersion(n)), ClusterID: n.ClusterID,
 		Role: "running", Certainty: "known", Why: "its log covers this time",
 	}
 	if at.Before(n.First) {
 		st.Role, st.Certainty, st.Why = "unknown", "unknown", "log starts at "+timeSeenFrom(n.First, at)
 		return st
 	}
-	confirmed := n.replayRoles(&st, at)
-	st.Index = n.appliedIndexAt(at)
+	confirmed := replayRoles(n, &st, at)
+	st.Index = n.AppliedIndexAt(at)
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
 		st.Role, st.Why, st.Certainty = "follower", "has applied Raft log entries", "inferred"
 		st.Source, st.Line = "", 0 // its startup line does not show this
-	case booting && (!st.Raft || at.Sub(confirmed) > assumeStartedAfter && n.Last.Sub(confirmed) > assumeStartedAfter):
+	case booting && (!st.Raft || at.Sub(confirmed) > cluster.AssumeStartedAfter && n.Last.Sub(confirmed) > cluster.AssumeStartedAfter):
 		st.Role = "running"
 	}
-	if mb := hist.removalOf(n.ID, at); mb != nil && st.Role == "follower" {
-		st.Why = "removed from the cluster at " + timeSeenFrom(mb.at, at)
-		st.Source, st.Line = mb.match.Source, mb.match.Line
+	if mb := v.removalOf(n.ID, at); mb != nil && st.Role == "follower" {
+		st.Why = "removed from the cluster at " + timeSeenFrom(mb.At, at)
+		st.Source, st.Line = mb.Match.Source, mb.Match.Line
 	}
-	runs := hist.estimateLifetimes(n)
-	if len(runs) > 1 && runs[0].Start == nil && runs[0].firstLine == nil && at.Before(runs[1].From) {
+	runs := v.EstimateLifetimes(n)
+	if len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil && at.Before(runs[1].From) {
 		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
 	}
-	n.markGoneIfExited(&st, runs, at)
-	for _, g := range n.gaps {
-		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
-			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.from, at) + " to " +
-				timeSeenFrom(g.to, at)
+	markGoneIfExited(n, &st, runs, at)
+	for _, g := range n.Gaps {
+		if g.Kind == cluster.GapHole && !g.From.Before(confirmed) && !g.From.After(at) {
+			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.From, at) + " to " +
+				timeSeenFrom(g.To, at)
 			st.Certainty = "unknown"
 			break
 		}
@@ -110,7 +111,7 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
 		return st
 	}
-	if m := hist.refusedAfterLogEnd(n, at); m != nil {
+	if m := v.refusedAfterLogEnd(n, at); m != nil {
 		st.Role, st.Certainty, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
 		st.Why = "log ends at " + timeSeenFrom(n.Last, at) + ", and " + m.Node + " got connection refused"
 	} else if st.Certainty = "unknown"; st.Role == "running" {
@@ -122,15 +123,15 @@ func (hist *History) nodeStateAt(n *Node, at time.Time) diagnosis.State {
 }
 
 // removalOf returns the change that removed a member, unless it was added again by the given time.
-func (hist *History) removalOf(id string, at time.Time) (removal *membership) {
-	for i := range hist.memberships {
-		switch mb := &hist.memberships[i]; {
-		case mb.at.After(at):
+func (v *Views) removalOf(id string, at time.Time) (removal *cluster.Membership) {
+	for i := range v.Memberships {
+		switch mb := &v.Memberships[i]; {
+		case mb.At.After(at):
 			return removal
-		case mb.match == nil || mb.match.Effect != effect.MembersChanged:
-		case slices.ContainsFunc(mb.servers, func(sv server) bool { return sv.id == id }):
+		case mb.Match == nil || mb.Match.Effect != effect.MembersChanged:
+		case slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.Id == id }):
 			removal = nil
-		case id != "" && mb.match.Capture("member") == id:
+		case id != "" && mb.Match.Capture("member") == id:
 			removal = mb
 		}
 	}
@@ -139,8 +140,8 @@ func (hist *History) removalOf(id string, at time.Time) (removal *membership) {
 
 // replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
 // last line that set the role.
-func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Time) {
-	for _, m := range n.significant {
+func replayRoles(n *cluster.Node, st *diagnosis.State, at time.Time) (confirmed time.Time) {
+	for _, m := range n.Significant {
 		if m.At.After(at) {
 			break
 		}
@@ -150,7 +151,7 @@ func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Ti
 		case effect.Started:
 			st.Term, st.Version = "", cmp.Or(m.Capture("version"), st.Version) // terms pass while it is down
 		}
-		role, why := n.roleAfter(m, st.Role, at)
+		role, why := roleAfter(n, m, st.Role, at)
 		if role == "" {
 			continue
 		}
@@ -163,17 +164,17 @@ func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Ti
 }
 
 // roleAfter returns the role that m shows and the reason as of a later time, or "" if m leaves the role unchanged.
-func (n *Node) roleAfter(m *event.Match, current string, at time.Time) (role, why string) {
+func roleAfter(n *cluster.Node, m *event.Match, current string, at time.Time) (role, why string) {
 	switch m.Effect {
 	case effect.Started:
 		return "starting", "started at " + timeSeenFrom(m.At, at)
 	case effect.Launched, effect.RouterStarting:
-		if !n.hasController && n.isFirstLine(m) {
+		if !n.HasController && n.IsFirstLine(m) {
 			return "running", "started at " + timeSeenFrom(m.At, at)
 		}
 	case effect.RouterStopping:
-		if !n.hasController {
-			return "stopped", exitDescriptions[ExitClean]
+		if !n.HasController {
+			return "stopped", exitDescriptions[cluster.ExitClean]
 		}
 	case effect.Waiting:
 		if current == "starting" || current == "running" {
@@ -192,62 +193,50 @@ func (n *Node) roleAfter(m *event.Match, current string, at time.Time) (role, wh
 	case effect.SteppedDown:
 		return "follower", "stepped down"
 	case effect.Stopping, effect.Stopped:
-		return "stopped", exitDescriptions[ExitClean]
+		return "stopped", exitDescriptions[cluster.ExitClean]
 	case effect.Panicked, effect.StartFailed:
-		return "stopped", exitDescriptions[ExitPanic]
+		return "stopped", exitDescriptions[cluster.ExitPanic]
 	case effect.Aborted:
-		return "stopped", exitDescriptions[ExitAborted]
+		return "stopped", exitDescriptions[cluster.ExitAborted]
 	}
 	return "", ""
 }
 
-// appliedIndexAt returns the highest Raft index that the node had applied by a time, or 0.
-func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			if !a.at().Add(-n.Offset).After(at) {
-				index = max(index, a.index)
-			}
-		}
-	}
-	return index
-}
-
 // markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
 // time of that exit is unknown.
-func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, at time.Time) {
+func markGoneIfExited(n *cluster.Node, st *diagnosis.State, runs []cluster.EstimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
-		if r.Exit == ExitSilent && r.To.Equal(next.From) && !at.Before(r.From) && at.Before(r.To) {
+		if r.Exit == cluster.ExitSilent && r.To.Equal(next.From) && !at.Before(r.From) && at.Before(r.To) {
 			st.Certainty = "inferred"
 			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
 		}
-		hasExited := r.To.Before(at) || r.exitReported && r.To.Equal(at)
-		if r.Exit == ExitClean || !hasExited || !next.From.After(at) {
+		hasExited := r.To.Before(at) || r.ExitReported && r.To.Equal(at)
+		if r.Exit == cluster.ExitClean || !hasExited || !next.From.After(at) {
 			continue
 		}
 		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
 		exit, then := exitDescriptions[r.Exit], "; restarted at "
-		if r.isFailedStart() {
-			if exit = "failed to start"; i > 1 && runs[i-2].isFailedStart() && runs[i-2].To.Equal(r.To) {
+		if r.IsFailedStart() {
+			if exit = "failed to start"; i > 1 && runs[i-2].IsFailedStart() && runs[i-2].To.Equal(r.To) {
 				exit += " repeatedly" // lines without timestamps all get the time of the line before them
 			}
 		}
 		if r.End != nil && r.End.Untimed {
 			st.Certainty, exit = "inferred", exit+" after "+timeSeenFrom(r.To, at)
 		}
-		if next.isFailedStart() {
-			if then = "; failed to start again at "; cmp.Or(next.firstLine, next.End).Untimed {
+		if next.IsFailedStart() {
+			if then = "; failed to start again at "; cmp.Or(next.FirstLine, next.End).Untimed {
 				then = "; failed to start again after "
 			}
 		}
 		st.Why = exit + then + timeSeenFrom(next.From, at)
-		if r.exitUnknown {
+		if r.ExitUnknown {
 			st.Role, st.Certainty = "unknown", "unknown"
 			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
 				timeSeenFrom(next.From, at)
 		}
-		if start := cmp.Or(next.Start, next.firstLine); start != nil {
+		if start := cmp.Or(next.Start, next.FirstLine); start != nil {
 			st.Source, st.Line = start.Source, start.Line
 		} else if next.Failed {
 			st.Source, st.Line = next.End.Source, next.End.Line
@@ -257,13 +246,13 @@ func (n *Node) markGoneIfExited(st *diagnosis.State, runs []estimatedLifetime, a
 
 // refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
 // log had ended, or nil.
-func (hist *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
-	for _, m := range hist.mentionsOf(n) {
+func (v *Views) refusedAfterLogEnd(n *cluster.Node, at time.Time) *event.Match {
+	for _, m := range v.MentionsOf(n) {
 		if m.At.After(at) {
 			return nil
 		}
 		if m.Effect == effect.Unreachable && m.Capture("why") == "refused" && m.At.After(n.Last) &&
-			hist.findNode(m.Capture("peer"), m.Capture("address")) == n {
+			v.FindNode(m.Capture("peer"), m.Capture("address")) == n {
 			return m
 		}
 	}
@@ -271,18 +260,18 @@ func (hist *History) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 }
 
 // missingMemberStateAt infers the state of a member whose log is missing from the other members' logs.
-func (hist *History) missingMemberStateAt(sv server, at time.Time) diagnosis.State {
+func (v *Views) missingMemberStateAt(sv cluster.Server, at time.Time) diagnosis.State {
 	st := diagnosis.State{
-		Node: sv.id, Kind: diagnosis.Controller, Raft: true, ID: sv.id, Address: sv.address,
+		Node: sv.Id, Kind: diagnosis.Controller, Raft: true, ID: sv.Id, Address: sv.Address,
 		Role: "unknown", Certainty: "unknown", Why: "log not provided",
 	}
-	for _, m := range hist.Matches {
+	for _, m := range v.Matches {
 		if m.At.After(at) {
 			break
 		}
-		same := m.Capture("peer") == sv.id || m.Capture("address") == sv.address
+		same := m.Capture("peer") == sv.Id || m.Capture("address") == sv.Address
 		switch {
-		case m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id:
+		case m.Effect == effect.BecameFollower && m.Capture("leader") == sv.Id:
 			st.Role, st.Why = "leader", "followed by "+m.Node
 		case same && m.Effect == effect.PeerConnected:
 			if st.Why = "connected to " + m.Node; st.Role != "leader" {
@@ -300,15 +289,15 @@ func (hist *History) missingMemberStateAt(sv server, at time.Time) diagnosis.Sta
 	return st
 }
 
-func (hist *History) voterStatusAt(id string, at time.Time) string {
+func (v *Views) voterStatusAt(id string, at time.Time) string {
 	voter := "unknown"
-	for _, mb := range hist.memberships {
-		if mb.at.After(at) {
+	for _, mb := range v.Memberships {
+		if mb.At.After(at) {
 			break
 		}
 		voter = "no"
-		for _, sv := range mb.servers {
-			if sv.id == id && sv.voter {
+		for _, sv := range mb.Servers {
+			if sv.Id == id && sv.Voter {
 				voter = "yes"
 			}
 		}
@@ -317,9 +306,9 @@ func (hist *History) voterStatusAt(id string, at time.Time) string {
 }
 
 // raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.
-func (hist *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
+func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
 	var links []diagnosis.Link
-	n := hist.node(st.Node)
+	n := v.Node(st.Node)
 	for i := range all {
 		peer := &all[i]
 		if peer.Node == st.Node || !peer.Raft {
@@ -329,7 +318,7 @@ func (hist *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagno
 		if isDown(st) {
 			link.Up, link.Why = "no", "the process is not running"
 		} else if n != nil {
-			hist.describeRaftLink(n, &link, peer, at)
+			v.describeRaftLink(n, &link, peer, at)
 		}
 		links = append(links, link)
 	}
@@ -337,15 +326,15 @@ func (hist *History) raftLinksAt(st *diagnosis.State, at time.Time, all []diagno
 }
 
 // describeRaftLink sets the state of n's link to peer at a time.
-func (hist *History) describeRaftLink(n *Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
-	if run := n.lifetimeAt(at); run != nil && run.lastStartupLine != nil {
+func (v *Views) describeRaftLink(n *cluster.Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+	if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
 		link.Why = "not logged since the process started"
 	}
-	for _, s := range hist.raftSpans(n).At(at) {
+	for _, s := range v.RaftSpans(n).At(at) {
 		switch {
 		case s.Peer != peer.Node && s.Peer != peer.ID && s.Peer != peer.Address:
 		case s.State == connection.Down:
-			hist.describeLoss(link, loss{s, n}, at)
+			v.describeLoss(link, loss{s, n}, at)
 		case s.Previous == "" && s.Match.Effect != effect.PeerConnected: // the line shows only that it is in use
 			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)+" or earlier"
 		default:

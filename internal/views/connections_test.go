@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"strconv"
@@ -6,17 +6,19 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/connection"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/record"
 )
 
 var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 
 // routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
 // STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
-func routerHistory(lines ...string) *History {
-	b, c := newBuilder(), &connection.Log{}
+func routerHistory(lines ...string) *Views {
+	b, c := cluster.NewBuilder(record.New(nil, record.BatchBudget)), &connection.Log{}
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
 		f := append(strings.Fields(line), "", "", "")
 		second, _ := strconv.Atoi(f[0])
@@ -34,10 +36,10 @@ func routerHistory(lines ...string) *History {
 	}
 	s := b.Build()
 	s.AttachConnections(func(_, _ string) []connection.Event { return c.Events() })
-	return s
+	return New(s, nil)
 }
 
-func describeState(s *History, second int) string {
+func describeState(s *Views, second int) string {
 	st := s.StatesAt(connectionsStart.Add(time.Duration(second) * time.Second))[0]
 	parts := []string{st.Role}
 	for _, l := range st.Links {

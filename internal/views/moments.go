@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 )
 
@@ -25,13 +26,13 @@ const (
 )
 
 // Moments returns the full timeline in estimated order, with repeated events folded.
-func (hist *History) Moments() []diagnosis.Moment { return hist.MomentsOf("") }
+func (v *Views) Moments() []diagnosis.Moment { return v.MomentsOf("") }
 
 // MomentsOf returns the part of the timeline that is about one node, with the node's own times and lines. If node is
 // empty, it returns the whole.
-func (hist *History) MomentsOf(node string) []diagnosis.Moment {
+func (v *Views) MomentsOf(node string) []diagnosis.Moment {
 	var out []diagnosis.Moment
-	for _, m := range hist.foldedMoments(node) {
+	for _, m := range v.foldedMoments(node) {
 		out = append(out, m.Moment)
 	}
 	return out
@@ -44,8 +45,8 @@ const latestMomentsKept = 3
 // KeyMoments returns at most n moments in time order, and the number omitted. It keeps the latest and the most
 // important ones. Moments from a minute before one of the problems to 30 seconds after it weigh more, most of all for
 // the first problem. The last starts and exits before that problem are always kept.
-func (hist *History) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
-	all := hist.foldedMoments("")
+func (v *Views) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []diagnosis.Moment, omitted int) {
+	all := v.foldedMoments("")
 	order := make([]int, 0, len(all))
 	for i, m := range all {
 		if m.weight == detail {
@@ -88,18 +89,18 @@ func promoteChangesBefore(all []*moment, start time.Time) {
 
 // foldedMoments returns the moments of the time range in order, of one node unless that is empty. Events of different
 // clusters are never folded together.
-func (hist *History) foldedMoments(node string) []*moment {
-	fold := func(of *History) []*moment {
+func (v *Views) foldedMoments(node string) []*moment {
+	fold := func(of *Views) []*moment {
 		return foldMoments(slices.DeleteFunc(of.collectMoments(), func(m *moment) bool {
-			return !m.Time.IsZero() && m.Time.Before(hist.since) || node != "" && m.Node != node
+			return !m.Time.IsZero() && m.Time.Before(v.Since) || node != "" && m.Node != node
 		}))
 	}
-	if len(hist.parts) == 0 {
-		return fold(hist)
+	if len(v.parts) == 0 {
+		return fold(v)
 	}
 	var all []*moment
-	for _, p := range hist.parts {
-		all = append(all, fold(p.History)...)
+	for _, p := range v.parts {
+		all = append(all, fold(p)...)
 	}
 	slices.SortStableFunc(all, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return all
@@ -141,7 +142,7 @@ func foldMoments(in []*moment) []*moment {
 	}
 	for m, d := range spread {
 		if d >= time.Second {
-			m.What += ", all within " + formatParsableDuration((d + time.Second - 1).Truncate(time.Second))
+			m.What += ", all within " + cluster.FormatParsableDuration((d + time.Second - 1).Truncate(time.Second))
 		}
 	}
 	return out

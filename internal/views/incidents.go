@@ -1,34 +1,15 @@
-package cluster
+package views
 
 import (
 	"slices"
 	"sort"
 	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
-	"zlog/internal/event/effect"
 	"zlog/internal/health"
 )
-
-// Effects that show an ongoing problem: a node has no leader, or has lost contact with a peer.
-var (
-	noLeaderEffects = effectSet(
-		effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless, effect.VoteRefused,
-		effect.WriteFailed, effect.Waiting,
-	)
-	lostContactEffects = effectSet(
-		effect.Unreachable, effect.ContactMissed, effect.PeerDisconnected, effect.ConnectionBroke,
-	)
-)
-
-func effectSet(effects ...effect.Effect) map[effect.Effect]bool {
-	set := make(map[effect.Effect]bool, len(effects))
-	for _, e := range effects {
-		set[e] = true
-	}
-	return set
-}
 
 // An Incident is one occurrence of a finding, with the nodes that it involves.
 type Incident struct {
@@ -41,25 +22,14 @@ type Incident struct {
 	Listed bool
 }
 
-// AttachIncidents gives the history the incidents that were found in it, so that its lanes, states and moments agree
-// with them. It must be called before those are used. Of two incidents that fit a lost connection, the first counts.
-func (hist *History) AttachIncidents(all []Incident) {
-	hist.incidents = all
-	for _, p := range hist.parts {
-		p.incidents = slices.DeleteFunc(slices.Clone(all), func(in Incident) bool {
-			return !slices.ContainsFunc(p.Nodes, func(n *Node) bool { return in.Parts[n.Name] != "" })
-		})
-	}
-}
-
 // incidentSpans returns the listed incidents that involve a node, in time order.
-func (hist *History) incidentSpans(node string) []diagnosis.IncidentSpan {
+func (v *Views) incidentSpans(node string) []diagnosis.IncidentSpan {
 	var out []diagnosis.IncidentSpan
-	for i := range hist.incidents {
-		if in := &hist.incidents[i]; in.Listed && in.Parts[node] != "" {
+	for i := range v.incidents {
+		if in := &v.incidents[i]; in.Listed && in.Parts[node] != "" {
 			span := diagnosis.IncidentSpan{From: in.From, Finding: in.Finding, Status: in.Status, Part: in.Parts[node]}
 			if span.To.Time = in.End(); in.Status == diagnosis.Ongoing {
-				span.To.Time = event.Later(span.To.Time, hist.End())
+				span.To.Time = event.Later(span.To.Time, v.End())
 			}
 			out = append(out, span)
 		}
@@ -71,7 +41,7 @@ func (hist *History) incidentSpans(node string) []diagnosis.IncidentSpan {
 // A loss is a span in which a connection of a node was down.
 type loss struct {
 	*health.Span
-	node *Node
+	node *cluster.Node
 }
 
 // A lossEnd is how a loss ended, according to all logs and the incidents.
@@ -81,9 +51,9 @@ type lossEnd struct {
 }
 
 // endOf returns how a loss ended. Every view takes the state of a lost connection from here.
-func (hist *History) endOf(l loss) lossEnd {
-	in := hist.incidentOf(l)
-	around := health.LossContext{PeerBack: hist.peerBack(l), PeerStayedDown: hist.peerStayedDown(l)}
+func (v *Views) endOf(l loss) lossEnd {
+	in := v.incidentOf(l)
+	around := health.LossContext{PeerBack: v.peerBack(l), PeerStayedDown: v.peerStayedDown(l)}
 	if in != nil {
 		around.Incident = &in.Occurrence
 	}
@@ -100,17 +70,17 @@ func (l loss) isRoutine(end lossEnd) bool {
 
 // incidentOf returns the incident during which a loss began, or nil. It must involve the node, or have the peer as its
 // place. One that goes on is preferred, because the connection has then not recovered with the others.
-func (hist *History) incidentOf(l loss) *Incident {
+func (v *Views) incidentOf(l loss) *Incident {
 	var found *Incident
 	// A controller witnesses many incidents, which have nothing to do with the routers that it loses meanwhile.
-	witness := l.Kind == diagnosis.ControlChannel && hist.kind(l.node) == diagnosis.Controller
+	witness := l.Kind == diagnosis.ControlChannel && v.Kind(l.node) == diagnosis.Controller
 	// An incident that shows only on demand starts some time after the loss.
 	to := l.Last.Add(2 * event.Related)
 	if !l.Until.IsZero() {
-		to = minTime(to, l.Until)
+		to = event.Earlier(to, l.Until)
 	}
-	for i := range hist.incidents {
-		in := &hist.incidents[i]
+	for i := range v.incidents {
+		in := &v.incidents[i]
 		if !in.Overlaps(l.Time, to) {
 			continue
 		}
@@ -137,25 +107,25 @@ func (in *Incident) isAboutPeerOf(l loss) bool {
 
 // peerBack returns when a controller that another one lost because it had exited was running again, or the zero time.
 // Routers and tunnelers reconnect on their own, so the return of their peer proves nothing.
-func (hist *History) peerBack(l loss) time.Time {
+func (v *Views) peerBack(l loss) time.Time {
 	if l.Kind != diagnosis.RaftPeer {
 		return time.Time{}
 	}
-	if peer := hist.node(l.Peer); peer != nil {
+	if peer := v.Node(l.Peer); peer != nil {
 		for i := 1; i < len(peer.Lifetimes); i++ {
-			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-maxListenDelay)) &&
+			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-cluster.MaxListenDelay)) &&
 				peer.Lifetimes[i-1].To.Before(l.Last.Add(event.Nearby)) {
 				return r.From
 			}
 		}
 	}
-	if endsInTimeout(l.Span) { // the path failed, rather than the peer's process
+	if cluster.EndsInTimeout(l.Span) { // the path failed, rather than the peer's process
 		return time.Time{}
 	}
-	contacts := hist.peerContacts
+	contacts := v.PeerContacts
 	first := sort.Search(len(contacts), func(i int) bool { return !contacts[i].At.Before(l.Last) })
 	for _, m := range contacts[first:] {
-		if m.Node != l.node.Name && hist.Inventory.ControllerName(m.Capture("peer")) == l.Peer {
+		if m.Node != l.node.Name && v.Inventory.ControllerName(m.Capture("peer")) == l.Peer {
 			return m.At
 		}
 	}
@@ -163,15 +133,15 @@ func (hist *History) peerBack(l loss) time.Time {
 }
 
 // peerExit returns the index of the peer's process whose exit caused a loss, or -1.
-func (hist *History) peerExit(l loss) int {
-	peer := hist.node(l.Peer)
+func (v *Views) peerExit(l loss) int {
+	peer := v.Node(l.Peer)
 	if peer == nil {
 		return -1
 	}
 	for i, r := range slices.Backward(peer.Lifetimes) {
 		last := i == len(peer.Lifetimes)-1
-		if r.To.Before(l.Time.Add(maxDetectionTime)) && (!last || r.End != nil) {
-			if last || peer.Lifetimes[i+1].From.After(l.Time.Add(-maxListenDelay)) {
+		if r.To.Before(l.Time.Add(cluster.MaxDetectionTime)) && (!last || r.End != nil) {
+			if last || peer.Lifetimes[i+1].From.After(l.Time.Add(-cluster.MaxListenDelay)) {
 				return i
 			}
 			break
@@ -181,14 +151,14 @@ func (hist *History) peerExit(l loss) int {
 }
 
 // peerStayedDown reports whether the peer of a loss logged its exit, and no start after that.
-func (hist *History) peerStayedDown(l loss) bool {
-	i := hist.peerExit(l)
-	return i >= 0 && i == len(hist.node(l.Peer).Lifetimes)-1
+func (v *Views) peerStayedDown(l loss) bool {
+	i := v.peerExit(l)
+	return i >= 0 && i == len(v.Node(l.Peer).Lifetimes)-1
 }
 
 // describeLoss sets the state of a link at a time after the start of a loss.
-func (hist *History) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
-	end := hist.endOf(l)
+func (v *Views) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
+	end := v.endOf(l)
 	link.Up, link.Why, link.Lost.Time = "no", "since "+timeSeenFrom(l.Time, at), l.Time
 	if end.incident != nil {
 		link.Incident = end.incident.Finding
@@ -200,4 +170,14 @@ func (hist *History) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
 	if end.Why != "" {
 		link.Why += "; " + end.Why + " at " + timeSeenFrom(end.At, at)
 	}
+}
+
+// outageEnd returns how an outage ended. It is never later than the outage's own end, because a follower stops
+// dialing when it no longer needs the peer.
+func (v *Views) outageEnd(o *cluster.Outage) lossEnd {
+	end := v.endOf(loss{o.Span, o.Node})
+	if end.At.IsZero() || end.At.After(o.To) {
+		end.At = o.To
+	}
+	return end
 }

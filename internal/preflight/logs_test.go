@@ -1,8 +1,15 @@
-package cluster
+package preflight
 
-import "testing"
+import (
+	"testing"
 
-func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
+	"zlog/internal/cluster"
+	"zlog/internal/cluster/clustertest"
+	"zlog/internal/record"
+	"zlog/internal/views"
+)
+
+func TestCheck_PicksOnlyAWaitingController(t *testing.T) {
 	bootstrapped := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader",
 		"a 3 waiting"} // logged until it has an administrator
 	for _, x := range []struct {
@@ -21,7 +28,7 @@ func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
 			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}", "b 5 stopped",
 			"b 6 started id=ctrl2", "b 7 blank", "b 8 waiting"}, bootstrapped...)},
 	} {
-		joiner, checks := buildHistory(x.lines...).Preflight("")
+		joiner, checks := buildHistory(x.lines...).check("")
 		if joiner != x.want {
 			t.Errorf("%s: joining controller is %q, want %q", x.name, joiner, x.want)
 		}
@@ -32,7 +39,7 @@ func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
 }
 
 // A former member must be reset before it rejoins, unless it may hold the only copy of some data.
-func TestPreflight_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
+func TestCheck_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 	both := "servers={Suffrage:Voter~ID:ctrl1~Address:tls:a:1}{Suffrage:Voter~ID:ctrl2~Address:tls:b:1}"
 	old := []string{"b 0 started id=ctrl2", "b 1 configured " + both, "b 2 applied index=40 type=Create",
 		"b 3 applied index=41 type=Update", "b 4 became-follower leader=ctrl1"}
@@ -49,7 +56,7 @@ func TestPreflight_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 		{"no other log", "preflight-keep-data", old},
 		{"it bootstrapped a cluster", "preflight-keep-data", append([]string{"b 1 founded"}, append(old, leader...)...)},
 	} {
-		_, checks := buildHistory(x.lines...).Preflight("ctrl2")
+		_, checks := buildHistory(x.lines...).check("ctrl2")
 		if checks[0].Recipe != x.want {
 			t.Errorf("%s: %q, want %q", x.name, checks[0].Recipe, x.want)
 		}
@@ -74,4 +81,10 @@ func TestBootstraps(t *testing.T) {
 			t.Errorf("%s: got %d bootstrapped controllers, want %d", test.name, len(got), test.want)
 		}
 	}
+}
+
+func buildHistory(lines ...string) logChecker {
+	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
+	clustertest.Add(b.Add, lines...)
+	return logChecker{views.New(b.Build(), nil)}
 }

@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
@@ -26,12 +27,12 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 }
 
 // collectMoments returns the events of one cluster in time order.
-func (hist *History) collectMoments() []*moment {
+func (v *Views) collectMoments() []*moment {
 	var l momentList
-	for _, n := range hist.Nodes {
-		runs := hist.estimateLifetimes(n)
+	for _, n := range v.Nodes {
+		runs := v.EstimateLifetimes(n)
 		for i := range runs {
-			if runs[i].isFailedStart() {
+			if runs[i].IsFailedStart() {
 				l.addFailedStart(n, runs, i)
 				continue
 			}
@@ -39,35 +40,35 @@ func (hist *History) collectMoments() []*moment {
 			l.addExit(n, runs, i)
 		}
 	}
-	hist.addElectionMoments(&l)
-	for _, n := range hist.Nodes {
-		hist.addConnectionMoments(&l, n)
+	v.addElectionMoments(&l)
+	for _, n := range v.Nodes {
+		v.addConnectionMoments(&l, n)
 		l.addGaps(n)
 	}
-	hist.addFactMoments(&l)
-	hist.addOutageMoments(&l)
-	hist.addRaftEventMoments(&l)
+	v.addFactMoments(&l)
+	v.addOutageMoments(&l)
+	v.addRaftEventMoments(&l)
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return l
 }
 
 // lastToRun returns the index of the last of some processes that did not fail to start, or 0 if all did.
-func lastToRun(runs []estimatedLifetime) int {
+func lastToRun(runs []cluster.EstimatedLifetime) int {
 	i := len(runs) - 1
-	for i > 0 && runs[i].isFailedStart() {
+	for i > 0 && runs[i].IsFailedStart() {
 		i--
 	}
 	return i
 }
 
 // addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
-func (l *momentList) addFailedStart(n *Node, runs []estimatedLifetime, i int) {
-	if i > 0 && runs[i-1].isFailedStart() && runs[i].From.Sub(runs[i-1].To) <= event.Related {
+func (l *momentList) addFailedStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+	if i > 0 && runs[i-1].IsFailedStart() && runs[i].From.Sub(runs[i-1].To) <= event.Related {
 		(*l)[len(*l)-1].Count += runs[i].End.Count
 		return
 	}
 	r, what := runs[i], "failed to start"
-	if cmp.Or(r.firstLine, r.End).Untimed {
+	if cmp.Or(r.FirstLine, r.End).Untimed {
 		what += diagnosis.UntimedNote
 	}
 	m := l.add(alarming, r.From, n.Name, what, r.End)
@@ -75,7 +76,7 @@ func (l *momentList) addFailedStart(n *Node, runs []estimatedLifetime, i int) {
 }
 
 // addStart adds the start of the node's i-th process, if the log shows it.
-func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
+func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
 	r, version := runs[i], ""
 	if r.Version != "" && r.Version != "v0.0.0" {
 		version = " (" + r.Version + ")"
@@ -85,44 +86,44 @@ func (l *momentList) addStart(n *Node, runs []estimatedLifetime, i int) {
 		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.Start != nil:
 		weight, what := notable, "restarted"
-		if runs[i-1].Exit == ExitClean {
+		if runs[i-1].Exit == cluster.ExitClean {
 			weight = routine
 		}
 		previous := runs[lastToRun(runs[:i])]
-		if downtime := r.From.Sub(previous.To); downtime > 0 && !previous.exitUnknown && previous.Exit != ExitInGap {
-			what += " after " + formatParsableDuration(downtime)
+		if downtime := r.From.Sub(previous.To); downtime > 0 && !previous.ExitUnknown && previous.Exit != cluster.ExitInGap {
+			what += " after " + cluster.FormatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
-	case r.firstLine != nil && i > 0 && !isController(n):
+	case r.FirstLine != nil && i > 0 && !cluster.IsController(n):
 		what := "restarted"
 		last := lastToRun(runs[:i])
-		if runs[last].Exit == ExitSilent { // its exit has no time, but the next process may have failed to start
+		if runs[last].Exit == cluster.ExitSilent { // its exit has no time, but the next process may have failed to start
 			last++
 		}
 		if last < i {
-			what += " after " + formatParsableDuration(r.From.Sub(runs[last].To))
+			what += " after " + cluster.FormatParsableDuration(r.From.Sub(runs[last].To))
 		}
-		l.add(routine, r.From, n.Name, what, r.firstLine).Kind = diagnosis.ProcessStarted
-	case r.firstLine != nil && !isController(n):
-		l.add(detail, r.From, n.Name, "started", r.firstLine).Kind = diagnosis.ProcessStarted
+		l.add(routine, r.From, n.Name, what, r.FirstLine).Kind = diagnosis.ProcessStarted
+	case r.FirstLine != nil && !cluster.IsController(n):
+		l.add(detail, r.From, n.Name, "started", r.FirstLine).Kind = diagnosis.ProcessStarted
 	}
 }
 
 // addExit adds the exit of the node's i-th process, if it exited.
-func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
+func (l *momentList) addExit(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
 	r, weight := runs[i], alarming
 	switch {
-	case r.Exit == ExitLogEnd, r.Exit == ExitInGap, r.Exit == ExitSilent && i == len(runs)-1:
+	case r.Exit == cluster.ExitLogEnd, r.Exit == cluster.ExitInGap, r.Exit == cluster.ExitSilent && i == len(runs)-1:
 		return
-	case r.Exit == ExitSilent && !isController(n): // many clients never log a shutdown
+	case r.Exit == cluster.ExitSilent && !cluster.IsController(n): // many clients never log a shutdown
 		return
-	case r.Exit == ExitClean:
+	case r.Exit == cluster.ExitClean:
 		weight = routine
-	case r.Exit == ExitSnapshot:
+	case r.Exit == cluster.ExitSnapshot:
 		weight = notable
 	}
 	what := exitDescriptions[r.Exit]
-	if r.exitUnknown {
+	if r.ExitUnknown {
 		what = "stopped logging, and later exited without logging a shutdown"
 	} else if r.End != nil && r.End.Untimed && r.To.Equal(r.End.At) {
 		what += diagnosis.UntimedNote
@@ -130,60 +131,60 @@ func (l *momentList) addExit(n *Node, runs []estimatedLifetime, i int) {
 	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }
 
-func (hist *History) addElectionMoments(l *momentList) {
-	for _, r := range hist.tenures {
+func (v *Views) addElectionMoments(l *momentList) {
+	for _, r := range v.Tenures {
 		what := "became leader"
 		switch {
-		case r.endReason == "unseen":
-			what = "was leader, according to " + r.start.Node
-		case r.transferred && len(hist.tenures) > 1:
+		case r.EndReason == "unseen":
+			what = "was leader, according to " + r.Start.Node
+		case r.Transferred && len(v.Tenures) > 1:
 			what = "became leader by transfer"
 		}
-		if r.term != "" && r.endReason != "unseen" {
-			what += " (term " + r.term + ")"
+		if r.Term != "" && r.EndReason != "unseen" {
+			what += " (term " + r.Term + ")"
 		}
-		l.add(notable, r.from, r.node, what, r.start)
+		l.add(notable, r.From, r.Node, what, r.Start)
 	}
 }
 
 // addOutageMoments adds the periods in which a controller could not reach another.
-func (hist *History) addOutageMoments(l *momentList) {
-	for _, n := range hist.Nodes {
-		for _, o := range hist.outages(n) {
-			if o.to.Sub(o.from) < minOutage {
+func (v *Views) addOutageMoments(l *momentList) {
+	for _, n := range v.Nodes {
+		for _, o := range v.Outages(n) {
+			if o.To.Sub(o.From) < cluster.MinOutage {
 				continue
 			}
-			end, what := hist.outageEnd(o), "lost contact with "+o.Peer
-			switch d := end.At.Sub(o.firstLine().At); {
+			end, what := v.outageEnd(o), "lost contact with "+o.Peer
+			switch d := end.At.Sub(o.FirstLine().At); {
 			case d < time.Second:
 			case end.Unknown:
-				what += " for at least " + formatParsableDuration(d)
-			case end.At.Before(o.to): // the peer was back by then, but followers reconnect only on demand
-				what = "could not reach " + o.Peer + " for " + formatParsableDuration(d)
+				what += " for at least " + cluster.FormatParsableDuration(d)
+			case end.At.Before(o.To): // the peer was back by then, but followers reconnect only on demand
+				what = "could not reach " + o.Peer + " for " + cluster.FormatParsableDuration(d)
 			default:
-				what += " for " + formatParsableDuration(d)
+				what += " for " + cluster.FormatParsableDuration(d)
 			}
-			what += o.describeCause()
-			l.add(notable, o.firstLine().At, n.Name, what, o.firstLine())
+			what += o.DescribeCause()
+			l.add(notable, o.FirstLine().At, n.Name, what, o.FirstLine())
 		}
 	}
 }
 
-func (l *momentList) addGaps(n *Node) {
-	for _, g := range n.gaps {
-		switch g.kind {
-		case gapLate:
-			l.add(routine, g.to, n.Name, "log starts", nil).Kind = diagnosis.LogBoundary
-		case gapHole:
-			l.add(notable, g.from, n.Name, "log has a gap until "+timeOfDay(g.to), nil)
-		case gapEarly:
-			l.add(notable, g.from, n.Name, "log ends", nil).Kind = diagnosis.LogBoundary
-		case gapStart:
+func (l *momentList) addGaps(n *cluster.Node) {
+	for _, g := range n.Gaps {
+		switch g.Kind {
+		case cluster.GapLate:
+			l.add(routine, g.To, n.Name, "log starts", nil).Kind = diagnosis.LogBoundary
+		case cluster.GapHole:
+			l.add(notable, g.From, n.Name, "log has a gap until "+event.TimeOfDay(g.To), nil)
+		case cluster.GapEarly:
+			l.add(notable, g.From, n.Name, "log ends", nil).Kind = diagnosis.LogBoundary
+		case cluster.GapStart:
 			what := "log ends during startup"
-			if n.connectedSinceLastStart() {
+			if n.ConnectedSinceLastStart() {
 				what = "log ends"
 			}
-			l.add(notable, g.from, n.Name, what, nil).Kind = diagnosis.LogBoundary
+			l.add(notable, g.From, n.Name, what, nil).Kind = diagnosis.LogBoundary
 		}
 	}
 }
@@ -191,14 +192,14 @@ func (l *momentList) addGaps(n *Node) {
 // minTimelineOutage is how long a cluster may be without a leader or a peer before the timeline mentions it.
 const minTimelineOutage = 2 * time.Second
 
-func (hist *History) addFactMoments(l *momentList) {
+func (v *Views) addFactMoments(l *momentList) {
 	quorumLost := map[time.Time]bool{}
-	for _, f := range hist.Facts {
+	for _, f := range v.Facts {
 		if f.Signature == "fact:quorum-lost" || f.Signature == "fact:quorum-unreachable" {
 			quorumLost[f.At] = true
 		}
 	}
-	for _, f := range hist.Facts {
+	for _, f := range v.Facts {
 		if d, err := time.ParseDuration(f.Capture("for")); err == nil && d < minTimelineOutage {
 			continue
 		}
@@ -263,19 +264,19 @@ func describeClockSkew(f *event.Match) string {
 	case err != nil:
 		return "clock differs from the other nodes"
 	case jumped && offset < 0:
-		return "clock jumped back by " + formatParsableDuration(-offset)
+		return "clock jumped back by " + cluster.FormatParsableDuration(-offset)
 	case jumped:
-		return "clock jumped forward by " + formatParsableDuration(offset)
+		return "clock jumped forward by " + cluster.FormatParsableDuration(offset)
 	case offset < 0:
-		return "clock is " + formatParsableDuration(-offset) + " behind"
+		return "clock is " + cluster.FormatParsableDuration(-offset) + " behind"
 	}
-	return "clock is " + formatParsableDuration(offset) + " ahead"
+	return "clock is " + cluster.FormatParsableDuration(offset) + " ahead"
 }
 
 // addRaftEventMoments adds the events that a single log line shows.
-func (hist *History) addRaftEventMoments(l *momentList) {
+func (v *Views) addRaftEventMoments(l *momentList) {
 	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
-	for _, m := range hist.significant {
+	for _, m := range v.Significant {
 		if m.Effect != effect.BecameFollower {
 			if weight, what := describeRaftEvent(m); what != "" {
 				l.add(weight, m.At, m.Node, what, m)
@@ -283,9 +284,9 @@ func (hist *History) addRaftEventMoments(l *momentList) {
 			continue
 		}
 		before := m.At.Add(-time.Millisecond)
-		for ; next < len(hist.tenures) && !hist.tenures[next].from.After(before); next++ {
-			r := hist.tenures[next]
-			ledUntil[r.node] = event.Later(ledUntil[r.node], r.to)
+		for ; next < len(v.Tenures) && !v.Tenures[next].From.After(before); next++ {
+			r := v.Tenures[next]
+			ledUntil[r.Node] = event.Later(ledUntil[r.Node], r.To)
 		}
 		if leader := m.Capture("leader"); leader != "" && ledUntil[m.Node].After(before) {
 			l.add(alarming, m.At, m.Node, "stepped down and followed "+leader, m)
@@ -324,7 +325,7 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 		return notable, "installed a snapshot"
 	case effect.Leaderless:
 		if d, err := time.ParseDuration(get("elapsed")); err == nil {
-			return notable, "reported no leader for " + formatParsableDuration(d)
+			return notable, "reported no leader for " + cluster.FormatParsableDuration(d)
 		}
 		return notable, "reported no leader"
 	case effect.VoteRefused:
@@ -337,12 +338,10 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 	return detail, ""
 }
 
-func timeOfDay(t time.Time) string { return t.UTC().Format(time.TimeOnly) }
-
 // timeSeenFrom formats t as a time of day, with its date unless that is the date of now.
 func timeSeenFrom(t, now time.Time) string {
 	if t = t.UTC(); t.Year() > 1970 && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
-		return t.Format("2 Jan ") + timeOfDay(t)
+		return t.Format("2 Jan ") + event.TimeOfDay(t)
 	}
-	return timeOfDay(t)
+	return event.TimeOfDay(t)
 }

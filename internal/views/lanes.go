@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/cluster"
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
@@ -17,10 +18,10 @@ import (
 const maxLaneSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node that has a log or is involved in an incident.
-func (hist *History) Lanes() diagnosis.Timeline {
+func (v *Views) Lanes() diagnosis.Timeline {
 	t := diagnosis.Timeline{
-		From:  diagnosis.Time{Time: hist.Begin()},
-		To:    diagnosis.Time{Time: hist.End()},
+		From:  diagnosis.Time{Time: v.Begin()},
+		To:    diagnosis.Time{Time: v.End()},
 		Lanes: []diagnosis.Lane{},
 	}
 	lane := map[string]int{}
@@ -32,22 +33,22 @@ func (hist *History) Lanes() diagnosis.Timeline {
 		t.Lanes = append(t.Lanes, diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
 		return &t.Lanes[lane[node]]
 	}
-	for _, p := range hist.Parts() {
+	for _, p := range v.clusters() {
 		p.fillLanes(add)
 	}
-	for i := range hist.incidents {
-		for _, node := range textutil.SortedKeys(hist.incidents[i].Parts) {
-			if _, has := lane[node]; !has && hist.incidents[i].Listed {
+	for i := range v.incidents {
+		for _, node := range textutil.SortedKeys(v.incidents[i].Parts) {
+			if _, has := lane[node]; !has && v.incidents[i].Listed {
 				l := add(node)
-				l.Spans = append(l.Spans, newSpan(hist.Begin(), hist.End(), "unseen", "", "no log under this name"))
+				l.Spans = append(l.Spans, newSpan(v.Begin(), v.End(), "unseen", "", "no log under this name"))
 			}
 		}
 	}
 	var witnessed []laneLink
-	for _, p := range hist.Parts() {
+	for _, p := range v.clusters() {
 		for _, n := range p.Nodes {
 			for _, k := range p.downLinks(n) {
-				if k.lane == n.Name || hist.node(k.lane) == nil { // a peer's own log fills its lane
+				if k.lane == n.Name || v.Node(k.lane) == nil { // a peer's own log fills its lane
 					l := add(k.lane)
 					l.Links = append(l.Links, k.DownLink)
 				} else {
@@ -65,7 +66,7 @@ func (hist *History) Lanes() diagnosis.Timeline {
 		sort.SliceStable(l.Links, func(a, b int) bool { return l.Links[a].From.Before(l.Links[b].From.Time) })
 		l.Spans = l.Spans[:min(len(l.Spans), maxLaneSpans)]
 		l.Links = l.Links[max(0, len(l.Links)-maxLaneSpans):]
-		l.Incidents = hist.incidentSpans(l.Node)
+		l.Incidents = v.incidentSpans(l.Node)
 	}
 	return t
 }
@@ -80,38 +81,38 @@ func backdate(links []diagnosis.DownLink, other diagnosis.DownLink) {
 }
 
 // fillLanes adds the spans of the nodes of one cluster to the lanes that laneOf returns.
-func (hist *History) fillLanes(laneOf func(node string) *diagnosis.Lane) {
-	dead, end := hist.nodesDownAfterLogEnd(), hist.End()
-	for _, n := range hist.Nodes {
+func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
+	dead, end := v.NodesDownAfterLogEnd(), v.End()
+	for _, n := range v.Nodes {
 		l := laneOf(n.Name)
-		l.Spans = append(l.Spans, n.processSpans(hist.estimateLifetimes(n), end, dead[n.Name])...)
-		for _, c := range hist.leaderlessPeriods(n) {
-			l.Spans = append(l.Spans, newSpan(hist.leaderLostAt(n, &c), c.to, "seeking", "", "no leader"))
+		l.Spans = append(l.Spans, processSpans(n, v.EstimateLifetimes(n), end, dead[n.Name])...)
+		for _, c := range v.LeaderlessPeriods(n) {
+			l.Spans = append(l.Spans, newSpan(v.leaderLostAt(n, &c), c.To, "seeking", "", "no leader"))
 		}
 	}
-	for _, r := range hist.tenures {
-		l := laneOf(r.node)
-		l.Spans = append(l.Spans, newSpan(r.from, r.to, "leader", r.term, tenureEndDescriptions[r.endReason]))
+	for _, r := range v.Tenures {
+		l := laneOf(r.Node)
+		l.Spans = append(l.Spans, newSpan(r.From, r.To, "leader", r.Term, tenureEndDescriptions[r.EndReason]))
 	}
 }
 
 // leaderLostAt returns when n lost its leader at the start of c. A node notices only with its next heartbeat timeout
 // that the leader has exited, or that there was none when it restarted.
-func (hist *History) leaderLostAt(n *Node, c *leaderlessPeriod) time.Time {
-	first := c.evidence[0]
-	if r := n.lifetimeAt(c.from); r != nil && r.Start != nil && r.Blank == nil && r != n.Lifetimes[0] &&
-		first.Effect == effect.LostLeader && first.Capture("leader") == "" && c.from.Sub(r.From) <= maxDetectionTime {
+func (v *Views) leaderLostAt(n *cluster.Node, c *cluster.LeaderlessPeriod) time.Time {
+	first := c.Evidence[0]
+	if r := n.LifetimeAt(c.From); r != nil && r.Start != nil && r.Blank == nil && r != n.Lifetimes[0] &&
+		first.Effect == effect.LostLeader && first.Capture("leader") == "" && c.From.Sub(r.From) <= cluster.MaxDetectionTime {
 		return r.From
 	}
-	leader := hist.findNode(first.Capture("leader"), "")
+	leader := v.FindNode(first.Capture("leader"), "")
 	if leader == nil || leader == n {
-		return c.from
+		return c.From
 	}
-	if r := leader.lifetimeAt(c.from); r != nil && r.End != nil && r.To.Before(c.from) &&
-		c.from.Sub(r.To) <= maxDetectionTime && n.ranThroughout(r.To, c.from) {
+	if r := leader.LifetimeAt(c.From); r != nil && r.End != nil && r.To.Before(c.From) &&
+		c.From.Sub(r.To) <= cluster.MaxDetectionTime && n.RanThroughout(r.To, c.From) {
 		return r.To
 	}
-	return c.from
+	return c.From
 }
 
 // A laneLink is a lost connection and the node on whose lane it belongs.
@@ -121,7 +122,7 @@ type laneLink struct {
 }
 
 // downLinks returns the lost connections in a node's log that the lanes show.
-func (hist *History) downLinks(n *Node) []laneLink {
+func (v *Views) downLinks(n *cluster.Node) []laneLink {
 	var out []laneLink
 	add := func(lane, peer, why string, from time.Time, end lossEnd) {
 		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.Unknown}
@@ -131,16 +132,16 @@ func (hist *History) downLinks(n *Node) []laneLink {
 		}
 		out = append(out, laneLink{k, lane})
 	}
-	for _, o := range hist.outages(n) {
-		if end := hist.outageEnd(o); end.At.After(o.from) {
-			add(n.Name, o.Peer, o.cause(), o.firstLine().At, end)
-			out[len(out)-1].Errors = o.describeErrors()
+	for _, o := range v.Outages(n) {
+		if end := v.outageEnd(o); end.At.After(o.From) {
+			add(n.Name, o.Peer, o.Cause(), o.FirstLine().At, end)
+			out[len(out)-1].Errors = o.DescribeErrors()
 		}
 	}
-	for _, c := range n.connections {
+	for _, c := range n.Connections {
 		if c.State == connection.Down {
 			l := loss{c, n}
-			switch end := hist.endOf(l); hist.sideAtFault(l, end) {
+			switch end := v.endOf(l); v.sideAtFault(l, end) {
 			case ownSide:
 				add(n.Name, cmp.Or(c.Peer, string(diagnosis.Controller)), "closed", c.Time, end)
 			case peerSide:
@@ -162,8 +163,8 @@ const (
 
 // sideAtFault returns the end of a router's or tunneler's connection that the loss cut off. A router or controller that
 // only lost a failing peer has its other connections, but a tunneler may have no other.
-func (hist *History) sideAtFault(l loss, end lossEnd) side {
-	in, kind := end.incident, hist.kind(l.node)
+func (v *Views) sideAtFault(l loss, end lossEnd) side {
+	in, kind := end.incident, v.Kind(l.node)
 	switch {
 	case l.isRoutine(end):
 		return noSide
@@ -172,20 +173,20 @@ func (hist *History) sideAtFault(l loss, end lossEnd) side {
 		return ownSide
 	case in != nil && in.Listed && in.Parts[l.Peer] == diagnosis.AtFault:
 		return peerSide
-	case kind == diagnosis.Controller, hist.peerExit(l) >= 0, in != nil && in.Parts[l.node.Name] == "":
+	case kind == diagnosis.Controller, v.peerExit(l) >= 0, in != nil && in.Parts[l.node.Name] == "":
 		return noSide
 	}
 	return ownSide
 }
 
 // exitDescriptions describes how a process exited.
-var exitDescriptions = map[ExitKind]string{
-	ExitClean:    "stopped cleanly",
-	ExitPanic:    "exited with a panic or fatal error",
-	ExitAborted:  "exited on SIGQUIT",
-	ExitSnapshot: "exited to load a snapshot",
-	ExitSilent:   "exited without logging a shutdown",
-	ExitInGap:    "exited during a gap in the log",
+var exitDescriptions = map[cluster.ExitKind]string{
+	cluster.ExitClean:    "stopped cleanly",
+	cluster.ExitPanic:    "exited with a panic or fatal error",
+	cluster.ExitAborted:  "exited on SIGQUIT",
+	cluster.ExitSnapshot: "exited to load a snapshot",
+	cluster.ExitSilent:   "exited without logging a shutdown",
+	cluster.ExitInGap:    "exited during a gap in the log",
 }
 
 // exitSeenByPeers describes an exit that only the other nodes' logs show.
@@ -201,20 +202,9 @@ var tenureEndDescriptions = map[string]string{
 	"unseen":       "according to a follower's log",
 }
 
-// nodesDownAfterLogEnd returns the nodes whose logs end and whose peers get connection refused from then on.
-func (hist *History) nodesDownAfterLogEnd() map[string]bool {
-	out := map[string]bool{}
-	for _, f := range hist.Facts {
-		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
-			out[f.Node] = true
-		}
-	}
-	return out
-}
-
 // processSpans returns the spans in which the node's process ran, and those between them. The state after the end of
 // the log is unknown, unless peers found the node dead.
-func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
+func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
 	var out []diagnosis.Span
 	for i, r := range runs {
 		from := r.From
@@ -222,26 +212,26 @@ func (n *Node) processSpans(runs []estimatedLifetime, end time.Time, dead bool) 
 			from = n.First
 		}
 		why := exitDescriptions[r.Exit]
-		if r.Exit == ExitSilent && !isController(n) { // not every client's shutdown line is known
+		if r.Exit == cluster.ExitSilent && !cluster.IsController(n) { // not every client's shutdown line is known
 			why = "exited"
 		}
-		if r.Exit == ExitLogEnd && !dead && n.continuesAfterRange() {
+		if r.Exit == cluster.ExitLogEnd && !dead && n.ContinuesAfterRange() {
 			r.To = end
 		}
 		out = append(out, newSpan(from, r.To, "up", "", why))
 		next, state := end, "down"
 		if i+1 < len(runs) {
 			next = runs[i+1].From
-		} else if r.Exit == ExitLogEnd && !dead {
+		} else if r.Exit == cluster.ExitLogEnd && !dead {
 			state = "unseen"
 		}
-		if r.Exit == ExitLogEnd && dead {
+		if r.Exit == cluster.ExitLogEnd && dead {
 			why = exitSeenByPeers
 		}
 		if state == "unseen" {
 			why = "log ends"
 		}
-		if r.exitUnknown {
+		if r.ExitUnknown {
 			state, why = "unseen", "exited at an unknown time"
 		}
 		if next.Sub(r.To) > 100*time.Millisecond {
@@ -262,23 +252,4 @@ func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
 		Term:  term,
 		Why:   why,
 	}
-}
-
-// cause returns the value of DownLink.Why for o.
-func (o *outage) cause() string {
-	switch {
-	case o.refused > 0:
-		return "refused"
-	case o.timeouts > 0:
-		return "timeout"
-	}
-	return "missed"
-}
-
-// describeCause returns the errors of o in parentheses, or "" if none is known.
-func (o *outage) describeCause() string {
-	if len(o.errors) == 0 {
-		return ""
-	}
-	return " (" + o.describeErrors() + ")"
 }

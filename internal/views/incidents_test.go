@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"fmt"
@@ -7,14 +7,15 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/cluster/clustertest"
 	"zlog/internal/connection"
 	"zlog/internal/diagnosis"
 )
 
 // networkHistory returns the history of the hour-long logs of a, b and ctrl. Each line is "NODE MINUTE KIND STATE PEER
 // [ORIGIN]".
-func networkHistory(log string, incidents ...Incident) *History {
-	hist := buildHistory("a 0 router-starting", "b 0 router-starting", "ctrl 0 started id=ctrl",
+func networkHistory(log string, incidents ...Incident) *Views {
+	v := buildHistory("a 0 router-starting", "b 0 router-starting", "ctrl 0 started id=ctrl",
 		"a 3600 other", "b 3600 other", "ctrl 3600 other")
 	events := map[string][]connection.Event{}
 	for line := range strings.SplitSeq(log, ";") {
@@ -22,12 +23,11 @@ func networkHistory(log string, incidents ...Incident) *History {
 		after, _ := time.ParseDuration(f[1] + "m")
 		events[f[0]+".log"] = append(events[f[0]+".log"], connection.Event{
 			Key: connection.Key{Kind: diagnosis.LinkKind(f[2]), Peer: f[4]}, State: connection.State(f[3]), Ends: [2]string{f[5], f[4]},
-			Time: hist.Begin().Add(after),
+			Time: v.Begin().Add(after),
 		})
 	}
-	hist.AttachConnections(func(source, _ string) []connection.Event { return events[source] })
-	hist.AttachIncidents(incidents)
-	return hist
+	v.AttachConnections(func(source, _ string) []connection.Event { return events[source] })
+	return New(v.History, incidents)
 }
 
 // incidentAt returns an incident from minute 10 to minute 30, or to the end if it is ongoing.
@@ -40,9 +40,9 @@ func incidentAt(status diagnosis.Status, parts map[string]diagnosis.Involvement)
 	return []Incident{in}
 }
 
-func describeLanes(hist *History) string {
+func describeLanes(v *Views) string {
 	var out []string
-	for _, l := range hist.Lanes().Lanes {
+	for _, l := range v.Lanes().Lanes {
 		for _, k := range l.Links {
 			text := fmt.Sprintf("%s>%s %s-%s %s", l.Node, k.Peer, k.From.Format("15:04"), k.To.Format("15:04"), k.Incident)
 			if k.Unknown {
@@ -87,13 +87,13 @@ func TestLoss_EndsWhenAnyLogShowsOrImpliesRecovery(t *testing.T) {
 			"link to c down since 19:10:00", "c>a 19:10-20:00 fault"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			hist := networkHistory(test.log, test.incidents...)
-			links := hist.StatesAt(hist.End())[0].Links
+			v := networkHistory(test.log, test.incidents...)
+			links := v.StatesAt(v.End())[0].Links
 			i := slices.IndexFunc(links, func(l diagnosis.Link) bool { return l.Kind != diagnosis.RaftPeer })
 			if got := links[i].Describe() + " " + links[i].Why; got != test.state {
 				t.Errorf("state is %q, want %q", got, test.state)
 			}
-			if got := describeLanes(hist); got != test.lanes {
+			if got := describeLanes(v); got != test.lanes {
 				t.Errorf("lanes are %q, want %q", got, test.lanes)
 			}
 		})
@@ -101,17 +101,17 @@ func TestLoss_EndsWhenAnyLogShowsOrImpliesRecovery(t *testing.T) {
 }
 
 func TestLoss_FollowerRegainsPeerWhenItRestarts(t *testing.T) {
-	hist := buildHistory(connectedPair("ctrl1 600 stopping", "ctrl1 600 stopped", "ctrl2 601 unreachable peer=ctrl1 why=refused",
+	v := buildHistory(clustertest.ConnectedPair("ctrl1 600 stopping", "ctrl1 600 stopped", "ctrl2 601 unreachable peer=ctrl1 why=refused",
 		"ctrl1 660 started id=ctrl1", "ctrl1 7200 peer-connected peer=ctrl2", "ctrl2 7200 peer-connected peer=ctrl1")...)
-	if got, want := describeLanes(hist), "ctrl2>ctrl1 19:10-19:11"; got != want {
+	if got, want := describeLanes(v), "ctrl2>ctrl1 19:10-19:11"; got != want {
 		t.Errorf("lanes are %q, want %q", got, want)
 	}
 	const event = "could not reach ctrl1 for 59s (connection refused)"
-	if !slices.ContainsFunc(hist.Moments(), func(m diagnosis.Moment) bool { return m.What == event }) {
-		t.Errorf("no event %q in %+v", event, hist.Moments())
+	if !slices.ContainsFunc(v.Moments(), func(m diagnosis.Moment) bool { return m.What == event }) {
+		t.Errorf("no event %q in %+v", event, v.Moments())
 	}
 	for second, want := range map[int]string{630: "no", 3600: "unknown", 7200: "yes"} {
-		if l := hist.StatesAt(hist.Begin().Add(time.Duration(second) * time.Second))[1].Links[0]; l.Up != want {
+		if l := v.StatesAt(v.Begin().Add(time.Duration(second) * time.Second))[1].Links[0]; l.Up != want {
 			t.Errorf("after %d s: %+v, want %s", second, l, want)
 		}
 	}

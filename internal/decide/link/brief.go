@@ -1,4 +1,4 @@
-package judge
+package link
 
 import (
 	"slices"
@@ -16,11 +16,11 @@ type BriefFailures []health.Outage
 
 // Summarize returns the summary of the failures, or nil if there are none. It leaves out isolated lines, and the
 // failures of a node during an incident that affects it.
-func (brief BriefFailures) Summarize(found []*finding.Candidate) *diagnosis.Interruptions {
+func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interruptions {
 	var sum *diagnosis.Interruptions
 	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
 		return e.End == health.Open && e.Last.Equal(e.From) ||
-			slices.ContainsFunc(found, func(c *finding.Candidate) bool { return isPartOf(&e, c) })
+			slices.ContainsFunc(found, func(c *finding.Linked) bool { return isPartOf(&e, c) })
 	})
 	for i := range brief {
 		brief[i].Last = event.Later(brief[i].Last, brief[i].Until)
@@ -62,7 +62,7 @@ func joinByNode(episodes []health.Outage) (joined []health.Outage) {
 }
 
 // isPartOf reports whether e occurred during an incident that c leads, on a node that the incident affects.
-func isPartOf(e *health.Outage, c *finding.Candidate) bool {
+func isPartOf(e *health.Outage, c *finding.Linked) bool {
 	if c.Incident == nil || len(e.Lines) == 0 || !diagnosis.AnyOverlaps(c.Occurrences, e.From, e.Last) {
 		return false
 	}

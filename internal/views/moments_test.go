@@ -1,4 +1,4 @@
-package cluster
+package views
 
 import (
 	"fmt"
@@ -58,19 +58,19 @@ func TestKeyMoments_KeepTheChangeBeforeAProblem(t *testing.T) {
 	for i := range 20 {
 		log = append(log, fmt.Sprintf("ctrl2 %d started id=ctrl2", 3600+i*30))
 	}
-	hist := buildHistory(log...)
+	v := buildHistory(log...)
 	problem := diagnosis.Occurrence{Status: diagnosis.Ongoing}
-	problem.From.Time = hist.Begin().Add(3500 * time.Second)
-	got, _ := hist.KeyMoments(12, []diagnosis.Occurrence{problem})
+	problem.From.Time = v.Begin().Add(3500 * time.Second)
+	got, _ := v.KeyMoments(12, []diagnosis.Occurrence{problem})
 	if len(got) != 12 || got[0].What != "stopped cleanly" || got[1].What != "restarted after 20s" {
 		t.Errorf("got %+v, want 12 moments that start with the restart of ctrl1", got)
 	}
 }
 
 func TestMoments_DowntimeEndsAtTheExitDespiteSupervisorLine(t *testing.T) {
-	hist := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 100 stopping", "ctrl1 107 "+string(effect.ServiceStarted),
+	v := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 100 stopping", "ctrl1 107 "+string(effect.ServiceStarted),
 		"ctrl1 107.3 started id=ctrl1")
-	if got := hist.Moments(); !slices.ContainsFunc(got,
+	if got := v.Moments(); !slices.ContainsFunc(got,
 		func(m diagnosis.Moment) bool { return m.What == "restarted after 7.3s" }) {
 		t.Errorf("got %+v, want a restart after 7.3s", got)
 	}
@@ -81,12 +81,12 @@ func TestMoments_StartupEndsWithAConnection(t *testing.T) {
 		"log ends during startup": nil,
 		"log ends":                {{Key: connection.Key{Kind: diagnosis.RouterLink, Peer: "b"}, State: connection.Up}},
 	} {
-		hist := buildHistory("a 0 router-starting", "a 1 other", "b 0 router-starting", "b 3600 other")
+		v := buildHistory("a 0 router-starting", "a 1 other", "b 0 router-starting", "b 3600 other")
 		for i := range events {
-			events[i].Time = hist.Begin().Add(time.Second)
+			events[i].Time = v.Begin().Add(time.Second)
 		}
-		hist.AttachConnections(func(_, _ string) []connection.Event { return events })
-		if got := hist.Moments(); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
+		v.AttachConnections(func(_, _ string) []connection.Event { return events })
+		if got := v.Moments(); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
 			t.Errorf("got %+v, want %q", got, want)
 		}
 	}
