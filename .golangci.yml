@@ -27,16 +27,85 @@ linters:
           files: ["**/internal/**", "**/parser/**", "**/rules/**", "**/tui/**"]
           deny:
             - {pkg: zlog/cmd, desc: only main and the end-to-end tests import cmd}
-        parsing-knows-no-rules:
+        parser:
           files: ["**/parser/**"]
+          deny: [pkg: zlog/rules, pkg: zlog/internal/model, pkg: zlog/internal/pipeline]
+        parser-and-rules:
+          files: ["**/parser/**", "**/rules/**"]
+          deny: [pkg: zlog/internal/report, pkg: zlog/tui]
+        # Each directory of internal/ may import only those that precede it in the alphabet.
+        base:
+          files: ["**/internal/base/**", "!$test"]
           deny:
-            - {pkg: zlog/rules, desc: parsing does not depend on rules}
-            - {pkg: zlog/internal/analysis, desc: parsing does not depend on analysis}
-        analysis-knows-no-rendering:
-          files: ["**/parser/**", "**/rules/**", "**/internal/analysis/**", "**/internal/cluster/**", "**/internal/dial/**"]
+            - pkg: zlog/internal/data
+            - pkg: zlog/internal/input
+            - pkg: zlog/internal/model
+            - pkg: zlog/internal/pipeline
+            - pkg: zlog/internal/report
+            - pkg: zlog/internal/search
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        data:
+          files: ["**/internal/data/**", "!$test"]
           deny:
-            - {pkg: zlog/internal/report, desc: analysis does not depend on rendering}
-            - {pkg: zlog/tui, desc: analysis does not depend on rendering}
+            - pkg: zlog/internal/input
+            - pkg: zlog/internal/model
+            - pkg: zlog/internal/pipeline
+            - pkg: zlog/internal/report
+            - pkg: zlog/internal/search
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        input:
+          files: ["**/internal/input/**", "!$test"]
+          deny:
+            - pkg: zlog/internal/model
+            - pkg: zlog/internal/pipeline
+            - pkg: zlog/internal/report
+            - pkg: zlog/internal/search
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        model:
+          files: ["**/internal/model/**", "!$test"]
+          deny:
+            - pkg: zlog/internal/pipeline
+            - pkg: zlog/internal/report
+            - pkg: zlog/internal/search
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        pipeline:
+          files: ["**/internal/pipeline/**", "!$test"]
+          deny:
+            - pkg: zlog/internal/report
+            - pkg: zlog/internal/search
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        report:
+          files: ["**/internal/report/**", "!$test"]
+          deny:
+            - pkg: zlog/internal/search
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        search:
+          files: ["**/internal/search/**", "!$test"]
+          deny:
+            - pkg: zlog/internal/share
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        share:
+          files: ["**/internal/share/**", "!$test"]
+          deny:
+            - pkg: zlog/internal/watch
+            - pkg: zlog/tui
+        watch:
+          files: ["**/internal/watch/**", "!$test"]
+          deny:
+            - pkg: zlog/tui
     gocyclo:
       min-complexity: 30 # parsers legitimately have long switch statements; anything above this can be split
     lll:

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"io/fs"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 )
 
 // ignoreFile lists accepted findings. It is read from the current directory.

@@ -10,11 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/bundle"
-	"zlog/internal/compare"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report"
+	"zlog/internal/report/compare"
+	"zlog/internal/share/bundle"
 )
 
 // compareWithEarlierReport runs diagnose --after, which compares newer logs with an earlier report or bundle.

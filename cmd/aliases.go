@@ -7,12 +7,12 @@ import (
 	"io/fs"
 	"strings"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
-	"zlog/internal/redact"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
 )
 
 const (

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // repeatFailedDial writes the logs in testdata/dial/billing to dir, with the first failed dial repeated n times at

@@ -11,8 +11,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/loggen"
+	"zlog/internal/base/loggen"
+	"zlog/internal/data/diagnosis"
 	"zlog/tui"
 )
 

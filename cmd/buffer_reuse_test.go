@@ -7,9 +7,9 @@ import (
 	"testing"
 	"unsafe"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 )
 

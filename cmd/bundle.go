@@ -11,14 +11,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/builtin"
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
+	"zlog/internal/base/textutil"
+	"zlog/internal/base/timespec"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/builtin"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
-	"zlog/internal/timespec"
+	"zlog/internal/share/bundle"
 )
 
 // bundleFlags holds the flags that only the bundle command has.

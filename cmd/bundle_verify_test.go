@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // newBundleFiles makes a bundle and gives its files.

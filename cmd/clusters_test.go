@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // findingSummary returns the ID, severity, role and confidence of each finding, sorted and without node names.

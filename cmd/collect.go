@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/collect"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/collect"
+	"zlog/internal/input/fileio"
 	"zlog/parser"
 )
 

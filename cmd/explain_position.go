@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/parser"
 )
 

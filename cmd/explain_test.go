@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/evidence"
+	"zlog/internal/input/evidence"
 	"zlog/internal/report"
 	"zlog/rules"
 	"zlog/rules/catalog"

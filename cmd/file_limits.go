@@ -1,7 +1,7 @@
 package cmd
 
 import (
-	"zlog/internal/fileio"
+	"zlog/internal/input/fileio"
 	"zlog/rules"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // selectFinding reduces r to its nth finding, counted from 1 in report order, and that finding's consequences. If n is

@@ -3,7 +3,7 @@ package cmd
 import (
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestSelectFinding_KeepsConsequences(t *testing.T) {

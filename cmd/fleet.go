@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fleet"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/fleet"
 )
 
 type fleetFlags struct {

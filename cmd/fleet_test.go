@@ -3,8 +3,8 @@ package cmd
 import (
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fleet"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/fleet"
 )
 
 func TestFleetExitCode(t *testing.T) {

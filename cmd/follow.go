@@ -13,10 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
-	"zlog/internal/follow"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report"
+	"zlog/internal/watch/follow"
 	"zlog/parser"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // plainLine returns a log line that matches no rule and is distinct for each n.

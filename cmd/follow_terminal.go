@@ -4,10 +4,10 @@ import (
 	"io"
 	"slices"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/follow"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
+	"zlog/internal/watch/follow"
 )
 
 // A followScreen shows follow mode to a person: the current state, and then each change. Scripts get one line per

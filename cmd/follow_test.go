@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/follow"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/follow"
 )
 
 // waitTimeout bounds how long a test waits for an expected event. It guards against hangs and does not measure speed.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/bundle"
+	"zlog/internal/share/bundle"
 	"zlog/parser"
 )
 

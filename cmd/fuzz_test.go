@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/analysis"
-	"zlog/internal/builtin"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/builtin"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
 	"zlog/parser"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // helpWidth is the maximum width of help text, in columns.

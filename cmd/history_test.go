@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/analysis"
-	"zlog/internal/builtin"
-	"zlog/internal/cluster"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/record"
-	"zlog/internal/views"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/record"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/views"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/builtin"
 	"zlog/parser"
 )
 

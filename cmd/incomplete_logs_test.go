@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/builtin"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 )
 

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"zlog/internal/fileio"
+	"zlog/internal/input/fileio"
 )
 
 // runState is the state that the running command shares with the signal handler.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/follow"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/follow"
 )
 
 const refusedByBackend = "(1)[2026-03-02T10:00:00.000Z]   ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[wiki] client[anna]: connect to 10.0.0.5:80 failed: connection refused\n"

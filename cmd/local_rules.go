@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/rules"
 )
 

@@ -16,9 +16,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/fileio"
-	"zlog/internal/panics"
-	"zlog/internal/textutil"
+	"zlog/internal/base/panics"
+	"zlog/internal/base/textutil"
+	"zlog/internal/input/fileio"
 )
 
 // The exit codes. After a signal, zlog follows the shell convention of 128 plus the signal number: 130 for Ctrl-C.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/mcpserver"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/mcpserver"
 	"zlog/parser"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
+	"zlog/internal/share/bundle"
 )
 
 // independentBundlePaths returns the bundles among paths if there are several and every other path is the Markdown

@@ -13,10 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
 )
 
 // reportWriters maps each report format of -o to its writer.

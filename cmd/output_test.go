@@ -13,7 +13,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestParseOutputs(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/redact"
+	"zlog/internal/share/redact"
 )
 
 // writeOverlongLine writes logs in which one line of evidence exceeds the redaction limit and contains a secret that

@@ -7,8 +7,8 @@ import (
 	"os"
 	"slices"
 
-	"zlog/internal/fileio"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/input/fileio"
 	"zlog/parser"
 )
 

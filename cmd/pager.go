@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/term"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // showText prints text, through a pager if it is taller than the terminal. If there is no pager, the first line is

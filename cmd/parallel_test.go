@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
-	"zlog/internal/loggen"
+	"zlog/internal/base/loggen"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 	"zlog/rules"
 )

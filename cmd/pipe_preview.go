@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"zlog/internal/analysis"
-	"zlog/internal/fileio"
+	"zlog/internal/input/fileio"
+	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
 	"zlog/parser"

@@ -3,9 +3,9 @@ package cmd
 import (
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
-	"zlog/internal/preflight"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/preflight"
 	"zlog/internal/report"
 )
 

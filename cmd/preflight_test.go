@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/preflight"
+	"zlog/internal/pipeline/preflight"
 )
 
 // In every case, each node leads, bootstrapped the cluster, or holds data that no other log shows to exist elsewhere.

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"zlog/internal/fileio"
+	"zlog/internal/base/textutil"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
 	"zlog/parser"
 )
 

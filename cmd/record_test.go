@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/analysis"
-	"zlog/internal/cluster"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/record"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/record"
+	"zlog/internal/model/cluster"
+	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/bundle"
-	"zlog/internal/redact"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
 	"zlog/parser"
 )
 

@@ -12,13 +12,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/builtin"
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
-	"zlog/internal/redact"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/builtin"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
 	"zlog/parser"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fleet"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/fleet"
 )
 
 const (

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/builtin"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/record"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/record"
+	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 	"zlog/rules/ruletest"
 )

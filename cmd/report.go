@@ -9,11 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
+	"zlog/internal/base/timespec"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report"
-	"zlog/internal/timespec"
+	"zlog/internal/share/bundle"
 )
 
 // briefFormat is the output format that only the report command supports, because it needs another pass over the logs.

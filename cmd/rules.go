@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/builtin"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 )
 

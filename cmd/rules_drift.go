@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 	"zlog/rules"
 	"zlog/rules/drift"
 	"zlog/rules/ruletest"

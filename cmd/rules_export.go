@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/rules"
 	"zlog/rules/catalog"
 	"zlog/rules/export"

@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/fileio"
+	"zlog/internal/input/fileio"
 	"zlog/parser"
 	"zlog/rules/ruletest"
 )

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 	"zlog/rules/ruletest"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
 	"zlog/parser"
 	"zlog/rules/solve"

@@ -18,9 +18,9 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/redact"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
 	"zlog/parser"
 )
 

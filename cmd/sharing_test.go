@@ -15,8 +15,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/bundle"
 )
 
 // fixtureDirs returns the fixture directories, and those in the directory that ZLOG_CORPUS names.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // processSubstitutionPath matches the paths that a shell's process substitution creates, as in zlog <(ssh ctrl1 …)

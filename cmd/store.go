@@ -13,11 +13,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/inventory"
-	"zlog/internal/logstore"
-	"zlog/internal/textutil"
-	"zlog/internal/timespec"
+	"zlog/internal/base/textutil"
+	"zlog/internal/base/timespec"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/watch/logstore"
 )
 
 // storeFlags select a log store to read instead of files.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/logstore"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/logstore"
 )
 
 // timeoutStore is a log store that times out on queries for lines after from.

@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
-	"zlog/internal/logstore"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/watch/logstore"
 )
 
 // memoryStore is an in-memory logstore.Store.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/logstore"
+	"zlog/internal/watch/logstore"
 )
 
 // Some collectors take the build date in a startup line for its timestamp. The line must still be read in its real

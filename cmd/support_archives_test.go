@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // identityDump returns the dump of a healthy identity, after replacing pairs of texts.

@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/term"
 
-	"zlog/internal/fileio"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/input/fileio"
 )
 
 // colorModes are the values of --color.

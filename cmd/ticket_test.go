@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/redact"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
 )
 
 // ticket is the result of zlog bundle --issue.

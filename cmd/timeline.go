@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/timespec"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
-	"zlog/internal/timespec"
 )
 
 func timelineCommand(e *env) *cobra.Command {

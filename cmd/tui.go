@@ -14,11 +14,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
+	"zlog/internal/share/bundle"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/loader"

@@ -14,7 +14,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/tui"
 )
 

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"io"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
-	"zlog/internal/redact"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
 )
 
 // writeRedacted writes the TUI's current result as zlog report would, at the default redaction level. It reads the

@@ -20,8 +20,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
-	"zlog/internal/bundle"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/bundle"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/loader"

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fleet"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/fleet"
 )
 
 func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {

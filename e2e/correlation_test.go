@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // findingsFor diagnoses logs, which maps file names to contents. It returns "ID@nodes" for each finding that is at

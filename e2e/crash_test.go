@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // An unknown crash is described by the functions on its stack, without the frames of the recovery handler.

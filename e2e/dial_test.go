@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // goLine returns a line from a controller or router. fields are pairs of keys and values.

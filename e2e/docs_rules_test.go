@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/cluster"
-	"zlog/internal/diagnosis"
-	"zlog/internal/dial"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/dial"
 	"zlog/rules/export"
 )
 

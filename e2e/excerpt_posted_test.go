@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // People rarely post a whole log. want is the ID of the first finding, or "" for none.

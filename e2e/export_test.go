@@ -14,7 +14,7 @@ import (
 	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 	"zlog/rules/export"
 )

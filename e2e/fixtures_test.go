@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"zlog/cmd"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // expectation is the content of a fixture's expect.json.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // diagnoseJSON returns the report for the given paths, or for stdin if there are none.

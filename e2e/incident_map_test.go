@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // mapFacts returns what the map of a finding says about each element and connection, as in "failed router er2 no-log"

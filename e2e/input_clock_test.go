@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // rewriteFixture returns the logs of a directory under testdata, with each line passed through rewrite.

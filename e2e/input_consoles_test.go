@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // Logs keep their diagnosis after a web console exports them or after mail or chat software alters them.

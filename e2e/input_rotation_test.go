@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // Each log gets a random line prefix, is mixed with lines from another program and is split at random points.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // Each log loses its file name and its first third, which has the lines that identify the node. This happens with log

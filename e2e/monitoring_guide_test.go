@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // monitoringGuideTexts are the texts that OpenZiti's guide to monitoring and troubleshooting HA tells operators to grep

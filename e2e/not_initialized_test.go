@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // A bootstrapped controller is reported as uninitialized only while it is alone. A cluster with other members is in

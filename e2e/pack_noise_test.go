@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // healthyLogs returns the paths of the logs in the healthy fixtures, and the lines of each.

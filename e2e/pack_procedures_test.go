@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -15,7 +15,7 @@ import (
 	"mvdan.cc/sh/v3/interp"
 	"mvdan.cc/sh/v3/syntax"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"zlog/cmd"
-	"zlog/internal/builtin"
-	"zlog/internal/event"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/builtin"
 	"zlog/parser"
 	"zlog/rules"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // separateClusters is a fixture with two separately bootstrapped controllers.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // rootCauseIDs diagnoses one log and returns the IDs of the root causes that are at least warnings.

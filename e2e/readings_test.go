@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser"
 	"zlog/rules"
 )

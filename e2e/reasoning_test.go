@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // loseRouter makes both tunnelers fail to connect to er-b for 20 minutes, from some second on.

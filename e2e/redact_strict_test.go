@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/redact"
+	"zlog/internal/share/redact"
 )
 
 // Strict redaction removes unknown words, but must leave the messages that rules match unchanged.

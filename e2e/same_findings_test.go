@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // archiveFixture packs the logs of a fixture, in reverse order of name, and returns the archive's path.

@@ -18,13 +18,13 @@ import (
 // restrictedImports maps each sensitive package to the directories that may import it, with the reason. See
 // docs/security.md.
 var restrictedImports = map[string]map[string]string{
-	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/follow": "--on-finding, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
-	"syscall":   {"cmd": "signals and error numbers", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
-	"unsafe":    {"parser": "borrows a record's text from the read buffer", "internal/redact": "borrows a line from the read buffer"},
-	"net/url":   {"internal/redact": "parsing only", "internal/report": "parsing only", "internal/logstore": "store URLs"},
-	"net":       {"internal/logstore": "dials the store that --from names"},
-	"net/http":  {"internal/logstore": "queries the store that --from names"},
-	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "parsing only", "internal/evidence": "compares IP SANs", "internal/inventory": "parsing only", "internal/decide/describe": "recognizes loopback addresses"},
+	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/watch/follow": "--on-finding, without a shell", "internal/input/collect": "the fixed read-only commands of zlog collect"},
+	"syscall":   {"cmd": "signals and error numbers", "internal/watch/follow": "inode numbers and process groups", "internal/input/collect": "stops the commands that it started"},
+	"unsafe":    {"parser": "borrows a record's text from the read buffer", "internal/share/redact": "borrows a line from the read buffer"},
+	"net/url":   {"internal/share/redact": "parsing only", "internal/report": "parsing only", "internal/watch/logstore": "store URLs"},
+	"net":       {"internal/watch/logstore": "dials the store that --from names"},
+	"net/http":  {"internal/watch/logstore": "queries the store that --from names"},
+	"net/netip": {"cmd": "recognizes loopback addresses", "internal/share/redact": "parsing only", "internal/input/evidence": "compares IP SANs", "internal/input/inventory": "parsing only", "internal/pipeline/decide/describe": "recognizes loopback addresses"},
 }
 
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
@@ -63,12 +63,12 @@ func TestSecurity_StoreIsOpenedInOnePlace(t *testing.T) {
 		for _, call := range []string{"store.Open(", "newClient("} {
 			opened[file+" "+call] += strings.Count(strings.ReplaceAll(string(data), "func "+call, ""), call)
 		}
-		if path.Dir(file) != "internal/logstore" && strings.Contains(string(data), "http.") && strings.Contains(string(data), `"net/http"`) {
+		if path.Dir(file) != "internal/watch/logstore" && strings.Contains(string(data), "http.") && strings.Contains(string(data), `"net/http"`) {
 			t.Errorf("%s uses HTTP", file)
 		}
 	}
 	for where, n := range opened {
-		if want := map[string]int{"cmd/store.go store.Open(": 1, "internal/logstore/store.go newClient(": 1}[where]; n != want {
+		if want := map[string]int{"cmd/store.go store.Open(": 1, "internal/watch/logstore/store.go newClient(": 1}[where]; n != want {
 			t.Errorf("%s: %d times, want %d", where, n, want)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // An incident that is ongoing at the end of the logs is reported for any range that includes the end, and one that was

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // A certificate problem at startup must not be reported as a malformed configuration. Loading an identity does not

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"zlog/cmd"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // transcodedFixtures are the fixtures that are converted to other formats. To limit the test's run time, only the first

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // zrokLine returns a JSON line of zrok, some time after 08:00.

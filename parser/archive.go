@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/evidence"
+	"zlog/internal/input/evidence"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
@@ -213,10 +213,11 @@ func (sr *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
 			continue
 		}
 		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
+			hint := ""
 			if errors.Is(err, io.ErrUnexpectedEOF) {
-				err = fmt.Errorf("%w; the archive is incomplete, so get a new copy", err)
+				hint = "; the archive is incomplete, so get a new copy"
 			}
-			sr.fail(name, fmt.Errorf("read %s: entry %d: %w", name, entry, err))
+			sr.fail(name, fmt.Errorf("read %s: entry %d: %w%s", name, entry, err, hint))
 			return
 		}
 		if entry > sr.opt.Limits.Entries {

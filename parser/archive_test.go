@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"

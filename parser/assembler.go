@@ -7,9 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/evidence"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 
@@ -294,9 +293,8 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 	m.wanted, m.success = m.wanted || s.unfiltered, a.session.addOutput(head, m.line)
 	st.dump.addLeadingLine(head, s.kind, m.line)
 	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, &s, m)
-	st.inIdentityDump = s.kind <= kindBlank && (st.inIdentityDump || st.held && evidence.StartsDump(head))
 	switch {
-	case st.inIdentityDump: // it has personal details, so it must not be quoted with its record
+	case st.followIdentityDump(&s, head): // it has personal details, so it must not be quoted with its record
 		a.source.Continuation++
 	case m.cutBytes == 0 && (torn || s.kind == kindUnknown) && isFragmentWithoutMessage(head, torn, m):
 		a.source.Unparsed++

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // generateLog returns n controller log lines, a millisecond apart, of which 1% are warnings.

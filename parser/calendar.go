@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Limits on the search for a year. A client's journal shows the year within its first lines; other logs show it on

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Syslog and journalctl omit the year, and such a log may come before the one that has it. A pipe can be read only

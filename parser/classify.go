@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 
 	"github.com/tidwall/gjson"

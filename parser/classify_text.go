@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

@@ -3,7 +3,7 @@ package parser
 import (
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // streamClock assigns absolute times to the records of one stream, including those that only have relative seconds.

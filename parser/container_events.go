@@ -8,8 +8,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // This file unwraps the events that Docker and Kubernetes report about a container, which usually come in a separate

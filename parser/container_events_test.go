@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Each line must yield the container's name and the message, without the other columns.

@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // corpus returns the real logs in $ZLOG_CORPUS, or else those in testdata/logs.

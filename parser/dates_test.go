@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A localized date is parsed only if it is unambiguous.

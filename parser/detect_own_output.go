@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // These patterns match the start of zlog's own output, after colors and JSON whitespace are removed. Redacted copies of

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 
 	"github.com/tidwall/gjson"

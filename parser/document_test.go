@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Another program's JSON may end with a timestamp like logrus's. It must count as unparsed, or its log would pass for a

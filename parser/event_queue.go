@@ -3,8 +3,8 @@ package parser
 import (
 	"unsafe"
 
-	"zlog/internal/event"
-	"zlog/internal/panics"
+	"zlog/internal/base/panics"
+	"zlog/internal/data/event"
 )
 
 // An eventQueue emits events on a goroutine of its own, one at a time and in order, so that a log is parsed while the

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/evidence"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 )
 
 // EvidenceFile is an input that is not a log, such as a configuration or a certificate.

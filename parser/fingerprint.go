@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"hash/crc32"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // fingerprinter samples the time and text hash of the first record in each second of a log. Two copies of a log have

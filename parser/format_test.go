@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

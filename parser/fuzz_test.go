@@ -8,7 +8,8 @@ import (
 	"testing/iotest"
 	"time"
 	"unicode/utf8"
-	"zlog/internal/fuzzseed"
+
+	"zlog/internal/base/fuzzseed"
 )
 
 // FuzzRecord checks that every line is counted and that every message is valid UTF-8.

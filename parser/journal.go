@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 
 	"github.com/tidwall/gjson"
 )

@@ -3,7 +3,7 @@ package parser
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 
 	"github.com/tidwall/gjson"
 )

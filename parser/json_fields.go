@@ -3,7 +3,7 @@ package parser
 import (
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // jsonField is a key of a JSON object and its value.

@@ -9,7 +9,7 @@ import (
 	"io"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 
 	"github.com/tidwall/gjson"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 	"unsafe"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // addLogrusJSON is the fast path for an unwrapped, single-line JSON record that ends with a logrus timestamp.

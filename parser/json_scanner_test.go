@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/data/event"
 )
 
 // parseBothWays parses text with the fast scanner and with gjson.

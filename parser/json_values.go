@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // jsonValue is the value of a field in a JSON object.

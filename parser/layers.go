@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

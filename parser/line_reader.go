@@ -8,7 +8,7 @@ import (
 	"io"
 	"slices"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // blockSize is the number of bytes read at a time. It fits in the L2 cache of any host that runs a controller.

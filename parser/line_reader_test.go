@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // irregularLog returns a random log with bursts, silences, backward jumps and every kind of line that ends a run of

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // LiveReader parses a growing plain-text log. It accepts bytes in chunks of any size and emits each record as soon as

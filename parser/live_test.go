@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // lastRecord is appended to inputs so that Source.Read does not treat their last line as torn.

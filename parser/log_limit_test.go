@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // endlessReader returns the same byte indefinitely, as a device does.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // In every format and wrapper, a record's marks must include all literals in its text, and only literals from its own

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 func TestNodeCrash_IsOneRecordInEachWrapper(t *testing.T) {

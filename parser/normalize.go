@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // nonBreakingSpace appears in logs that were copied from web pages.

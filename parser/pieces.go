@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // A source may hold several logs, or one log out of order. It is split wherever the writer may have changed: at a file

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Every format, and a final crash dump, must parse the same behind random prefixes and among unrelated lines.

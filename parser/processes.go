@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // maxProcesses limits the process IDs that are remembered for one host.

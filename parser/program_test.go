@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // A line's program comes from its source code location. A log's program is the outermost one that wrote to it.

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // propertyBlock tracks the "key: value" lines that precede a record in the output of journalctl -o verbose, of

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A line over the limit is still one line, and its truncated bytes are counted.

@@ -3,7 +3,7 @@ package parser
 import (
 	"context"
 
-	"zlog/internal/panics"
+	"zlog/internal/base/panics"
 )
 
 // readAheadBlocks is the number of blocks in circulation when reading ahead: one being filled, one being parsed, and

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"zlog/internal/event"
-	"zlog/internal/panics"
+	"zlog/internal/base/panics"
+	"zlog/internal/data/event"
 )
 
 // Reading ahead must not change the events or the summary, even with lines longer than a block, a truncated line, short

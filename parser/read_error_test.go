@@ -14,7 +14,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 const tickRecord = `{"level":"info","msg":"tick","time":"2026-11-22T19:22:42.391Z"}` + "\n"

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // maxReversedBytes is the size limit for a log in newest-first order, which must be read into memory.

@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // A Command is one run of a program from commands.yaml in a terminal session.

@@ -7,8 +7,8 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // unwrapTAI64N removes the timestamp that s6-log, multilog and svlogd add:

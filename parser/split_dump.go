@@ -3,8 +3,8 @@ package parser
 import (
 	"bytes"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // A log that is rotated by size can be cut within a crash dump. Each piece remembers the parts at its ends, and package

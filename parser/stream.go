@@ -4,7 +4,8 @@ import (
 	"bytes"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 	"zlog/parser/format"
 )
 
@@ -161,4 +162,10 @@ func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	} else {
 		parseDump(ev)
 	}
+}
+
+// followIdentityDump reports whether the next line is part of an identity dump, which lasts until the next record.
+func (st *stream) followIdentityDump(s *lineShape, line []byte) bool {
+	st.inIdentityDump = s.kind <= kindBlank && (st.inIdentityDump || st.held && evidence.StartsDump(line))
+	return st.inIdentityDump
 }

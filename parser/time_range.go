@@ -1,8 +1,8 @@
 package parser
 
 import (
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // timeRange holds the earliest and latest times of some records. Times with a date replace those without one.

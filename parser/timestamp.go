@@ -3,7 +3,7 @@ package parser
 import (
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // timestamp is a pointer-free time for the fast path. It covers the years 0 to 9999.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 func TestRead_ImplausibleDateIsNoTime(t *testing.T) {

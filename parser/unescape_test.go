@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
 
 	"github.com/tidwall/gjson"
 )

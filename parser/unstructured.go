@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // maxUnstructuredLines is the number of unstructured lines per source that are emitted whatever they say. Later ones

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // The C SDK counts seconds since startup, and prints the date only once. A later piece of its log gets its dates from

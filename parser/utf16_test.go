@@ -11,7 +11,7 @@ import (
 	"testing/iotest"
 	"unicode/utf16"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // encodeUTF16 encodes s with a byte order mark, as PowerShell's > operator does.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/event"
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

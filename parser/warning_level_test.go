@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // wrapperCase is a function that wraps a line, with the wrapper and stream names that the parser should report.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // CurrentIDs returns the current IDs for a signature ID that may come from an earlier version. A signature that was

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A reference to a former ID applies to every signature that replaced it.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // IsConclusive reports whether only this bug can cause the signature's lines.

@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // An Extractor is one source for the value of a capture.

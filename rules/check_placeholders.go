@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // suppliedValues are the placeholders that zlog fills in for any rule.

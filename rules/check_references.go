@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // A scope holds the names that earlier steps have bound, and that a step may therefore refer to.

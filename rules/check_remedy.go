@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // maxRemedySteps limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // ClosestSignature returns the signature whose message best fits a fragment, which may be truncated at either end or

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // FillCommand is like Fill for a shell command. Values come from logs and may be hostile, so each is quoted to remain a

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // Parsing the built-in pack's YAML takes over 100 ms, so it is also stored in a form that loads in a few milliseconds:

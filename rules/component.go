@@ -3,7 +3,7 @@ package rules
 import (
 	"cmp"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // componentNouns maps programs and node kinds to the noun that names them.

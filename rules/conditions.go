@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A Condition tests a log record. It holds if all of its field conditions do.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // TestMatch_SpecificErrorBeatsEnvelope embeds every specific error of the pack in the messages of its program that can

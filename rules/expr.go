@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain or a

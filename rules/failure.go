@@ -8,8 +8,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // Failure is a log message reduced to the two ends of its error chain. Both are in the log's own words.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 func TestParseFailure(t *testing.T) {

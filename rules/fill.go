@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // placeholder matches {name} and {name,other|fallback}, which stand for the first known name or else the fallback text.

@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // An spellingNormalizer replaces values that rule files may spell in more than one way with the spelling that zlog uses

@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // QualifiedTopFunction returns the first function of a stack without its import path:

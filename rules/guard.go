@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // Guard is the `if` of a cause or a step. Every key that is set must hold, and a list holds if any element does.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // A HarmlessCondition is a condition under which a line is harmless. All of its fields must hold. Times, Lasts and

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"maps"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // hint is a suggestion at the end of an error message. It is computed only when the message is formatted.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // SeparateHostVariables gives each host in a procedure its own variables for the name of its container or deployment.

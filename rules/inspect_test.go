@@ -3,7 +3,7 @@ package rules
 import (
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 func TestInspect_GroupsNearMisses(t *testing.T) {

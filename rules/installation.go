@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // installations describes how to detect each installation type, and which component a step acts on.

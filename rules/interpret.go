@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/event"
-	"zlog/internal/multimatch"
-	"zlog/internal/textutil"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // Interpretation is what can be said about a pasted line, a fragment of one, a phrase or an error code.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // lineValues extracts values such as {.host} from a line's text when no signature captures them. These values are

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
 )
 
 // chainPatterns are simple enough for a literalChain.

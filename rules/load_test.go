@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
 )
 
 var update = flag.Bool("update", false, "rewrite golden files")

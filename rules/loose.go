@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Output from a shell, a package script or systemd often names the cause, although it is not a log record; see

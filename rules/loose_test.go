@@ -3,7 +3,7 @@ package rules
 import (
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Output from packages, systemd and shells matches if the message stands alone. A note that quotes the same words does

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A matchCache remembers the matches of recent records. In a log storm, many records differ only in their time:

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/event"
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/data/event"
 )
 
 // Match returns a match for every signature that e matches, in rule order. The caller may keep the matches, but they

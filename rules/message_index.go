@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // A signature's texts are the format strings of the messages that it explains. Of all that fit a record, the most

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 var varies = regexp.MustCompile(`%[+#]?[0-9.]*[a-zA-Z]`)

@@ -5,7 +5,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A Move records that a released version reported some lines of a rule under another ID. What users wrote for that ID

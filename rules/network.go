@@ -8,9 +8,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/multimatch"
-	"zlog/internal/textutil"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // A Layer is the part of a network at which something fails. A failure can explain those of later layers.

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // Before `if` existed, the opening words of a cause or a step stated its condition: "`EOF`: the peer hung up", "With

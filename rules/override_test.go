@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // loadWithBase loads basePack followed by files named a.yaml, b.yaml and so on.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"zlog/internal/event"
-	"zlog/internal/event/effect"
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 )
 
 // Prefilter returns the parser's prefilter, which is safe for concurrent use. For each signature literal in a block of

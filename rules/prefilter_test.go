@@ -3,7 +3,7 @@ package rules
 import (
 	"testing"
 
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
 )
 
 // A literal shorter than MinLongLiteral makes the prefilter scan every block a second time, which costs about 0.3 CPU

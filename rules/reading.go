@@ -4,7 +4,7 @@ import (
 	"hash/fnv"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A Reading is what the text of a matched line says, beyond its signature.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/internal/multimatch"
-	"zlog/internal/textutil"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/base/textutil"
 )
 
 // Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.

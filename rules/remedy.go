@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // A RemediationStep is one step of a procedure, or a reference to a recipe.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A ParseFunc parses raw log text into events in the same way as real input, including wrappers and any prefilter.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // plainLines emits each line as the message of an event. It skips "-", which stands for a line that is not a record.

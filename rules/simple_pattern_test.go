@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
 )
 
 var simplePatterns = []string{

@@ -5,8 +5,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/event"
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/data/event"
 )
 
 // Text is a message as it appears in a program's source: a format string with verbs such as %s for the variable parts.

@@ -3,7 +3,7 @@ package rules
 import (
 	"slices"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // A usage says how other rules use the lines of a signature.

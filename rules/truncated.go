@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A line copied from journalctl's pager ends at the edge of the window, with a marker:

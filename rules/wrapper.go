@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // openEnding matches the end of a format string that is filled with an error: ": %s" or " (%s)".

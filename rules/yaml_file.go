@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 
 	"go.yaml.in/yaml/v3"
 )

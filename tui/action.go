@@ -6,7 +6,7 @@ import (
 	"github.com/charmbracelet/bubbles/key"
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // action is a command bound to a key. The footer, the help and the palette are generated from the action table. If

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // minPlaceWidth is the page width from which a quote shows its file and line.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // Keys of the rows that unfold a list.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // addOtherFindings adds notes, the findings that belong to no incident, other warnings and errors, and missing logs.

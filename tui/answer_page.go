@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 

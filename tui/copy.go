@@ -10,9 +10,9 @@ import (
 	"github.com/aymanbagabas/go-osc52/v2"
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // clipboard copies text with the OSC 52 escape sequence, which works over SSH. It falls back to a file in dir.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // explanation describes a record in at most h lines, for the pane below or beside the log.

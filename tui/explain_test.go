@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // filesPage is page 4. It lists the input files and any problems with reading them.

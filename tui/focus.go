@@ -8,10 +8,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/internal/search/query"
-	"zlog/internal/textutil"
 )
 
 // subjectsOfLine returns what the selected line is about, the most specific first: its circuit, the subjects that it

@@ -8,9 +8,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // clickTarget is a range of cells in one screen row that responds to a mouse click.

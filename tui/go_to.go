@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/timespec"
 	"zlog/internal/search/query"
-	"zlog/internal/timespec"
 
 	tea "github.com/charmbracelet/bubbletea"
 )

@@ -9,7 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // keyTests has a case for each action, which TestActions_EveryKey enforces. The keys in before set up the screen, and

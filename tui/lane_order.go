@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // involvement is a node's part in an incident, from the closest to none.

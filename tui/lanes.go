@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // stateSymbol returns the symbol for a lane state or node role.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // status returns the cursor position and the number of rows.

@@ -5,7 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // jumpToRecord moves the cursor to record id. If the filter hides that record, jump turns the filter off and says so.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 )
 

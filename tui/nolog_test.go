@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // noLog is an empty Log.

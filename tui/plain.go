@@ -10,7 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // plainSession is the line-oriented interface for screen readers and dumb terminals. It reads commands and appends

@@ -3,10 +3,10 @@ package tui
 import (
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/report"
-	"zlog/internal/textutil"
 )
 
 func (p *plainSession) printLabeled(label, text string) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/search/query"
 
 	"github.com/charmbracelet/bubbles/textinput"

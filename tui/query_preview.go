@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/search/query"
-	"zlog/internal/textutil"
 
 	tea "github.com/charmbracelet/bubbletea"
 )

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // errorFields lists the fields that hold the reason for a failure.

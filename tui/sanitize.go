@@ -3,7 +3,7 @@ package tui
 import (
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // whitespaceReplacer replaces the whitespace that would break a one-line cell.

@@ -9,8 +9,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/search/query"
-	"zlog/internal/textutil"
 )
 
 // search is the state of an active search. Searches use the filter syntax.

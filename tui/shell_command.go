@@ -1,6 +1,6 @@
 package tui
 
-import "zlog/internal/diagnosis"
+import "zlog/internal/data/diagnosis"
 
 // shellCommand is a command from a finding that the user can copy.
 type shellCommand struct {

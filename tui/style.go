@@ -8,10 +8,10 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // styles holds the text styles. They use the terminal's 16 colors, so that both light and dark backgrounds work. Color

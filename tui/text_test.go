@@ -7,9 +7,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/base/textutil"
 	"zlog/internal/search/query"
-	"zlog/internal/textutil"
 )
 
 func TestSanitize(t *testing.T) {

@@ -18,8 +18,8 @@ import (
 	_ "a.zlog/terminit" // must be initialized before bubbletea; see its package comment
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/search/index"
 )
 

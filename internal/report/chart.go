@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // chartSpec is the content of a timeline chart.

@@ -5,8 +5,8 @@ import (
 	"math"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // addTicks adds the time labels that fit without touching, and the duration of each folded gap. A label has its date

@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // Explanation is the result of zlog explain for one line. Its JSON form is the command's output.

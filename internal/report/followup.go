@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // followUpLabels describes each follow-up status, in output order.

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // hostileStrings try to inject markup or script, or to break out of their enclosing element.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 func TestJSON_EscapesHiddenCharacters(t *testing.T) {

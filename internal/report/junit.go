@@ -6,9 +6,9 @@ import (
 	"io"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // junitNote is the message of a failure, an error or a skipped test. Jenkins shows only the attribute and GitLab only

@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // pageMap is an incident map with everything that the page shows around it.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // mapGraph is an incident map reduced to a few boxes: similar elements share one, however many there are.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // randomMap returns a map of n elements in any role and state, with up to three connections each.

@@ -16,7 +16,7 @@ import (
 	"github.com/yuin/goldmark/extension"
 	source "github.com/yuin/goldmark/text"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 

@@ -3,8 +3,8 @@ package report
 import (
 	"testing"
 
-	"zlog/internal/fuzzseed"
-	"zlog/internal/textutil"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/base/textutil"
 )
 
 func FuzzMessage(f *testing.F) {

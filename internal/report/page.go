@@ -7,9 +7,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // Page is the input of a report. A zero CreatedAt means the last time in the logs, which keeps reports reproducible.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // pageKeyEvidence is a line of evidence in the header. To is the anchor of the same line in the details. Its message is

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // pageTimeline is one chart of the page at every screen width, with its text.

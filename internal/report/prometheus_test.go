@@ -7,7 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func prometheusText(t *testing.T, r *diagnosis.Result) string {

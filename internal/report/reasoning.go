@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // A reasoningSection is a list that explains how a finding was reached. All formats show the same ones.

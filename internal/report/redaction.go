@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // maxRedactedSources limits the number of sources that redactionSummary lists.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 	"zlog/rules"
 	"zlog/rules/solve"
 )

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 type object = map[string]any

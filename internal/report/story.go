@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // story is the course of one incident: what came before it, when it began, and how it ended.

@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"io"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // style holds SGR codes. Only the 16 basic colors are used, so that the terminal's theme applies. A style never carries

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 

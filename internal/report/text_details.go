@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // writeVerboseOutput writes the output for --verbose: every finding in full, then the timeline and the input.

@@ -12,8 +12,8 @@ import (
 	"time"
 	"unicode"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")

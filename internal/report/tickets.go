@@ -6,9 +6,9 @@ import (
 	"io"
 	"slices"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
-	"zlog/internal/textutil"
 )
 
 // Ticket is the result for one of several support tickets.

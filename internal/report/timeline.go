@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 const stampWidth = len("15:04:05.000")

@@ -1,4 +1,4 @@
-# Findings from cluster member lists. Each diagnosis describes the check of the same name in internal/evidence, which
+# Findings from cluster member lists. Each diagnosis describes the check of the same name in package evidence, which
 # supplies the values. A log finding under "explains" or "evidence" becomes its consequence. A step's "if" sees
 # the values as name=value. See docs/evidence.md.
 version: 1

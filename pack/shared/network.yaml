@@ -93,7 +93,7 @@ network:
   # Faults that follow from which connections fail, and how. {place} is the nodes at fault, {subject} the same
   # with their kinds, {others} their peers, {other-nodes} the same with their kinds, {ports} the ports involved,
   # {numbered-ports} the same with a number, and {error} the most frequent error. {host} and {port} are an address
-  # that fails, and {time} is when the node logged the fault. internal/decide/link/explanations.go has what each one
+  # that fails, and {time} is when the node logged the fault. decide/link/explanations.go has what each one
   # requires and what rules it out.
   faults:
     - id: stopped

@@ -3,7 +3,7 @@ package format
 import (
 	"testing"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 func TestClient_LocationCutByAndroid(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // APIError is the error response of the controller's REST API, as curl prints it:

@@ -3,7 +3,7 @@ package format
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Client is the format of the C SDK, the tunnelers, and the desktop and mobile clients. It resembles Pfxlog.
@@ -29,7 +29,8 @@ const androidPlaceWidth = 30
 // ends with the level, which Android writes as one letter.
 func AndroidPlaceEnd(header, rest string) int {
 	header = strings.TrimRight(header, " ")
-	if len(header) < 3 || header[len(header)-3:len(header)-1] != "] " || strings.Index(rest, ": ") != androidPlaceWidth {
+	hasLetter := header != "" && strings.HasSuffix(header[:len(header)-1], "] ")
+	if !hasLetter || strings.Index(rest, ": ") != androidPlaceWidth {
 		return 0
 	}
 	return androidPlaceWidth + len(": ")

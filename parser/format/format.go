@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Format describes one text format of log records.

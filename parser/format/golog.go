@@ -3,7 +3,7 @@ package format
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Golog is the format of Go's log package and of slog's default handler, with an optional logger prefix:

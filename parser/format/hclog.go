@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Hclog is the format of HashiCorp's hclog, which the Raft library uses:

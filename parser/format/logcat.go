@@ -3,7 +3,7 @@ package format
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Logcat is the Android log format, as adb logcat prints it with -v threadtime and -v time:

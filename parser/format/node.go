@@ -3,8 +3,8 @@ package format
 import (
 	"strings"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // NodeCrash is what Node.js prints before it exits with an uncaught exception. The record starts with the place that

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // parsePairs reports whether s consists entirely of key=value pairs. If it does and keep is set, it adds them to ev.

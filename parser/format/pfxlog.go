@@ -4,7 +4,7 @@ import (
 	"path"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Pfxlog is pfxlog's pretty format (formatter.go in pfxlog v0.6):

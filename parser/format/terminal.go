@@ -3,7 +3,7 @@ package format
 import (
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // LogrusTerminal is the text format that logrus uses on a terminal. The brackets hold either the seconds since process

@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Winston is the JSON format that BrowZer writes with the winston library. The version after the timestamp,

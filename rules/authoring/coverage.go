@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sort"
 
-	"zlog/internal/event/effect"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/effect"
 	"zlog/rules"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event/effect"
+	"zlog/internal/data/event/effect"
 	"zlog/rules"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/event"
-	"zlog/internal/multimatch"
-	"zlog/internal/textutil"
+	"zlog/internal/base/multimatch"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/event"
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 

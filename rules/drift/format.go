@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // Patterns for the verbs of package fmt and of printf.

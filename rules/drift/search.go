@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/multimatch"
+	"zlog/internal/base/multimatch"
 )
 
 const maxPlaces = 5

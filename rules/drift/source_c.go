@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // cLevels maps the first argument of a logging macro, as in ZITI_LOG(WARN, …) or UM_LOG(ERR, …), to its level.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // goLogMethod matches the methods of logrus, slog and hclog that log a warning or worse.

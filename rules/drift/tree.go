@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // A Tree holds the strings and log calls in one or more source directories.

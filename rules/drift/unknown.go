@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"go.yaml.in/yaml/v3"
 
-	"zlog/internal/fuzzseed"
+	"zlog/internal/base/fuzzseed"
 	"zlog/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/rules/authoring"

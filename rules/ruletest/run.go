@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 	"zlog/rules"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // An answer about a single host omits the host from "HOST, QUALIFIER", so the qualifier must be able to open a

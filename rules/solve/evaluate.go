@@ -1,12 +1,12 @@
 // Package solve finds the choices of nodes and matches for which the steps of a diagnosis rule hold. What they amount
-// to is decided in internal/decide.
+// to is decided in internal/pipeline/decide.
 //
 // The package does not read files, parse logs or consult the clock.
 package solve
 
 import (
-	"zlog/internal/panics"
-	"zlog/internal/textutil"
+	"zlog/internal/base/panics"
+	"zlog/internal/base/textutil"
 	"zlog/rules"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

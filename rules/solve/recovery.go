@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -3,7 +3,7 @@ package solve
 import (
 	"slices"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

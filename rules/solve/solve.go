@@ -3,7 +3,7 @@ package solve
 import (
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

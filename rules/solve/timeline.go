@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // A timeline holds the matches of some signatures in time order.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 

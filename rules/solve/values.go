@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Value returns what a placeholder such as {joiner.id} or {gone.peer.address} stands for in a solution, or "".

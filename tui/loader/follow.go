@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
-	"zlog/internal/follow"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
+	"zlog/internal/watch/follow"
 	"zlog/parser"
 )
 

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/internal/decide/assess"
-	"zlog/internal/decide/rank"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
+	"zlog/internal/pipeline/decide/assess"
+	"zlog/internal/pipeline/decide/rank"
 )
 
 const maxIgnoreFileBytes = 8 << 20

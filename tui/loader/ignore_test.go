@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestIgnoreList_AcceptAndUndo(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"io"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
-	"zlog/internal/fileio"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/fileio"
 	"zlog/internal/search/index"
 	"zlog/parser"
 	"zlog/tui"

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 	"zlog/rules"
 )

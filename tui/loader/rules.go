@@ -7,9 +7,9 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/internal/cluster"
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/tui"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/muesli/cancelreader"
 
-	"zlog/internal/fileio"
+	"zlog/internal/input/fileio"
 )
 
 // spooler copies a pipe or a followed file into an append-only temporary file, so that it can be read repeatedly.

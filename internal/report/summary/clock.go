@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // Clock formats times in UTC as briefly as one result allows.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestClock_RecurringFinding(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // EvidenceLine is one row of evidence. It represents all lines of one node with the same message and error. Source

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func atHour(hour int) diagnosis.Time {

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestEventNotes_CountPlannedRestarts(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/evidence"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
 )
 
 // describeInconclusive fills in the answer for a result that supports no verdict.

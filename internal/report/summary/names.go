@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // maxFileNotes is how many nodes fileNameNote names.

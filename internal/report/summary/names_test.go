@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func threeNodeResult() *diagnosis.Result {

@@ -1,6 +1,6 @@
 package summary
 
-import "zlog/internal/diagnosis"
+import "zlog/internal/data/diagnosis"
 
 // Spans returns the periods in which d was present. An ongoing period extends to the end of the logs.
 func Spans(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Occurrence {

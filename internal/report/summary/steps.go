@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.

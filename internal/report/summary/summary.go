@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/evidence"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
 )
 
 // Status is the overall state that an answer or finding reports.

@@ -3,7 +3,7 @@ package summary
 import (
 	"testing"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 func TestCommonDir(t *testing.T) {

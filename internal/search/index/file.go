@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sort"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // checkpointInterval is the number of lines, about 8 KB of log, between the offsets that a File records.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Parse parses a chunk of complete lines and emits events whose Line counts from 1 within the chunk. The caller

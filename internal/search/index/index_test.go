@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // parse parses lines of the form "ms level text". A line that starts with a space continues the previous record.

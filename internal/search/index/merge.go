@@ -7,7 +7,7 @@ import (
 	"sort"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Merge orders the records of all files by time on the common clock. The records of each log stay in the order in

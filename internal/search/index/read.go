@@ -5,7 +5,7 @@ import (
 	"container/list"
 	"sort"
 
-	"zlog/internal/event"
+	"zlog/internal/data/event"
 )
 
 // Events rereads and parses the records with the given IDs. If a record cannot be read, its message is the error.

@@ -6,8 +6,8 @@ import (
 	"io"
 	"sort"
 
-	"zlog/internal/event"
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // Query selects records for Scan. A record matches if Keep accepts its Head, and one of its raw lines both contains

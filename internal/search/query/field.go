@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/textutil"
+	"zlog/internal/base/textutil"
 )
 
 // fieldMatcher matches a field such as peerId=ctrl3 in a raw line of any log format.

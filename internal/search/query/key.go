@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/event"
-	"zlog/internal/timespec"
+	"zlog/internal/base/timespec"
+	"zlog/internal/data/event"
 )
 
 // parseKeyedTerm parses a term that starts with level, node, rule, source, since or until. ok is false for any other

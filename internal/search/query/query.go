@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/diagnosis"
-	"zlog/internal/event"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // Query is a parsed filter or search. A record matches if it satisfies every term.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/event"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 	"zlog/internal/search/index"
-	"zlog/internal/textutil"
 	"zlog/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"zlog/internal/data/diagnosis"
 )
 
 // subjectsCalled returns the subjects that a word identifies.

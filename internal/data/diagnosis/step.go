@@ -1,0 +1,156 @@
+package diagnosis
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"zlog/internal/base/textutil"
+)
+
+// Step is one remediation step. It must never be shown without its host, versions and warning, so its methods format
+// those for every output.
+type Step struct {
+	Do       string     `json:"do"`
+	Command  string     `json:"command"`
+	Machine  string     `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
+	Danger   string     `json:"danger"`            // a warning about what could be lost; may be empty
+	Versions string     `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
+	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
+	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
+
+	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
+	ReadOnly bool   `json:"-"` // its command only looks
+	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.
+	Purpose, Risk string `json:"-"`
+	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
+	Setup         bool   `json:"-"` // it is from a recipe that is marked once
+	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
+
+	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
+}
+
+// Recipe identifies a procedure that "zlog rules show" prints.
+type Recipe struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+}
+
+var releaseVersion = textutil.LazyRegexp(`^v?(\d+\.\d+\.\d+(?:-[a-z]+\d+)?)$`)
+
+// RecipeFlags returns the flags of "zlog rules show" that fit a recipe to some nodes. A version or an installation is
+// passed if it is known for one of them, and no other is known to differ.
+func RecipeFlags(nodes []Node) string {
+	versions, installations := map[string]bool{}, map[string]bool{}
+	for _, n := range nodes {
+		if m := releaseVersion().FindStringSubmatch(n.Version); m != nil && m[1] != "0.0.0" {
+			versions[" --ziti-version "+m[1]] = true
+		}
+		if n.Installation != "" {
+			installations[" --installation "+n.Installation] = true
+		}
+	}
+	flags := ""
+	for _, known := range []map[string]bool{versions, installations} {
+		if len(known) == 1 {
+			flags += textutil.SortedKeys(known)[0]
+		}
+	}
+	return flags
+}
+
+// StepImpact is the effect that a step has on a cluster member. It is used to warn about losing quorum.
+type StepImpact string
+
+// The impacts.
+const (
+	ImpactStop   StepImpact = "stop"   // stops the member's process and keeps its data
+	ImpactRemove StepImpact = "remove" // removes the member from the cluster
+	ImpactReset  StepImpact = "empty"  // resets the member's data directory
+)
+
+// prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
+// "on" in front.
+var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside", "with", "as"}
+
+// Location returns where to perform the step as a phrase, such as "on the leader's host", or "" if it does not matter.
+func (s Step) Location() string {
+	m := strings.TrimSpace(s.Machine)
+	if m == "" {
+		return ""
+	}
+	first, _, _ := strings.Cut(m, " ")
+	if lower := strings.ToLower(first); slices.Contains(prepositions, lower) {
+		return lower + m[len(first):]
+	}
+	return "on " + m
+}
+
+// versionPhrases spell out the comparisons of a version range.
+var versionPhrases = map[string]string{">=": "%s and later", ">": "after %s", "<=": "%s and earlier", "<": "before %s"}
+
+// Releases names the versions that the step applies to, such as "OpenZiti before 1.2". It returns "" for all.
+func (s Step) Releases() string {
+	var parts []string
+	for _, bound := range strings.Fields(s.Versions) {
+		version := strings.TrimLeft(bound, "<>=")
+		if phrase, ok := versionPhrases[strings.TrimSuffix(bound, version)]; ok {
+			version = fmt.Sprintf(phrase, version)
+		}
+		parts = append(parts, version)
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return "OpenZiti " + strings.Join(parts, ", ")
+}
+
+// Instruction returns what to do, together with the host and versions:
+// "On ctrl1, stop the service (OpenZiti before 2.0)."
+func (s Step) Instruction() string {
+	out := strings.TrimSpace(s.Do)
+	if on := s.Location(); on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
+		r, n := utf8.DecodeRuneInString(on)
+		out = string(unicode.ToUpper(r)) + on[n:] + ", " + lowerFirstWord(out)
+	}
+	if versions := s.Releases(); versions != "" {
+		out = strings.TrimSuffix(out, ".") + " (" + versions + ")."
+	}
+	return out
+}
+
+// lowerFirstWord removes the initial capital of a sentence, unless its first word is a name such as OpenZiti or DNS.
+func lowerFirstWord(s string) string {
+	word, _, _ := strings.Cut(s, " ")
+	r, n := utf8.DecodeRuneInString(word)
+	if word == "" || strings.ContainsFunc(word[n:], unicode.IsUpper) {
+		return s
+	}
+	return string(unicode.ToLower(r)) + s[n:]
+}
+
+// Paste returns the command for copying into a shell, preceded by a no-op line (: '…') that notes its host, versions
+// and warning. A # comment would be unsafe: interactive zsh executes the text after it, and that text can contain names
+// taken from logs.
+func (s Step) Paste() string {
+	notes := []string{s.Location(), s.Releases()}
+	if s.Danger != "" {
+		notes = append(notes, "Warning: "+s.Danger)
+	}
+	notes = slices.DeleteFunc(notes, func(n string) bool { return n == "" })
+	if len(notes) == 0 || s.Command == "" {
+		return s.Command
+	}
+	note := strings.Map(func(r rune) rune {
+		switch {
+		case r == '\'':
+			return '’'
+		case !unicode.IsPrint(r):
+			return ' '
+		}
+		return r
+	}, strings.Join(notes, "; "))
+	return ": '" + note + "'\n" + s.Command
+}

@@ -1,0 +1,181 @@
+package event
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event/effect"
+)
+
+// Match is an event that a signature matched, or a fact derived from the cluster's history. It outlives the Event, and
+// keeps only the captured values and a copy of the line for use as evidence.
+type Match struct {
+	Signature string        // a signature ID, or "fact:" followed by the name of a fact
+	Effect    effect.Effect // the change in cluster state, if any
+	Captures  []Field
+	Source    string
+	Line      int
+	Stream    string
+	Node      string    // the node's name; empty until the cluster's history is built
+	Time      time.Time // by the node's clock; the first occurrence if Count > 1
+	At        time.Time // Time corrected for the node's estimated clock offset; set with Node
+	Clock     TimestampKind
+	Level     Level
+	Untimed   bool `json:",omitempty"` // see Event.Untimed
+	Text      string
+	Silence   time.Duration
+	Count     int       // number of consecutive occurrences, at least 1
+	Last      time.Time // time of the last occurrence; equal to Time if Count is 1
+	LastAt    time.Time // Last corrected for the node's estimated clock offset
+	Because   []*Match  // for a fact, the matches that it was derived from
+	// Digest is the same for records that differ only in their time, within one process. It is 0 if unknown.
+	Digest uint64 `json:"-"`
+	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
+	Wording int32 `json:"-"`
+	Seq     int   // order of arrival within the analysis
+
+	// Repeats are the later occurrences whose text was dropped.
+	Repeats []Repeat `json:"-"`
+	// Like is set if the text of this line was dropped. Text is then that of Like, which is the line to quote.
+	Like *Match `json:"-"`
+}
+
+// A Repeat is a later occurrence of a match, or several within a minute.
+type Repeat struct {
+	After, Span time.Duration // from the match to the first of them, and from there to the last
+	Line, Count int32
+}
+
+// Quotable returns the line whose text m has.
+func (m *Match) Quotable() *Match { return cmp.Or(m.Like, m) }
+
+// CountWithin returns how many occurrences of m fall in a window that starts with the first. 0 means no limit.
+func (m *Match) CountWithin(window time.Duration) int {
+	count := m.Count
+	for i := len(m.Repeats) - 1; window > 0 && i >= 0 && m.Repeats[i].After > window; i-- {
+		count -= int(m.Repeats[i].Count)
+	}
+	return count
+}
+
+// AppendSplit appends m in parts, of which none spans one of some sorted times.
+func (m *Match) AppendSplit(parts []*Match, times []time.Time) []*Match {
+	parts = append(parts, m)
+	last, left := m.At, m.Count // the end of the latest part so far, and the lines from its start on
+	later := 0                  // the lines of the remaining repeats
+	for _, r := range m.Repeats {
+		later += int(r.Count)
+	}
+	for _, r := range m.Repeats {
+		at := m.At.Add(r.After)
+		if i, _ := slices.BinarySearchFunc(times, last, time.Time.Compare); i < len(times) && times[i].Before(at) {
+			head, rest := *parts[len(parts)-1], *m
+			head.Last, head.LastAt = m.Time.Add(last.Sub(m.At)), last
+			head.Count, rest.Count = left-later, later
+			head.Repeats, rest.Repeats = nil, nil
+			rest.Time, rest.At = m.Time.Add(r.After), at
+			rest.Line, rest.Like = int(r.Line), m.Quotable()
+			parts = append(parts[:len(parts)-1], &head, &rest)
+			left = later
+		}
+		last = at.Add(r.Span)
+		later -= int(r.Count)
+	}
+	return parts
+}
+
+// Capture returns the captured value with the given name, or "" if there is none.
+func (m *Match) Capture(name string) string {
+	for i := range m.Captures {
+		if m.Captures[i].Key == name {
+			return m.Captures[i].Value
+		}
+	}
+	return ""
+}
+
+// Fact returns the name of the fact and reports whether m is a fact rather than a signature match.
+func (m *Match) Fact() (string, bool) { return strings.CutPrefix(m.Signature, "fact:") }
+
+// CaptureMap returns the captured values in a new map, for use in templates.
+func (m *Match) CaptureMap() map[string]string {
+	k := make(map[string]string, len(m.Captures))
+	for _, c := range m.Captures {
+		k[c.Key] = c.Value
+	}
+	return k
+}
+
+// Position identifies a log line.
+type Position struct {
+	Source string
+	Line   int
+}
+
+// Position returns the line that m is about.
+func (m *Match) Position() Position { return Position{m.Source, m.Line} }
+
+// Logged returns the log lines behind some matches, in order and with one match per line. A fact stands for the matches
+// that it was derived from.
+func Logged(matches ...*Match) []*Match {
+	seen, out := map[Position]bool{}, []*Match{} // the solutions of a rule repeat the same few lines many times
+	for i, m := range matches {
+		lines := matches[i : i+1]
+		if _, ok := m.Fact(); ok {
+			lines = m.Because
+		}
+		for _, l := range lines {
+			if !seen[l.Position()] {
+				seen[l.Position()] = true
+				out = append(out, l)
+			}
+		}
+	}
+	slices.SortStableFunc(out, ByTime)
+	return out
+}
+
+// Sample returns the first three matches and the last.
+func Sample(ms []*Match) []*Match {
+	if len(ms) <= 4 {
+		return ms
+	}
+	return []*Match{ms[0], ms[1], ms[2], ms[len(ms)-1]}
+}
+
+// Coincides reports whether two lines were logged at the same time or, without timestamps, close together.
+func (m *Match) Coincides(o *Match) bool {
+	if m.At.IsZero() || o.At.IsZero() {
+		return m.Source == o.Source && max(m.Line-o.Line, o.Line-m.Line) <= Adjacent
+	}
+	return !m.At.After(o.LastAt.Add(Simultaneous)) && !m.LastAt.Before(o.At.Add(-Simultaneous))
+}
+
+// Follows reports whether m was logged directly after an earlier line of the same log.
+func (m *Match) Follows(earlier *Match) bool {
+	return m.Source == earlier.Source && earlier.Line < m.Line && m.Line-earlier.Line <= Adjacent &&
+		(m.At.IsZero() || earlier.At.IsZero() || m.Time.Sub(earlier.Time) <= Simultaneous)
+}
+
+// Clone returns a copy of m that shares no memory with the parser's buffers. All its text is in one allocation.
+func (m *Match) Clone() *Match {
+	size := len(m.Text)
+	for _, f := range m.Captures {
+		size += len(f.Value)
+	}
+	var text strings.Builder
+	text.Grow(size)
+	keep := func(s string) string {
+		text.WriteString(s)
+		return text.String()[text.Len()-len(s):]
+	}
+	c := *m
+	c.Text = keep(m.Text)
+	c.Captures = make([]Field, len(m.Captures))
+	for i, f := range m.Captures {
+		c.Captures[i] = Field{f.Key, keep(f.Value)}
+	}
+	return &c
+}

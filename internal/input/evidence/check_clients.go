@@ -1,0 +1,192 @@
+package evidence
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// A clientResult is the result of one check on a client. It is all that a summary has of the client's files.
+type clientResult struct {
+	Check   Check   `json:"check"`
+	Failed  bool    `json:"failed"`
+	Source  string  `json:"source"`
+	Kind    Kind    `json:"kind"`
+	Node    string  `json:"node"`
+	Subject string  `json:"subject"` // an identity, or the destination of a route
+	Quotes  []quote `json:"quotes"`
+	Count   int     `json:"count"` // of the quotes, before they were limited
+}
+
+func (c *clientResult) quotesServices() bool { return c.Failed && c.Check == PostureFailing }
+
+func (c *clientResult) quotesRouters() bool {
+	return c.Failed && (c.Check == NoRouterConnected || c.Check == RouterDisconnected)
+}
+
+// sessionChecks are the reasons why an identity can lack an API session.
+var sessionChecks = []Check{IdentityDisabled, LoginPending, MFAPending, NotAuthenticated}
+
+// checkClients checks the latest state of each client. An earlier one may have been repaired since.
+func (r *Report) checkClients() {
+	r.clients = slices.Clone(r.set.sharedClients)
+	files := slices.Clone(r.set.clients)
+	slices.SortStableFunc(files, func(a, b *clientFile) int {
+		return cmp.Or(b.at.Compare(a.at), strings.Compare(b.source, a.source))
+	})
+	adapters := map[string]map[string]string{} // by capture
+	for _, f := range files {
+		if len(f.adapters) > 0 {
+			adapters[r.set.captureOf(f.source)] = f.adapters
+		}
+	}
+	nodes, latest := r.nodesOfCaptures()
+	type subject struct {
+		check      Check
+		node, name string
+	}
+	checked := map[subject]time.Time{}
+	for _, f := range files {
+		capture := r.set.captureOf(f.source)
+		if node := nodes[capture]; node != "" && latest[node] != capture {
+			continue
+		}
+		for _, result := range f.check(adapters[capture]) {
+			result.Node = cmp.Or(nodes[capture], r.logs.Inventory.NodeName(f.hostname), result.Node)
+			key := subject{result.Check, result.Node, result.Subject}
+			if _, known := checked[key]; !known {
+				checked[key] = f.at
+				r.clients = append(r.clients, result)
+			} else if result.Failed && checked[key].Sub(f.at) <= event.Related { // a dump and a status of one moment
+				r.clients = append(r.clients, result)
+			}
+		}
+	}
+	for _, result := range r.clients {
+		r.add(result.outcome())
+	}
+}
+
+// nodesOfCaptures returns the node of each capture, and the capture in which the log of each node ends.
+func (r *Report) nodesOfCaptures() (nodes, latest map[string]string) {
+	nodes, latest = map[string]string{}, map[string]string{}
+	nodeOf := map[string]string{}
+	for _, n := range r.logs.Nodes {
+		for _, source := range n.Sources {
+			nodeOf[source] = n.Name
+		}
+	}
+	byDevice, ends := map[string]string{}, map[string]time.Time{}
+	for _, l := range r.set.deviceLogs {
+		byDevice[l.Key] = cmp.Or(byDevice[l.Key], nodeOf[l.Source])
+	}
+	for _, l := range r.set.deviceLogs {
+		_, capture := roleOf(l.Source)
+		node := byDevice[l.Key]
+		if nodes[capture] = node; !l.last.Before(ends[node]) {
+			ends[node], latest[node] = l.last, capture
+		}
+	}
+	return nodes, latest
+}
+
+// check runs the checks for which f has the input. adapters are the names of its device's adapters.
+func (f *clientFile) check(adapters map[string]string) (results []clientResult) {
+	add := func(check Check, failed bool, node, subject string, quotes ...quote) {
+		results = append(results, clientResult{
+			Check: check, Failed: failed, Source: f.source, Kind: f.kind, Node: node, Subject: subject,
+			Quotes: slices.Clone(quotes[:min(len(quotes), maxNamedServices)]), Count: len(quotes),
+		})
+	}
+	for _, id := range f.identities {
+		addList := func(check Check, faulty []quote) {
+			if len(faulty) > 0 {
+				add(check, true, id.name, id.name, faulty...)
+			} else {
+				add(check, false, id.name, id.name, id.state)
+			}
+		}
+		if id.obstacle != "" { // the rest follows from it
+			add(id.obstacle, true, id.name, id.name, id.state)
+			continue
+		}
+		for _, check := range sessionChecks {
+			addList(check, nil)
+		}
+		addList(PostureFailing, id.blocked)
+		if len(id.connected) > 0 {
+			addList(NoRouterConnected, nil)
+			addList(RouterDisconnected, id.disconnected)
+		} else if len(id.disconnected) > 0 {
+			addList(NoRouterConnected, id.disconnected)
+		}
+	}
+	table := newRouteTable(f.routes, adapters)
+	cite := func(r route) quote {
+		return quote{r.line, table.nameOf(r), fmt.Sprintf("prefix length %d, metric %d", r.to.Bits(), r.metric)}
+	}
+	for i, own := range table.own {
+		node := cmp.Or(f.hostname, diagnosis.ThisNode)
+		if rival, taken := table.rivalOf(own); taken {
+			add(RouteTaken, true, node, rival.to.Addr().String(), cite(rival), cite(own))
+		} else if i == 0 {
+			add(RouteTaken, false, node, own.to.Addr().String(), cite(own))
+		}
+	}
+	return results
+}
+
+func (c *clientResult) outcome() Outcome {
+	o := Outcome{Check: c.Check, Failed: c.Failed, Nodes: []string{c.Node}}
+	var names []string
+	for _, q := range c.Quotes {
+		names = append(names, q.Name)
+		o.Cited = append(o.Cited, Citation{Position{c.Source, q.Line}, c.Kind, c.Node, q.Name + ": " + q.State})
+	}
+	if more := c.Count - len(names); more > 0 {
+		names = append(names, fmt.Sprintf("%d more", more))
+	}
+	if c.Check != RouteTaken {
+		o.Mentions = []string{c.Subject}
+	}
+	o.addValues("node", c.Node, "subject", c.Subject, "first", names[0], "names", textutil.And(names))
+	return o
+}
+
+// clients replaces the names in the results of the checks on clients.
+func (a *aliaser) clients(results []clientResult) {
+	for i := range results {
+		c := &results[i]
+		subject, quoted := a.Name, a.Name
+		switch {
+		case c.Check == RouteTaken:
+			subject, quoted = a.Host, a.Name
+		case c.quotesServices():
+			quoted = a.Service
+		case c.quotesRouters():
+			quoted = a.Router
+		}
+		c.Subject = subject(c.Subject)
+		c.Source, c.Node = a.File(c.Source), a.Node(c.Node)
+		for j := range c.Quotes {
+			c.Quotes[j].Name = quoted(c.Quotes[j].Name)
+		}
+	}
+}
+
+// devices replaces the names of devices and their logs.
+func (a *aliaser) devices(logs []deviceLog) {
+	for i := range logs {
+		l := &logs[i]
+		l.Source, l.Key = a.File(l.Source), a.key(l.Key)
+		if l.Name != "" {
+			l.Name = a.Name(l.Name)
+		}
+	}
+}

@@ -1,0 +1,133 @@
+package evidence
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"sort"
+	"strings"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/base/textutil"
+)
+
+// A clientFile is what a dump, a status or the output of a network command says about a client's device.
+type clientFile struct {
+	source     string
+	kind       Kind
+	hostname   string
+	at         time.Time // zero if it is not stated
+	identities []*identityState
+	routes     []route
+	adapters   map[string]string // names by IP address
+}
+
+// identityState is the state of one identity in a tunneler.
+type identityState struct {
+	name                    string
+	obstacle                Check   // why it has no API session; "" if it has one
+	state                   quote   // shows the obstacle, or that there is none
+	blocked                 []quote // the services whose posture checks fail
+	connected, disconnected []quote // edge routers
+}
+
+// A quote is a line of a client's file, reduced to the name of its subject and a state that reveals nothing private.
+type quote struct {
+	Line  int    `json:"line"`
+	Name  string `json:"name"`
+	State string `json:"state"`
+}
+
+// addClientFile parses a file of one of the kinds that describe a client.
+func (s *Set) addClientFile(name string, kind Kind, data []byte) error {
+	f := &clientFile{source: name, kind: kind}
+	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(normalize(data)))
+	var err error
+	switch kind {
+	case KindHostNetwork:
+		f.parseNetwork(text)
+	case KindTunnelStatus:
+		err = f.parseStatus(text)
+	default:
+		err = f.parseDumps(text)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	if kind == KindTunnelStatus && len(f.identities) == 0 {
+		s.skipped = append(s.skipped, Skip{name, NoIdentities})
+	}
+	s.clients = append(s.clients, f)
+	return nil
+}
+
+var errIncompleteState = errors.New("the output is incomplete or malformed; save all of it again")
+
+// replyData returns the data in a tunneler's reply. Old versions wrap that in "received response <…>".
+func replyData(text string) (gjson.Result, bool) {
+	start, end := strings.IndexByte(text, '{'), strings.LastIndexByte(text, '}')
+	if start < 0 || end < start || !gjson.Valid(text[start:end+1]) {
+		return gjson.Result{}, false
+	}
+	reply := gjson.Result{Type: gjson.JSON, Raw: text[start : end+1], Index: start}
+	if data := reply.Get("Data"); data.Exists() {
+		return data, true
+	}
+	return reply, true
+}
+
+// lineFinder returns a function that converts an offset in a text to a line number.
+func lineFinder(text string) func(offset int) int {
+	var ends []int
+	for i := range len(text) {
+		if text[i] == '\n' {
+			ends = append(ends, i)
+		}
+	}
+	return func(offset int) int { return 1 + sort.SearchInts(ends, offset) }
+}
+
+// postureType matches the type of a posture check, such as OS or PROCESS_MULTI.
+var postureType = textutil.LazyRegexp(`^[A-Z_]{2,16}$`)
+
+// parseStatus parses tunnel_status; see programs/ziti-edge-tunnel/include/model/dtos.h in ziti-tunnel-sdk-c 1.16.
+func (f *clientFile) parseStatus(text string) error {
+	data, ok := replyData(text)
+	if !ok {
+		return errIncompleteState
+	}
+	if start := data.Get("StartTime").Time(); !start.IsZero() {
+		f.at = start.Add(time.Duration(data.Get("Duration").Int()) * time.Millisecond)
+	}
+	lineAt := lineFinder(text)
+	for _, row := range data.Get("Identities").ForEach {
+		id := &identityState{name: cmp.Or(row.Get("Name").Str, stem(row.Get("Identifier").Str))}
+		for _, flag := range []struct {
+			key      string
+			is       gjson.Type
+			obstacle Check
+		}{
+			{"Active", gjson.False, IdentityDisabled}, {"NeedsExtAuth", gjson.True, LoginPending},
+			{"MfaNeeded", gjson.True, MFAPending}, {"Loaded", gjson.False, NotAuthenticated},
+			{"Loaded", gjson.True, ""},
+		} {
+			if value := row.Get(flag.key); value.Type == flag.is {
+				id.obstacle, id.state = flag.obstacle, quote{lineAt(value.Index), id.name, flag.key + ": " + value.Raw}
+				break
+			}
+		}
+		for _, service := range row.Get("Services").ForEach {
+			// A service that the identity only hosts is never accessible, but lists no posture check.
+			failing, accessible := service.Get("PostureChecks.#(IsPassing==false)"), service.Get("IsAccessible")
+			if failing.Exists() && accessible.Type == gjson.False {
+				state := "IsAccessible: false, QueryType: " + postureType().FindString(failing.Get("QueryType").Str) +
+					", IsPassing: false"
+				id.blocked = append(id.blocked, quote{lineAt(accessible.Index), service.Get("Name").Str, state})
+			}
+		}
+		f.identities = append(f.identities, id)
+	}
+	return nil
+}

@@ -1,0 +1,131 @@
+package evidence
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"zlog/internal/base/textutil"
+)
+
+// memberHeader matches the header of a member table. It captures any label before the table, and the column separator,
+// which a console's code page may have turned into several characters.
+//
+//	│ ID    │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │
+//	ctrl1: Γöé ID    Γöé ADDRESS Γöé VOTER Γöé LEADER Γöé VERSION Γöé CONNECTED Γöé
+var memberHeader = textutil.LazyRegexp(`^(.*?)([^\w\s:]+) *ID *[^\w\s]+ *ADDRESS *[^\w\s]+ *VOTER *[^\w\s]`)
+
+// cutMemberHeader returns the label and the column separator of a header line. The separator is "" for other lines.
+func cutMemberHeader(line []byte) (label, separator string) {
+	if bytes.Contains(line, []byte("VOTER")) {
+		if parts := memberHeader().FindSubmatch(line); parts != nil {
+			return string(bytes.TrimSpace(parts[1])), string(parts[2])
+		}
+	}
+	return "", ""
+}
+
+func hasMemberTable(text []byte) bool {
+	_, to := memberTableSpan(text)
+	return to > 0
+}
+
+// memberTableSpan returns the offsets of the first and the end of the last line of the member tables in text, or zeros.
+func memberTableSpan(text []byte) (from, to int) {
+	if !bytes.Contains(text, []byte("VOTER")) {
+		return 0, 0
+	}
+	separator, offset, borders := "", 0, 0
+	for line := range bytes.Lines(text) {
+		_, isBorder := cutBorder(string(line))
+		if separator == "" {
+			if _, separator = cutMemberHeader(line); separator == "" && !isBorder {
+				borders = offset + len(line)
+			}
+			from = borders
+		}
+		offset += len(line)
+		if separator != "" && (isBorder || bytes.Contains(line, []byte(separator))) {
+			to = offset
+		}
+	}
+	return min(from, to), to
+}
+
+// cutBorder reports whether a line is a horizontal border of box-drawing characters, and returns the label before it.
+func cutBorder(line string) (label string, ok bool) {
+	line = strings.TrimSpace(line)
+	start := strings.LastIndexFunc(line, func(r rune) bool { return r <= unicode.MaxASCII }) + 1
+	return strings.TrimSpace(line[:start]), utf8.RuneCountInString(line[start:]) >= 4
+}
+
+// memberTable is a table that is being parsed.
+type memberTable struct {
+	list    *MemberList
+	columns []string
+	// A table with a top border is complete if its last line is a border too.
+	hasTop, atBorder bool
+}
+
+func (t *memberTable) truncated() bool { return t.list != nil && t.hasTop && !t.atBorder }
+
+// parseMemberTables parses the output of "ziti agent cluster list". Each header row starts a new list. Tables with
+// different labels may be interleaved.
+func parseMemberTables(p part) ([]*MemberList, error) {
+	var all []*memberTable
+	var lists []*MemberList
+	tables := map[string]*memberTable{} // by label
+	separator, number := "", 0
+	for line := range bytes.Lines(p.text) {
+		number++
+		if label, found := cutMemberHeader(line); found != "" {
+			separator = found
+			_, row, _ := strings.Cut(string(line), separator)
+			t := &memberTable{
+				list:    &MemberList{Position: p.at(number), label: label},
+				columns: strings.Split(strings.ToLower(strings.Join(splitCells(row, separator), "|")), "|"),
+				hasTop:  tables[label] != nil && tables[label].atBorder,
+			}
+			tables[label], all, lists = t, append(all, t), append(lists, t.list)
+			continue
+		}
+		if label, ok := cutBorder(string(line)); ok {
+			if tables[label] == nil {
+				tables[label] = &memberTable{}
+			}
+			tables[label].atBorder = true
+			continue
+		}
+		label, row, found := strings.Cut(string(line), separator)
+		t := tables[strings.TrimSpace(label)]
+		if !found || t == nil || t.list == nil || strings.Trim(row, separator+"-+: \r\n") == "" {
+			continue
+		}
+		cells := splitCells(row, separator)
+		if len(cells) != len(t.columns) || !slices.Contains(t.columns, "leader") ||
+			!slices.Contains(t.columns, "connected") {
+			return nil, &lineError{number, "truncated member list: columns are missing; save the output again"}
+		}
+		t.atBorder = false
+		t.list.Members = append(t.list.Members, newMember(p.at(number).Line, func(field string) string {
+			if i := slices.Index(t.columns, field); i >= 0 {
+				return cells[i]
+			}
+			return ""
+		}))
+	}
+	if slices.ContainsFunc(all, (*memberTable).truncated) {
+		return nil, &lineError{number, "truncated member list: the table has no bottom border; save the output again"}
+	}
+	return lists, nil
+}
+
+func splitCells(row, separator string) []string {
+	cells := strings.Split(row, separator)
+	for i := range cells {
+		cells[i] = strings.TrimSpace(cells[i])
+	}
+	return cells
+}

@@ -1,0 +1,229 @@
+package evidence
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/json"
+	"iter"
+	"slices"
+
+	"zlog/internal/base/textutil"
+)
+
+// part is one configuration, PEM file, table or JSON value in a file.
+type part struct {
+	Position // of its first line
+	kind     Kind
+	text     []byte
+	encoded  bool   // text was decoded, so its lines are not those of the file
+	name     string // object/key, if it is from a Kubernetes manifest
+}
+
+// at returns the position in the file of a line of the part's text.
+func (p part) at(line int) Position {
+	if p.encoded {
+		return p.Position
+	}
+	return Position{p.Source, p.Line + line - 1}
+}
+
+// slice returns the part that is text[from:to].
+func (p part) slice(from, to int, kind Kind) part {
+	return part{Position: p.at(1 + countLines(p.text[:from])), kind: kind, text: p.text[from:to]}
+}
+
+func countLines(text []byte) int { return bytes.Count(text, []byte("\n")) }
+
+// splitter finds the evidence in a file, which may be a saved terminal session or a message.
+type splitter struct {
+	parts []part
+	other []byte // the text around the parts, such as a login banner
+}
+
+func split(name string, data []byte) *splitter {
+	s := &splitter{}
+	for section := range sections(part{Position: Position{name, 1}, text: normalize(data)}) {
+		s.addSection(section)
+	}
+	return s
+}
+
+// partsOf returns the parts of a file of the given kind. If it finds none, the whole file is one, so that parsing
+// explains what is wrong with it.
+func partsOf(name string, kind Kind, data []byte) []part {
+	if parts := split(name, data).parts; len(parts) > 0 {
+		return parts
+	}
+	return []part{{Position: Position{name, 1}, kind: kind, text: data}}
+}
+
+// separator matches the lines between the outputs of commands, and between YAML documents.
+var separator = textutil.LazyRegexp("^(?:```|~~~|(?:---|\\.\\.\\.)(?:\\s|$)|%YAML|%TAG|Defaulted container |" +
+	`(?:\(\S+\) )?(?:[$%❯➜]|(?:ba)?sh-[\d.]+[$#]|[~/]\S* ?[$#]|[\w.-]+@[\w.-]+(?:[: ][^\s$#%>]*)? ?[$#%>]|` +
+	`\[[\w.-]+@[^\]]+\][$#])(?:\s|$)|(?:PS |[A-Z]:\\)[^>]*>)`)
+
+// sections returns the text between separator lines.
+func sections(file part) iter.Seq[part] {
+	return func(yield func(part) bool) {
+		section, start, offset, number := file, 0, 0, 0
+		for line := range bytes.Lines(file.text) {
+			number++
+			if c := line[0]; c != ' ' && c != '{' && c != '}' && c != '#' && separator().Match(line) {
+				if section.text = file.text[start:offset]; !yield(section) {
+					return
+				}
+				section.Line, start = number+1, offset+len(line)
+			}
+			offset += len(line)
+		}
+		section.text = file.text[start:]
+		yield(section)
+	}
+}
+
+// encodedPEMStart is "-----BEGIN" in base64.
+const encodedPEMStart = "LS0tLS1CRUdJT"
+
+func (s *splitter) addSection(p part) {
+	start := bytes.TrimSpace(p.text)
+	switch {
+	case len(start) == 0:
+	case bytes.HasPrefix(start, []byte(encodedPEMStart)):
+		p.text, p.encoded = decodeBase64(start), true
+		s.addPEM(p)
+	case isManifest(p.text):
+		s.parts = append(s.parts, manifestParts(p)...)
+	case start[0] != '{' && s.addConfig(p):
+	case start[0] != '{' && hasMemberTable(p.text):
+		from, to := memberTableSpan(p.text)
+		s.addSlice(p, from, to, KindMembers)
+	case s.addJSON(p):
+	case bytes.Contains(start, []byte("-----BEGIN ")) &&
+		(pemPreamble().Match(firstContentLine(start)) || KindByName(p.Source) == KindCertificates):
+		s.addPEM(p)
+	case resemblesConfig(p.text):
+		s.addSlice(p, 0, 0, KindUnknownForm)
+	default:
+		s.other = append(s.other, p.text...)
+	}
+}
+
+func (s *splitter) addSlice(p part, from, to int, kind Kind) {
+	s.parts = append(s.parts, p.slice(from, to, kind))
+	s.other = append(append(s.other, p.text[:from]...), p.text[to:]...)
+}
+
+func (s *splitter) addPEM(p part) {
+	if p.kind = detectPEM(p.text); p.kind == "" && bytes.Contains(p.text, []byte(certificateBegin)) {
+		p.kind = KindUnknownForm
+	}
+	if p.kind != "" {
+		s.parts = append(s.parts, p)
+	}
+}
+
+// decodeBase64 decodes as much as is valid. "kubectl get -o jsonpath" prints no newline, so a prompt may follow.
+func decodeBase64(text []byte) []byte {
+	text = bytes.Join(bytes.Fields(text), nil)
+	decoded, _ := base64.StdEncoding.AppendDecode(nil, text)
+	return decoded
+}
+
+func firstContentLine(text []byte) []byte {
+	for line := range bytes.Lines(text) {
+		if !isBlankOrComment(line) {
+			return bytes.TrimSpace(line)
+		}
+	}
+	return nil
+}
+
+// addConfig adds the configuration in a section, without the lines before it that are not YAML. It reports whether
+// there is one.
+func (s *splitter) addConfig(p part) bool {
+	if !isConfig(p.Source, p.text) {
+		return false
+	}
+	from, offset := -1, 0
+	for line := range bytes.Lines(p.text) {
+		switch {
+		case isBlankOrComment(line) || line[0] == ' ' || line[0] == '\t' || line[0] == '-':
+		case !yamlKey().Match(line):
+			from = -1
+		case from < 0:
+			from = offset
+		}
+		if configVersion().Match(line) || configSection().Match(line) {
+			break
+		}
+		offset += len(line)
+	}
+	if from < 0 {
+		from = offset
+	}
+	if firstContentLine(p.text[:from]) == nil {
+		from = 0
+	}
+	s.addSlice(p, from, len(p.text), KindConfig)
+	return true
+}
+
+// jsonStart matches the start of an object, or of an array of objects.
+var jsonStart = textutil.LazyRegexp(`^\s*(?:\[\s*)?\{`)
+
+// addJSON adds the JSON values that start at the first line that looks like one, and reports whether they are
+// evidence. There can be several, such as the pages of a list.
+func (s *splitter) addJSON(p part) bool {
+	from := 0
+	for line := range bytes.Lines(p.text) {
+		if first := bytes.TrimSpace(line); len(first) > 0 && (first[0] == '{' || first[0] == '[') &&
+			jsonStart().Match(p.text[from:]) {
+			break
+		}
+		from += len(line)
+	}
+	rest, before := p.slice(from, len(p.text), ""), len(s.parts)
+	for jsonStart().Match(rest.text) {
+		rest = rest.slice(len(rest.text)-len(bytes.TrimLeft(rest.text, " \t\r\n")), len(rest.text), "")
+		head := rest.text[:min(len(rest.text), jsonHeadBytes)]
+		if !mayStartEvidence(head) {
+			break
+		}
+		end, decoder := len(rest.text), json.NewDecoder(bytes.NewReader(rest.text))
+		if decoder.Decode(new(anyJSON)) == nil { // otherwise, parsing the part reports the error
+			end = int(decoder.InputOffset())
+		}
+		kind := detectJSON(head[:min(len(head), end)])
+		if kind == "" {
+			break
+		}
+		s.parts = append(s.parts, rest.slice(0, end, kind))
+		rest = rest.slice(end, len(rest.text), "")
+	}
+	if len(s.parts) == before {
+		return false
+	}
+	s.other = append(append(s.other, p.text[:from]...), rest.text...)
+	return true
+}
+
+// anyJSON accepts every valid JSON value without keeping it.
+type anyJSON struct{}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (*anyJSON) UnmarshalJSON([]byte) error { return nil }
+
+// kind returns the kind of the whole file: that of its first part that can be used, and otherwise that of its first.
+// Certificates come last, because a file of that kind is left out of redacted copies.
+func (s *splitter) kind() Kind {
+	for _, exclude := range []func(Kind) bool{
+		func(k Kind) bool { return !k.IsParsed() || k == KindCertificates },
+		func(k Kind) bool { return !k.IsParsed() },
+		func(Kind) bool { return false },
+	} {
+		if i := slices.IndexFunc(s.parts, func(p part) bool { return !exclude(p.kind) }); i >= 0 {
+			return s.parts[i].kind
+		}
+	}
+	return ""
+}

@@ -1,0 +1,280 @@
+package evidence
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// summarySchema identifies the reduced form of a Set that a bundle contains.
+const summarySchema = "zlog.evidence/v1"
+
+// reducedSet is a Set without the files: only the values that the checks use, with the relations between the files
+// already resolved. Real certificates cannot be redacted, because changing a name breaks the signature.
+type reducedSet struct {
+	Schema       string                 `json:"schema"`
+	Configs      []*Config              `json:"configurations,omitempty"`
+	Certificates []*certificateFile     `json:"certificates,omitempty"`
+	MemberLists  []*MemberList          `json:"member_lists,omitempty"`
+	Terminators  entityList[Terminator] `json:"terminators,omitzero"`
+	Routers      []Router               `json:"routers,omitempty"`
+	RouterTotal  int                    `json:"router_total,omitempty"`
+	Collections  []*Collection          `json:"collections,omitempty"`
+	Clients      []clientResult         `json:"clients,omitempty"`
+	Devices      []deviceLog            `json:"devices,omitempty"`
+	LeftOut      bool                   `json:"left_out,omitempty"`
+}
+
+// AliasFuncs holds one function per kind of private value, which returns the alias that replaces it. Each function must
+// return the same alias for the same value.
+type AliasFuncs struct {
+	File, Node, Host, Service, Router, Name, ID, Fingerprint, Text func(string) string
+}
+
+// Names returns the names and IDs of the nodes that the files describe.
+func (r *Report) Names() []string {
+	var names []string
+	for _, n := range r.Nodes {
+		names = append(names, n.Name)
+		if n.Clustered() {
+			names = append(names, n.ID)
+		}
+	}
+	for _, list := range r.set.memberLists {
+		for _, m := range list.Members {
+			names = append(names, m.ID)
+		}
+	}
+	return names
+}
+
+// RedactedJSON returns a JSON file from which the same checks yield the same outcomes, or nil if there is no evidence.
+// leftOut records that unrecognized files were not shared, so that the rest does not pass for the whole input.
+func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
+	s := r.set
+	rows := len(s.terminators.Rows) + len(s.routers.Rows) + len(r.clients) + len(s.deviceLogs)
+	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 && !leftOut {
+		return nil
+	}
+	// Encoding and decoding makes a deep copy that has none of the unexported fields.
+	var out reducedSet
+	data, _ := json.Marshal(reducedSet{
+		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.routers.Total,
+		s.collections, r.clients, s.deviceLogs, leftOut,
+	})
+	_ = json.Unmarshal(data, &out)
+
+	a := &aliaser{AliasFuncs: alias, keys: map[string]string{"": ""}}
+	for _, c := range s.configs {
+		for _, id := range c.Identities {
+			for _, address := range id.Addresses {
+				a.advertised = append(a.advertised, address.host())
+			}
+		}
+	}
+	for i, c := range out.Configs {
+		c.Node, c.Version = a.Node(r.Nodes[i].Name), a.version(r.Nodes[i].Version)
+		a.config(c)
+	}
+	for _, file := range out.Certificates {
+		file.Source = a.File(file.Source)
+		a.certificates(file.Certificates)
+	}
+	a.lists(&out)
+	a.clients(out.Clients)
+	a.devices(out.Devices)
+	for _, c := range out.Collections {
+		c.Versions, c.Pods, c.Files = nil, nil, nil
+		for i, m := range c.Missed {
+			c.Missed[i] = CollectionFailure{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
+				Required: m.Required}
+		}
+	}
+	data, _ = json.MarshalIndent(out, "", "  ")
+	return append(data, '\n')
+}
+
+// aliaser rewrites a copy of the evidence in place.
+type aliaser struct {
+	AliasFuncs
+	advertised []string          // real hosts, for resolving wildcards
+	keys       map[string]string // short replacements for key IDs
+}
+
+func (a *aliaser) config(c *Config) {
+	c.Source = a.File(c.Source)
+	omit := func(s *Setting) {
+		if s.Value != "" {
+			s.Value = "(omitted)"
+		}
+	}
+	omit(&c.DB)
+	for _, section := range []*ClusterSection{c.Cluster, c.Raft} {
+		if section != nil {
+			omit(&section.DataDir)
+			if strings.Trim(section.MinClusterSize.Value, "0123456789") != "" {
+				omit(&section.MinClusterSize)
+			}
+		}
+	}
+	c.Advertise.Value, c.APIAddress.Value = a.address(c.Advertise.Value), a.address(c.APIAddress.Value)
+	addresses := [][]Setting{c.ClientAddresses, c.Endpoints}
+	for _, id := range c.Identities {
+		addresses = append(addresses, id.Addresses)
+	}
+	for _, list := range addresses {
+		for i := range list {
+			list[i].Value = a.address(list[i].Value)
+		}
+	}
+	for _, l := range c.pemSettings() {
+		l.Value = ""
+		a.certificates(l.Certificates)
+	}
+}
+
+func (a *aliaser) certificates(list []*Certificate) {
+	for _, c := range list {
+		var hosts []string
+		for _, host := range c.Hosts {
+			hosts = append(hosts, a.Host(strings.ToLower(host)))
+		}
+		// A wildcard no longer matches once the names are aliases, so list the advertised hosts that it covers.
+		for _, host := range a.advertised {
+			if host != "" && c.matchesSAN(host) && !slices.Contains(hosts, a.Host(host)) {
+				hosts = append(hosts, a.Host(host))
+			}
+		}
+		for i, id := range c.SPIFFEIDs {
+			parts := strings.Split(strings.TrimPrefix(id, "spiffe://"), "/")
+			parts[0] = a.Host(parts[0])
+			for j := 1; j < len(parts); j++ {
+				if parts[j] != "controller" {
+					parts[j] = a.Node(parts[j])
+				}
+			}
+			c.SPIFFEIDs[i] = "spiffe://" + strings.Join(parts, "/")
+		}
+		if c.CA || strings.Contains(c.CommonName, " ") {
+			c.CommonName = a.Name(c.CommonName)
+		} else {
+			c.CommonName = a.Node(c.CommonName)
+		}
+		c.Source, c.Hosts, c.Fingerprint = a.File(c.Source), hosts, a.Fingerprint(c.Fingerprint)
+		c.KeyID, c.SignedBy = a.key(c.KeyID), a.key(c.SignedBy)
+	}
+}
+
+func (a *aliaser) lists(s *reducedSet) {
+	for _, list := range s.MemberLists {
+		list.Source, list.Owner = a.File(list.Source), a.Node(list.Owner)
+		for i := range list.Members {
+			m := &list.Members[i]
+			m.ID, m.Address, m.Version = a.Node(m.ID), a.address(m.Address), a.version(m.Version)
+		}
+	}
+	for i := range s.Routers {
+		r := &s.Routers[i]
+		r.Source, r.ID, r.Name = a.File(r.Source), a.Node(r.ID), a.Router(r.Name)
+		for j, fingerprint := range r.Fingerprints {
+			r.Fingerprints[j] = a.Fingerprint(fingerprint)
+		}
+	}
+	for i := range s.Terminators.Rows {
+		t := &s.Terminators.Rows[i]
+		t.Source, t.ID = a.File(t.Source), a.ID(t.ID)
+		t.ServiceID, t.ServiceName = a.ID(t.ServiceID), a.Service(t.ServiceName)
+		t.RouterID, t.RouterName = a.Node(t.RouterID), a.Router(t.RouterName)
+	}
+}
+
+var plainAddress = textutil.LazyRegexp(
+	`^((?:tls|tcp|dtls|wss|ws|udp|transwarp|transwarptls):)?(?:\[[^\]]*\]|[^:]+)(:\d+)$`)
+
+// address replaces the host in an address such as tls:host:6262.
+func (a *aliaser) address(address string) string {
+	parts := plainAddress().FindStringSubmatch(address)
+	switch {
+	case address == "":
+		return ""
+	case strings.Contains(address, "$"):
+		if host := (Setting{Value: address}).host(); host != "" {
+			return a.Host(host) + ":$PORT"
+		}
+		return "$VARIABLE"
+	case parts == nil:
+		return a.Name(address)
+	}
+	host := a.Host(hostOf(address))
+	if strings.Contains(host, ":") {
+		host = "[" + host + "]"
+	}
+	return parts[1] + host + parts[2]
+}
+
+var plainVersion = textutil.LazyRegexp(`^v?\d+\.\d+\.\d+(?:-(?:pre|rc)\d+)?$`)
+
+func (a *aliaser) version(version string) string {
+	if version == "" || plainVersion().MatchString(version) {
+		return version
+	}
+	return a.Text(version)
+}
+
+func (a *aliaser) key(id string) string {
+	if _, ok := a.keys[id]; !ok {
+		a.keys[id] = fmt.Sprintf("key-%d", len(a.keys))
+	}
+	return a.keys[id]
+}
+
+func (s *Set) addSummary(data []byte) error {
+	data, err := firstJSONValue(data)
+	if err != nil {
+		return err
+	}
+	var in reducedSet
+	if err := json.Unmarshal(data, &in); err != nil || !in.valid() {
+		return errors.New("invalid evidence summary; create the bundle again")
+	}
+	for _, list := range in.MemberLists {
+		list.summarized = true
+	}
+	s.configs, s.certificates = append(s.configs, in.Configs...), append(s.certificates, in.Certificates...)
+	s.memberLists, s.collections = append(s.memberLists, in.MemberLists...), append(s.collections, in.Collections...)
+	s.sharedClients = append(s.sharedClients, in.Clients...)
+	s.sharedLogs = append(s.sharedLogs, in.Devices...)
+	if in.LeftOut {
+		s.skipped = append(s.skipped, Skip{Reason: LeftOut})
+	}
+	s.mergeTerminators(in.Terminators.Rows, in.Terminators.Total)
+	s.mergeRouters(in.Routers, in.RouterTotal)
+	return nil
+}
+
+// valid reports whether a decoded summary meets the invariants that parsing guarantees for the original files.
+func (s *reducedSet) valid() bool {
+	if slices.Contains(s.MemberLists, nil) || slices.Contains(s.Collections, nil) {
+		return false
+	}
+	if slices.ContainsFunc(s.Clients, func(c clientResult) bool { return len(c.Quotes) == 0 }) {
+		return false
+	}
+	for _, c := range s.Configs {
+		if c == nil || len(c.Identities) == 0 || slices.Contains(c.Identities, nil) {
+			return false
+		}
+		for _, l := range c.pemSettings() {
+			if slices.Contains(l.Certificates, nil) || l.Certificates != nil && len(l.Certificates) == 0 {
+				return false
+			}
+		}
+	}
+	return !slices.ContainsFunc(s.Certificates, func(file *certificateFile) bool {
+		return file == nil || len(file.Certificates) == 0 || slices.Contains(file.Certificates, nil)
+	})
+}

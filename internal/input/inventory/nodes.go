@@ -1,0 +1,109 @@
+package inventory
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// KindOf returns the kind of entity that a node of a report is, or "".
+func KindOf(kind diagnosis.Kind) Kind {
+	switch kind {
+	case diagnosis.Controller:
+		return Controller
+	case diagnosis.Router:
+		return Router
+	case diagnosis.Tunneler, diagnosis.Client:
+		return Tunneler
+	}
+	return ""
+}
+
+// raftIndex finds controllers by what Raft calls them. Unlike other identifiers, these never merge two nodes: that two
+// controllers have one ID or address is a fault to report.
+type raftIndex struct {
+	order       map[string]int      // of the nodes, by name
+	ids         map[string][]string // node names
+	addresses   map[string][]string
+	members     map[string]string // IDs, by the ID or address in a member list
+	formerNames map[string]string // see NodeName
+}
+
+// AddLog records a node as soon as its name is known. formerName is that of its file or host if it has been given its
+// router or identity name, or else "".
+func (inv *Inventory) AddLog(name, formerName string) {
+	inv.raft.order[name] = len(inv.raft.order)
+	if formerName != "" {
+		inv.raft.formerNames[formerName] = name
+	}
+}
+
+// AddRaftID records the ID of a controller whose log was provided. It ignores "".
+func (inv *Inventory) AddRaftID(node, id string) {
+	if id != "" {
+		inv.raft.ids[id] = append(inv.raft.ids[id], node)
+	}
+}
+
+// AddRaftAddress records an address at which a controller whose log was provided has been seen.
+func (inv *Inventory) AddRaftAddress(node, address string) {
+	nodes := inv.raft.addresses[address]
+	at, _ := slices.BinarySearchFunc(nodes, node,
+		func(a, b string) int { return inv.raft.order[a] - inv.raft.order[b] })
+	inv.raft.addresses[address] = slices.Insert(nodes, at, node)
+}
+
+// AddMember records a row of a member list. The first row with an ID or address counts.
+func (inv *Inventory) AddMember(id, address string) {
+	for _, word := range []string{id, address} {
+		if word != "" {
+			inv.raft.members[word] = cmp.Or(inv.raft.members[word], id)
+		}
+	}
+}
+
+// WithID returns the names of the logged controllers that have an ID. inv may be nil.
+func (inv *Inventory) WithID(id string) []string {
+	if inv == nil {
+		return nil
+	}
+	return inv.raft.ids[id]
+}
+
+// At returns the names of the logged controllers that were seen at an address. inv may be nil.
+func (inv *Inventory) At(address string) []string {
+	if inv == nil {
+		return nil
+	}
+	return inv.raft.addresses[address]
+}
+
+// LoggedController returns the name of the first logged controller with an ID or, failing that, an address, or "".
+func (inv *Inventory) LoggedController(id, address string) string {
+	if names := inv.WithID(id); len(names) > 0 {
+		return names[0]
+	}
+	if names := inv.At(address); len(names) > 0 {
+		return names[0]
+	}
+	return ""
+}
+
+// ControllerName returns the name of the controller with an ID or address. For a member whose log was not provided it
+// returns the member's ID, and for an unknown one "".
+func (inv *Inventory) ControllerName(idOrAddress string) string {
+	return cmp.Or(inv.LoggedController(idOrAddress, idOrAddress), inv.raft.members[idOrAddress])
+}
+
+// NodeName returns the name of the logged node that has or had a name, or "". A node has the name of its file or host
+// until other logs reveal its router or identity name. inv may be nil.
+func (inv *Inventory) NodeName(name string) string {
+	if inv == nil {
+		return ""
+	}
+	if _, current := inv.raft.order[name]; current {
+		return name
+	}
+	return inv.raft.formerNames[name]
+}

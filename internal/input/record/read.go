@@ -1,0 +1,119 @@
+package record
+
+import (
+	"iter"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// A Line is a recorded line, or a counted run of lines.
+type Line struct {
+	// Model has its signatures and the captures of its subject. It is the same for all lines of a series.
+	Model   []*event.Match
+	Time    time.Time
+	Span    time.Duration // until the last of them
+	Number  int
+	Count   int
+	Later   int    // the number of Lines after it in its log, traced or not
+	Circuit uint64 // see CircuitKey
+
+	log  *Log
+	tick *tick
+	own  []*event.Match // nil if its text was dropped
+	like []*event.Match // the nearest earlier line of its series that has its text
+}
+
+// HasText reports whether the line is a sample.
+func (line *Line) HasText() bool { return line.own != nil }
+
+// Match returns the match that corresponds to Model[i]. If the text of the line was dropped, it has that of
+// event.Match.Like instead.
+func (line *Line) Match(i int) *event.Match {
+	var m *event.Match
+	if line.own != nil {
+		m = line.own[i]
+	} else {
+		borrowed := *line.like[i]
+		m = &borrowed
+		m.Like, m.Captures = line.like[i], line.Model[i].Captures
+		m.Time, m.Line = line.Time, line.Number
+		m.Seq = line.log.seqBase + int(line.tick.seq) + i
+		m.Silence = time.Duration(line.tick.silence) * time.Millisecond
+	}
+	m.Count, m.Last, m.Repeats = line.Count, m.Time.Add(line.Span), nil
+	return m
+}
+
+// Traced yields the lines about dials and their paths. A Line is valid only until the next one.
+func (l *Log) Traced() iter.Seq[*Line] { return l.lines(role.isTraced) }
+
+// Matches returns the matches of all other lines: one for each sample, and for each run that has none. The other lines
+// of a run are counted in the match before them. The matches are valid until the next call.
+func (l *Log) Matches() []*event.Match {
+	var all []*event.Match
+	ends := make([]int, len(l.series)) // for each series, the index after its latest matches
+	for line := range l.lines(func(r role) bool { return !r.isTraced() }) {
+		end := &ends[line.tick.series]
+		if line.own != nil || line.tick.startsRun || *end == 0 {
+			for i := range line.Model {
+				all = append(all, line.Match(i))
+			}
+			*end = len(all)
+			continue
+		}
+		for _, m := range all[*end-len(line.Model) : *end] {
+			m.Count += line.Count
+			m.Last = event.Later(m.Last, line.Time.Add(line.Span))
+			if l.series[line.tick.series].role != counted {
+				m.Repeats = append(m.Repeats, event.Repeat{
+					After: line.Time.Sub(m.Time), Span: line.Span, Line: int32(line.Number), Count: int32(line.Count),
+				})
+			}
+		}
+	}
+	return all
+}
+
+func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
+	return func(yield func(*Line) bool) {
+		samples := l.samples
+		quoted := make([][]*event.Match, len(l.series))
+		var line Line
+		for i, t := range l.ticks.all {
+			of := l.series[t.series]
+			var own []*event.Match
+			if len(samples) > 0 && samples[0].seq == t.seq {
+				own, samples = samples[0].line, samples[1:]
+				quoted[t.series] = own
+			}
+			if !wanted(of.role) {
+				continue
+			}
+			line = Line{
+				Model: of.model, Time: t.time(), Span: t.duration(), Number: int(t.line), Count: int(t.count),
+				Later: l.ticks.length - 1 - i, Circuit: t.circuit, log: l, tick: t, own: own, like: quoted[t.series],
+			}
+			if line.like == nil {
+				line.like = of.model
+			}
+			if !yield(&line) {
+				return
+			}
+		}
+	}
+}
+
+// Texts yields the lines whose text was kept: the first of each series, and the samples.
+func (l *Log) Texts(yield func(string) bool) {
+	for _, of := range l.series {
+		if !yield(of.model[0].Text) {
+			return
+		}
+	}
+	for _, x := range l.samples {
+		if !yield(x.line[0].Text) {
+			return
+		}
+	}
+}

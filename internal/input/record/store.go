@@ -1,0 +1,190 @@
+// Package record is the only store of matched log lines. The history of a cluster, its dials and its connections are
+// all derived from it, so saving it saves everything.
+//
+// Lines that say the same about the same subject form a series. Each line is a tick of its series, with its time and
+// line number, and some are also kept whole, as samples to quote. Beyond its Budget, a Store gives up in this order:
+//
+//  1. the text of repeated lines, which changes no time and no count;
+//  2. the single times of old successful dials, which become counted runs;
+//  3. the oldest lines of the largest logs. That period is then unobserved.
+//
+// Subjects are never merged, and every time is that of a line.
+package record
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+)
+
+// A Store holds the matched lines of some logs.
+type Store struct {
+	logs   []*Log
+	byKey  map[streams.Key]*Log
+	last   *Log // the one that received the previous line
+	traits Traits
+	budget Budget
+	used   Budget
+	limit  Budget // the usage at which the budget is next enforced
+	seq    int
+	keyBuf []byte
+
+	// Hold reports whether a line must not be given up. It may be nil.
+	Hold func(source string, line int) bool
+}
+
+// A Log holds the lines of one stream, in the order in which they were written.
+type Log struct {
+	streams.Key
+	Truncated       bool      // its oldest lines were given up
+	UnobservedUntil time.Time // the time of the last of those
+
+	ticks    tickList
+	series   []*series // by tick.series
+	byKey    map[string]*series
+	messages map[string]*message
+	samples  []sample // in the order of their ticks
+	seqBase  int      // added to tick.seq
+	runs     int
+
+	startups      int
+	startupFolded bool    // the last startup line was only counted, so the next lines belong to no known process
+	transitions   int     // how often the state of the node has changed
+	lastState     *series // of the last such change
+}
+
+// New returns an empty Store. Without traits, every signature is a failure.
+func New(traits Traits, budget Budget) *Store {
+	if traits == nil {
+		traits = defaultTraits{}
+	}
+	return &Store{byKey: map[streams.Key]*Log{}, traits: traits, budget: budget, limit: budget}
+}
+
+// Add records copies of the matches of one line. Either all or none of them must be traced. The lines of one stream
+// must be added in order.
+func (s *Store) Add(line ...*event.Match) {
+	m := line[0]
+	l := s.log(streams.Key{Source: m.Source, Stream: m.Stream})
+	of := s.seriesOf(l, line)
+	if !l.countInLastTick(of, m.Time) {
+		s.addTick(l, of, newTick(m), line)
+		s.enforceBudget()
+	}
+}
+
+// Logs returns the logs in the order of their first lines.
+func (s *Store) Logs() []*Log { return s.logs }
+
+// Log returns the log of a stream, or nil if it has no lines.
+func (s *Store) Log(key streams.Key) *Log { return s.byKey[key] }
+
+// Fork returns an empty Store for a source that is read concurrently. share is its part of the input, from 0 to 1.
+// Lines that a fork gives up are unobserved, so it gets more than its share of everything but text.
+func (s *Store) Fork(share float64) *Store {
+	budget := s.budget.scale(max(share, 0.25))
+	budget.Samples = s.budget.scale(max(share, 0.04)).Samples
+	return New(s.traits, budget)
+}
+
+// Merge adds the logs of a fork, which must not be used afterward.
+func (s *Store) Merge(fork *Store) {
+	for _, l := range fork.logs {
+		l.seqBase += s.seq
+		for _, x := range l.samples {
+			for _, m := range x.line {
+				m.Seq += s.seq
+			}
+		}
+		s.byKey[l.Key] = l
+		s.logs = append(s.logs, l)
+		s.used = s.used.plus(l.usage())
+	}
+	s.seq += fork.seq
+	s.enforceBudget()
+}
+
+// SortBySource orders the logs by the rank of their sources.
+func (s *Store) SortBySource(rank map[string]int) {
+	slices.SortStableFunc(s.logs, func(a, b *Log) int { return rank[a.Source] - rank[b.Source] })
+}
+
+// Rename renames a source after a rotation. It returns false if the new name is in use.
+func (s *Store) Rename(from, to string) bool {
+	if slices.ContainsFunc(s.logs, func(l *Log) bool { return l.Source == to }) {
+		return false
+	}
+	for _, l := range s.logs {
+		if l.Source != from {
+			continue
+		}
+		delete(s.byKey, l.Key)
+		l.Source = to
+		s.byKey[l.Key] = l
+		for _, x := range l.samples {
+			setSource(x.line, to)
+		}
+		for _, of := range l.series {
+			setSource(of.model, to)
+		}
+	}
+	return true
+}
+
+func setSource(line []*event.Match, source string) {
+	for _, m := range line {
+		m.Source = source
+	}
+}
+
+func (s *Store) log(key streams.Key) *Log {
+	if s.last != nil && s.last.Key == key {
+		return s.last
+	}
+	if s.last = s.byKey[key]; s.last == nil {
+		key.Stream = strings.Clone(key.Stream)
+		s.last = &Log{Key: key, byKey: map[string]*series{}, messages: map[string]*message{}}
+		s.byKey[key] = s.last
+		s.logs = append(s.logs, s.last)
+	}
+	return s.last
+}
+
+// addTick appends a tick to a log. line is nil if its text is not known.
+func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
+	t.series = of.number
+	t.seq = uint32(s.seq + 1 - l.seqBase)
+	s.seq += len(of.model)
+	if t.startsRun = l.startsRun(of, &t); t.startsRun {
+		of.runStart = t.at
+	}
+	if of.needsMatch(&t) {
+		l.runs++
+		s.used.Runs++
+	}
+	of.last = l.ticks.add(t)
+	s.used.Ticks++
+	if of.role == dialSuccess {
+		return
+	}
+	if t.startsRun {
+		of.runLength = new(int)
+	}
+	isRoutine := of.message.frequent && of.routine
+	if *of.runLength++; line == nil || isRoutine {
+		return
+	}
+	x := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
+	x.line = cloneLine(line)
+	for i := range line {
+		x.line[i].Seq = l.seqBase + int(t.seq) + i
+	}
+	if len(l.samples) == cap(l.samples) {
+		l.samples = slices.Grow(l.samples, len(l.samples))
+	}
+	l.samples = append(l.samples, x)
+	s.used.Samples++
+}

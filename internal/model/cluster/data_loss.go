@@ -1,0 +1,147 @@
+package cluster
+
+import (
+	"strconv"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
+// the member was removed, and does not apply to a second process with the same ID.
+func (hist *History) addDataLossFacts(n *Node) {
+	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
+	for _, m := range n.Significant {
+		switch {
+		case m.Effect == effect.Blank:
+			if state == nil {
+				state = hist.findMemberListing(n, before, m)
+			}
+			if state != nil && !hist.removedBetween(n, state.At, m.At) && !n.previousExitInGap(m.At) {
+				removal := "none"
+				if !hist.leaderLogCovers(n, state.At, m.At) {
+					removal = "unseen"
+				}
+				hist.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
+			}
+			state, before = nil, m
+		case len(ParseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
+			state = m
+		}
+	}
+}
+
+// previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
+// so, the two may be unrelated processes.
+func (n *Node) previousExitInGap(at time.Time) bool {
+	now := n.LifetimeAt(at)
+	for i, r := range n.Lifetimes {
+		if i > 0 && r == now {
+			return n.Lifetimes[i-1].Exit == ExitInGap
+		}
+	}
+	return false
+}
+
+// addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
+// data directory was restored from an older copy.
+func (hist *History) addRollbackFact(n *Node) {
+	for _, m := range n.Significant {
+		if m.Effect != effect.LogShort || parseUint(m.Capture("last")) == 0 { // an empty log is reported as blank-again
+			continue
+		}
+		had, known := n.LastIndex(m.At.Add(-time.Second))
+		if started := n.lastRestartBefore(m.At); known && started != nil &&
+			had > parseUint(m.Capture("last"))+minMissingEntries {
+			captures := fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
+			hist.addFact("rolled-back", n.Name, m.At, captures, m, started)
+			return
+		}
+	}
+}
+
+// lastRestartBefore returns the startup line of the last restart before a time, or nil.
+func (n *Node) lastRestartBefore(at time.Time) *event.Match {
+	var start *event.Match
+	for i, r := range n.Lifetimes {
+		if i > 0 && r.Start != nil && r.Start.At.Before(at) {
+			start = r.Start
+		}
+	}
+	return start
+}
+
+// findMemberListing returns a line in which another node lists n as a member, at n's address, or nil. The line must lie
+// between before and blank, two startups at which n had no Raft state; before may be nil. The clocks must be aligned. A
+// newly added member has no state yet, so if before is set, n must have applied an entry since.
+func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *event.Match {
+	if n.Pairs < minPairs || n.ID == "" || hist.hasConcurrentDuplicate(n) ||
+		before != nil && !n.appliedBetween(before.At, blank.At) {
+		return nil
+	}
+	var found *event.Match
+	for _, mb := range hist.Memberships {
+		if mb.Node == n.Name || mb.At.After(blank.At.Add(-2*time.Second)) || before != nil && mb.At.Before(before.At) {
+			continue
+		}
+		for _, sv := range mb.Servers {
+			if sv.ID == n.ID && (sv.Address == n.Address || n.Address == "") {
+				found = mb.Match
+			}
+		}
+	}
+	return found
+}
+
+// appliedBetween reports whether the node applied a Raft entry or installed a snapshot between two times.
+func (n *Node) appliedBetween(from, to time.Time) bool {
+	for _, st := range n.streams {
+		for _, a := range st.applied {
+			if at := a.at().Add(-n.Offset); at.After(from) && at.Before(to) {
+				return true
+			}
+		}
+	}
+	for _, m := range n.Significant {
+		if (m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied) && m.At.After(from) &&
+			m.At.Before(to) {
+			return true
+		}
+	}
+	return false
+}
+
+// leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
+// show a removal.
+func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
+	for _, r := range hist.Tenures {
+		o := hist.Node(r.Node)
+		if o == nil || o == n || r.From.After(to) || r.To.Before(from) {
+			continue
+		}
+		complete := true
+		for _, g := range o.Gaps {
+			complete = complete && (g.To.Before(from) || g.From.After(to))
+		}
+		if complete {
+			return true
+		}
+	}
+	return false
+}
+
+// removedBetween reports whether n was removed from the cluster between two times.
+func (hist *History) removedBetween(n *Node, from, to time.Time) bool {
+	for _, m := range hist.Significant {
+		if isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
+			return true
+		}
+	}
+	return false
+}
+
+// isRemoval reports whether m records the removal of a member.
+func isRemoval(m *event.Match) bool {
+	return m.Effect == effect.MembersChanged && (m.Capture("command") == "3" || m.Capture("command") == "RemoveServer")
+}

@@ -1,0 +1,68 @@
+package cluster
+
+import (
+	"time"
+
+	"zlog/internal/data/event/effect"
+)
+
+// Entry locates a log line that records an applied Raft entry.
+type Entry struct {
+	Source string
+	Line   int
+	Index  uint64
+}
+
+// Entries calls yield for each line that records an applied Raft entry. An excerpt must include an entry's lines from
+// all nodes or from none, because an entry that only one node lacks looks like a gap in that node's log.
+func (hist *History) Entries(yield func(Entry) bool) {
+	for _, n := range hist.Nodes {
+		for _, st := range n.streams {
+			for _, a := range st.applied {
+				if !yield(Entry{st.key.source, a.line, a.index}) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// AppliedIndexAt returns the highest Raft index that the node had applied by a time, or 0.
+func (n *Node) AppliedIndexAt(at time.Time) (index uint64) {
+	for _, st := range n.streams {
+		for _, a := range st.applied {
+			if !a.at().Add(-n.Offset).After(at) {
+				index = max(index, a.index)
+			}
+		}
+	}
+	return index
+}
+
+// IsWaitingToJoin reports whether the node's last process was still waiting to be added when it exited or its log
+// ended.
+func (n *Node) IsWaitingToJoin() bool {
+	waits, member := false, false
+	for _, m := range n.Significant {
+		switch {
+		case m.Effect == effect.Started:
+			waits, member = false, false
+		case m.Effect == effect.Waiting:
+			waits = !member
+		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
+			m.Effect == effect.Replicating,
+			m.Effect == effect.BecameFollower &&
+				m.Capture("leader") != "", m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
+			waits, member = false, true
+		}
+	}
+	if last := LastLifetime(n); waits && last != nil {
+		for _, st := range n.streams {
+			if l := len(st.applied); l > 0 && st.applied[l-1].index > maxBootstrapIndex &&
+				!st.applied[l-1].at().Add(-n.Offset).Before(last.From) {
+				return false
+			}
+		}
+	}
+	return waits
+}

@@ -1,0 +1,141 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// maxLinkFailureLeadTime is how long a leader may report lost contact before its follower times out, if only the link
+// between them failed. A stalled node is reported for longer.
+const maxLinkFailureLeadTime = 5 * time.Second
+
+// minStallNotice is how long peers must report a node as unresponsive before it resumes, for it to count as stalled. An
+// idle node logs a broken connection at the same moment as its peer. Nodes that stalled together report each other only
+// afterward.
+const minStallNotice = 2 * time.Second
+
+// maxUnnoticedStall is the longest that a node can stall before a peer reports it.
+const maxUnnoticedStall = 20 * time.Second
+
+// resumeEffects are what a node logs when it resumes after a stall and finds that its timeouts have expired.
+var resumeEffects = effectSet(effect.SteppedDown, effect.LostLeader, effect.ContactMissed, effect.ConnectionBroke)
+
+// addFrozenFacts adds the fact frozen: a node logs nothing for several seconds while its peers lose contact with it,
+// then resumes and hits its own timeouts.
+//
+//	peers   ··✗ lost contact ✗✗✗✗✗·······
+//	node    ──┤       silence     ├─ "lost contact" ─ continues, no restart
+func (hist *History) addFrozenFacts(n *Node) {
+	var first *event.Match // the first line after a silence; goroutines resume in arbitrary order
+	for _, m := range n.Matches {
+		if m.Silence >= 6*time.Second {
+			first = m
+		}
+		if m.Effect == effect.Started || m.Effect == effect.Starting {
+			first = nil // the silence spans a restart
+		}
+		if m.Effect == effect.ContactMissed && m.Capture("elapsed") != "" {
+			first = nil // it had contact a moment ago, so it was only idle
+		}
+		if first == nil || !resumeEffects[m.Effect] || m.At.Sub(first.At) > time.Second || !n.inOneLog(first, m) {
+			continue
+		}
+		silence, from := first.Silence, first.At.Add(-first.Silence)
+		if n.hasHole(from, first.At) {
+			continue // the silence is a gap in the log
+		}
+		if m.Effect == effect.LostLeader && silence < 10*time.Second {
+			continue // an idle follower takes about this long to notice that its leader is down
+		}
+		missed := hist.firstLostContact(n, from, m)
+		if missed == nil || m.Effect == effect.LostLeader && first.At.Sub(missed.At) < maxLinkFailureLeadTime {
+			continue
+		}
+		limit := 15 * time.Second
+		if first.At.Sub(missed.At) < minStallNotice {
+			if m.Effect == effect.ConnectionBroke || !hist.Node(missed.Node).resumedJustBefore(missed.At) {
+				continue
+			}
+			limit = jointStallRecovery
+		}
+		if !hist.dialsTimedOut(n, from, m.At) && hist.reconnectedWithin(n, m, limit) {
+			// An idle node may have logged nothing for minutes before it stalled.
+			if missed.At.Sub(from) > maxUnnoticedStall {
+				from = missed.At.Add(-maxLinkFailureLeadTime)
+			}
+			captures := fields("for", FormatParsableDuration(first.At.Sub(from)))
+			extendFact(hist.addFact("frozen", n.Name, from, captures, m, missed), first.At)
+			first = nil
+		}
+	}
+}
+
+// resumedJustBefore reports whether the node ended a silence of its own within a second before at.
+func (n *Node) resumedJustBefore(at time.Time) bool {
+	for _, m := range n.Matches {
+		if m.Silence >= 6*time.Second && !m.At.After(at) && at.Sub(m.At) <= time.Second {
+			return true
+		}
+	}
+	return false
+}
+
+// jointStallRecovery is how soon nodes that stalled together reconnect. Idle nodes whose link fails also log it
+// simultaneously, but stay disconnected until the link is restored.
+const jointStallRecovery = 5 * time.Second
+
+// firstLostContact returns the first line in which a peer lost contact with n, between from and the line with which n
+// resumed, or nil.
+func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Match) *event.Match {
+	mentions := hist.MentionsOf(n)
+	first, _ := slices.BinarySearchFunc(mentions, from,
+		func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
+	for _, o := range mentions[first:] {
+		if o.At.After(resumed.At.Add(500 * time.Millisecond)) {
+			break
+		}
+		switch o.Effect {
+		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
+			if hist.FindNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
+				o.Capture("why") == "refused" {
+				continue
+			}
+			if resumed.Effect == effect.LostLeader && hist.tenureAt(o.Node, resumed.At) == nil {
+				continue // the peer was not the leader, so the fault may be its own
+			}
+			return o
+		case effect.LostLeader:
+			if n.ID != "" && o.Capture("leader") == n.ID {
+				return o
+			}
+		}
+	}
+	return nil
+}
+
+// dialsTimedOut reports whether a dial to or from n timed out between from and shortly after to, which indicates a
+// network failure.
+func (hist *History) dialsTimedOut(n *Node, from, to time.Time) bool {
+	timeout := func(o *event.Match) bool {
+		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) &&
+			o.At.Before(to.Add(20*time.Second))
+	}
+	return slices.ContainsFunc(n.Significant, timeout) || slices.ContainsFunc(hist.MentionsOf(n), timeout)
+}
+
+// reconnectedWithin reports whether n was in contact with a peer within a time limit after one of its lines. The same
+// timestamp counts, because text logs have a resolution of one second.
+func (hist *History) reconnectedWithin(n *Node, resumed *event.Match, limit time.Duration) bool {
+	in := func(o *event.Match) bool {
+		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
+	}
+	return slices.ContainsFunc(n.Significant, func(o *event.Match) bool {
+		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" ||
+			o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
+	}) || slices.ContainsFunc(hist.MentionsOf(n), func(o *event.Match) bool {
+		return in(o) && o.Effect == effect.Replicating && hist.FindNode(o.Capture("peer"), "") == n
+	})
+}

@@ -1,0 +1,101 @@
+package cluster
+
+import (
+	"sort"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// EstimatedLifetime is a ProcessLifetime as the timeline, the lanes and the state show it. If the process exited
+// without logging a shutdown, To is the best estimate of the exit rather than its last line.
+type EstimatedLifetime struct {
+	ProcessLifetime
+	ExitUnknown  bool // the process exited at some time between To and the next start
+	ExitReported bool // To is when the service manager reported the exit
+}
+
+// maxStartupIDDelay is the longest time between the first line of a process and the line that identifies it.
+const maxStartupIDDelay = time.Minute
+
+// maxExitDetectionDelay is how long peers may take to notice an exit. Within it, the last line is the better estimate.
+const maxExitDetectionDelay = 5 * time.Second
+
+// EstimateLifetimes returns the lifetimes of n's processes in order. Unlike n.Lifetimes, it includes a process that was
+// already running when the log started and then exited without logging a shutdown.
+func (hist *History) EstimateLifetimes(n *Node) []EstimatedLifetime {
+	if len(n.Lifetimes) == 0 && !n.First.IsZero() { // nothing matched, but a process wrote the log
+		return []EstimatedLifetime{{ProcessLifetime: ProcessLifetime{From: n.First, To: n.Last, Exit: ExitLogEnd}}}
+	}
+	var all []EstimatedLifetime
+	for i, r := range n.Lifetimes {
+		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
+			last := n.lastTimeBeforeStartup(r.From)
+			if r.From.Sub(last) > maxStartupIDDelay || !n.reportedExit(n.First, r.From).IsZero() {
+				all = append(
+					all,
+					EstimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}},
+				)
+			}
+		}
+		all = append(all, EstimatedLifetime{ProcessLifetime: *r})
+	}
+	for i := 0; i+1 < len(all); i++ {
+		l, next := &all[i], all[i+1].From
+		if l.Exit != ExitSilent {
+			continue
+		}
+		if exit := n.reportedExit(l.From, next); !exit.IsZero() {
+			l.To, l.ExitReported = exit, true
+		} else if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
+			// A client's startup line may not be its first, so it need not have been down before that line.
+			l.ExitUnknown = next.Sub(l.To) > time.Minute || !IsController(n) && next.After(l.To)
+		} else if lost.Sub(l.To) > maxExitDetectionDelay {
+			l.To = lost
+		}
+	}
+	return all
+}
+
+// reportedExit returns when the service manager last reported an exit between two startups, or the zero time. Only a
+// report shortly before the second counts, because a journal may cover other services too.
+func (n *Node) reportedExit(from, next time.Time) time.Time {
+	from = event.Later(from, next.Add(-event.Nearby))
+	end := sort.Search(len(n.Matches), func(i int) bool { return n.Matches[i].At.After(next) })
+	for i := end - 1; i >= 0 && n.Matches[i].At.After(from); i-- {
+		if n.Matches[i].Effect == effect.ServiceExited {
+			return n.Matches[i].At
+		}
+	}
+	return time.Time{}
+}
+
+// lastTimeBeforeStartup returns the time of the last known line before a process began to start up. start is the time
+// of that process's final startup line; the startup lines leading up to it are skipped.
+func (n *Node) lastTimeBeforeStartup(start time.Time) time.Time {
+	last := n.First
+	for _, m := range n.Matches {
+		switch {
+		case m.At.After(start):
+			return last
+		case start.Sub(m.At) > maxStartupIDDelay:
+			last = event.Later(last, m.At)
+		case m.Silence > maxStartupIDDelay:
+			return event.Later(last, m.At.Add(-m.Silence))
+		}
+	}
+	return last
+}
+
+// firstContactLossTime returns when another node first lost contact with n between from and to, or the zero time.
+func (hist *History) firstContactLossTime(n *Node, from, to time.Time) time.Time {
+	for _, m := range hist.significantMatchesBetween(from.Add(-time.Second), to) {
+		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
+			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n
+		if lostPeer || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
+			return m.At
+		}
+	}
+	return time.Time{}
+}

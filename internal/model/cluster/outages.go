@@ -1,0 +1,289 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+)
+
+// An Outage summarizes the failed attempts in a span in which one member could not reach another.
+type Outage struct {
+	*health.Span
+	Node     *Node
+	peer     *Node // nil if its log was not provided
+	id, addr string
+	From, To time.Time
+	timeouts int
+	refused  int
+	errors   map[string]int // the number of lines, by the name of their error
+	evidence []*event.Match
+	recovery *event.Match // the line that shows recovery, or nil
+}
+
+// MinOutage is how long two members must be out of contact for a fact and for a timeline event.
+const MinOutage = 5 * time.Second
+
+// addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
+// it ends. The captures record whether the peer was running and whether a path through other voters remained.
+func (hist *History) addLinkFacts() {
+	var all []*Outage
+	for _, n := range hist.Nodes {
+		all = append(all, hist.Outages(n)...)
+	}
+	for _, o := range all {
+		if o.To.Sub(o.From) < MinOutage {
+			continue
+		}
+		peer := "unseen" // its log was not provided
+		if o.peer != nil {
+			peer = "down"
+			if o.peer.RanThroughout(o.From, o.To) {
+				peer = "up"
+			}
+		}
+		scope := "one" // "one" for a single link, "all" for a partition
+		voters := hist.votersAt(o.Node.Name, o.From)
+		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
+			scope = "all"
+		}
+		addr := o.addr
+		for _, v := range voters {
+			if addr == "" && v.ID == o.id {
+				addr = v.Address
+			}
+		}
+		why := "other"
+		switch {
+		case o.refused > 0:
+			why = "refused"
+		case o.timeouts > 0:
+			why = "timeout"
+		}
+		captures := fields("peer", o.id, "address", addr, "for", FormatParsableDuration(o.To.Sub(o.From)), "why", why,
+			"peer-state", peer, "scope", scope)
+		extendFact(hist.addFact("link-down", o.Node.Name, o.From, captures, o.evidence...), o.confirmedUntil())
+		if o.recovery != nil {
+			hist.addFact("link-up", o.Node.Name, o.To, fields("peer", o.id, "address", addr), o.recovery)
+		}
+	}
+}
+
+// FirstLine returns the line at which the views start o. A node dials a lost peer only when it next needs it.
+func (o *Outage) FirstLine() *event.Match {
+	if o.From.Sub(o.Time) <= event.Nearby {
+		return o.Match
+	}
+	return o.evidence[0]
+}
+
+func EndsInTimeout(s *health.Span) bool {
+	return len(s.Attempts) > 0 && s.Attempts[len(s.Attempts)-1].Capture("why") == "timeout"
+}
+
+// minDialTimeout is the shortest time that a dial takes to time out.
+const minDialTimeout = 5 * time.Second
+
+// confirmedUntil returns the latest time at which the outage is known to have lasted. A dial timeout is logged when the
+// dial is abandoned, but only shows that the peer was unreachable when it began.
+func (o *Outage) confirmedUntil() time.Time {
+	if o.recovery == nil && EndsInTimeout(o.Span) {
+		return event.Later(o.From, o.To.Add(-minDialTimeout))
+	}
+	return o.To
+}
+
+// addAbandonedAddressFacts adds the fact address-left: a member keeps refusing connections at an address where n had
+// reached it before, although its own log shows it running. It must have restarted with a different address.
+func (hist *History) addAbandonedAddressFacts(n *Node) {
+	type refusal struct {
+		from, to time.Time
+		why      []*event.Match
+	}
+	reached, refusing := map[string]bool{}, map[string]*refusal{}
+	for _, m := range n.Significant {
+		at := m.Capture("address")
+		switch {
+		case at == "":
+		case m.Effect == effect.PeerConnected:
+			reached[at] = true
+			delete(refusing, at)
+		case m.Effect == effect.Unreachable && m.Capture("why") != "refused":
+			delete(refusing, at)
+		case m.Effect == effect.Unreachable && reached[at]:
+			c := refusing[at]
+			if c == nil {
+				c = &refusal{from: m.At}
+				refusing[at] = c
+			}
+			c.to = event.Later(c.to, m.LastAt)
+			c.why = append(c.why[:min(len(c.why), 3)], m)
+		}
+	}
+	for _, at := range textutil.SortedKeys(refusing) {
+		c, o := refusing[at], hist.FindNode("", at)
+		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= MaxListenDelay &&
+			o.RanThroughout(c.from.Add(-time.Second), c.to) {
+			captures := fields("member", o.ID, "old", at, "for", FormatParsableDuration(c.to.Sub(c.from)))
+			extendFact(hist.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
+		}
+	}
+}
+
+// hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
+// link failed; otherwise the cluster was partitioned.
+func hasAlternatePath(all []*Outage, o *Outage, voters []Server) bool {
+	reached, queue := map[string]bool{o.Node.ID: true}, []string{o.Node.ID}
+	for len(queue) > 0 {
+		at := queue[0]
+		queue = queue[1:]
+		for _, v := range voters {
+			if reached[v.ID] || at == o.Node.ID && v.ID == o.id || hasConcurrentOutage(all, at, v.ID, o) {
+				continue
+			}
+			reached[v.ID] = true
+			queue = append(queue, v.ID)
+		}
+	}
+	return reached[o.id]
+}
+
+// hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
+func hasConcurrentOutage(all []*Outage, a, b string, o *Outage) bool {
+	for _, x := range all {
+		if (x.Node.ID == a && x.id == b || x.Node.ID == b && x.id == a) && x.From.Before(o.To) && x.To.After(o.From) {
+			return true
+		}
+	}
+	return false
+}
+
+// raftStates holds what a line says about the connection to the member that it names.
+var raftStates = map[effect.Effect]connection.State{
+	effect.ContactMissed: connection.Failed, effect.Unreachable: connection.Failed,
+	effect.PeerDisconnected: connection.Down,
+	effect.PeerConnected:    connection.Up, effect.Replicating: connection.Up, effect.BecameFollower: connection.Up,
+}
+
+var exitEffects = effectSet(effect.Started, effect.Stopping, effect.Panicked, effect.Aborted)
+
+// RaftSpans returns the states of n's connections to other members. The instance of each is the member's ID, if that is
+// known. The result is cached, so all nodes must be identified first.
+func (hist *History) RaftSpans(n *Node) health.Spans {
+	if n.raftPeers != nil {
+		return n.raftPeers
+	}
+	idOf := map[string]string{}
+	for _, m := range hist.Memberships {
+		for _, sv := range m.Servers {
+			idOf[sv.Address] = sv.ID
+		}
+	}
+	var events []connection.Event
+	var exits []health.Exit
+	for _, m := range n.Significant {
+		if exitEffects[m.Effect] {
+			exits = append(exits, health.Exit{At: m.At, Next: m.At})
+		}
+		if raftStates[m.Effect] == "" {
+			continue
+		}
+		id, address := cmp.Or(m.Capture("peer"), m.Capture("leader")), m.Capture("address")
+		if id == "" || strings.Contains(id, ":") {
+			id = cmp.Or(idOf[address], cmp.Or(hist.FindNode("", address), &Node{}).ID, id)
+		}
+		e := connection.Event{
+			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
+			State: raftStates[m.Effect], Time: m.At, Repeated: m.LastAt.Sub(m.At), Match: m,
+		}
+		if peer := hist.FindNode(id, address); peer != nil && peer != n {
+			e.Peer = peer.Name
+		}
+		if dialsItself := id != "" && id == n.ID; e.Peer != "" && !dialsItself { // at its own former address
+			events = append(events, e)
+		}
+	}
+	n.raftPeers = append(health.Spans{}, health.Replay(events, exits)...)
+	return n.raftPeers
+}
+
+// Outages returns the spans in which n failed to reach a known member.
+func (hist *History) Outages(n *Node) []*Outage {
+	if n.outages != nil {
+		return n.outages
+	}
+	n.outages = []*Outage{}
+	for _, s := range hist.RaftSpans(n) {
+		if len(s.Attempts) == 0 || s.Instance == "" {
+			continue
+		}
+		first := s.Attempts[0]
+		o := &Outage{
+			Span: s, Node: n,
+			peer: hist.Node(s.Peer), id: s.Instance, addr: first.Capture("address"), From: first.At,
+			errors: map[string]int{},
+		}
+		for _, m := range s.Attempts {
+			o.addFailure(m)
+		}
+		o.To = event.Earlier(o.To, cmp.Or(s.Until, o.To))
+		// Raft logs no recovery after a stall, so a much later connection does not date the end.
+		if s.Recovery != nil && (o.refused+o.timeouts > 0 || s.Until.Sub(o.To) <= health.MaxRedialPause) {
+			o.To, o.recovery = s.Until, s.Recovery.Match
+		}
+		n.outages = append(n.outages, o)
+	}
+	return n.outages
+}
+
+// addFailure extends o to a further line that reports it.
+func (o *Outage) addFailure(m *event.Match) {
+	o.To = m.LastAt
+	if len(o.evidence) < 8 {
+		o.evidence = append(o.evidence, m)
+	}
+	name := m.Capture("error-name")
+	switch m.Capture("why") {
+	case "timeout":
+		o.timeouts, name = o.timeouts+m.Count, cmp.Or(name, "timeout")
+	case "refused":
+		o.refused, name = o.refused+m.Count, "connection refused"
+	}
+	if name != "" {
+		o.errors[name] += m.Count
+	}
+}
+
+// DescribeErrors lists the known errors of o, the most frequent first. A host that reboots is unreachable for longer
+// than it refuses connections, and a refusal alone would suggest that it stayed up.
+func (o *Outage) DescribeErrors() string {
+	names := textutil.SortedKeys(o.errors)
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(o.errors[b], o.errors[a]) })
+	return strings.Join(names, ", ")
+}
+
+// Cause returns the value of DownLink.Why for o.
+func (o *Outage) Cause() string {
+	switch {
+	case o.refused > 0:
+		return "refused"
+	case o.timeouts > 0:
+		return "timeout"
+	}
+	return "missed"
+}
+
+// DescribeCause returns the errors of o in parentheses, or "" if none is known.
+func (o *Outage) DescribeCause() string {
+	if len(o.errors) == 0 {
+		return ""
+	}
+	return " (" + o.DescribeErrors() + ")"
+}

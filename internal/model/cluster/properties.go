@@ -1,0 +1,190 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/effect"
+)
+
+// Property returns what a repair needs to know about a controller, given by name, ID or address, as of the end of the
+// logs. It returns "" if the logs do not show it, or it does not apply.
+//
+//	id, address   its Raft ID and address
+//	datadir       its data directory
+//	stopped       its name, if it has stopped
+//	leaderless    its name, if it was still waiting for an election to succeed
+//	listed        its ID, if the other controllers list it as a member
+//	removed       its ID, if it was removed from the cluster
+//	other-voters  the voters of the other controllers' cluster, not counting itself, if there are at least two
+//	writes        a summary of the Raft entries that it applied
+func (hist *History) Property(controller, property string) string {
+	n := hist.controller(controller)
+	switch property {
+	case "id":
+		return n.ID
+	case "address":
+		return n.Address
+	case "datadir":
+		return n.dataDir()
+	case "stopped":
+		if n.State == "stopped" {
+			return n.Name
+		}
+	case "leaderless":
+		if n.endsAsCandidate() {
+			return n.Name
+		}
+	case "listed":
+		for _, sv := range hist.lastMembersWithout(n) {
+			if n.is(sv) {
+				return sv.ID
+			}
+		}
+	case "removed":
+		if hist.IsRemoved(n.Name) {
+			return cmp.Or(n.ID, n.Name)
+		}
+	case "other-voters":
+		var ids []string
+		for _, sv := range hist.lastMembersWithout(n) {
+			if sv.Voter && !n.is(sv) {
+				ids = append(ids, sv.ID)
+			}
+		}
+		if len(ids) > 1 {
+			return textutil.And(ids)
+		}
+	case "writes":
+		return hist.WritesBefore(controller, time.Time{})
+	}
+	return ""
+}
+
+// controller returns the node with the given name, ID or address. Without a log, the node has only a name.
+func (hist *History) controller(name string) *Node {
+	return cmp.Or(hist.Node(name), hist.FindNode(name, name), &Node{Name: name})
+}
+
+// is reports whether a member of a Raft configuration is n.
+func (n *Node) is(sv Server) bool {
+	return sv.ID == cmp.Or(n.ID, n.Name) || sv.Address != "" && sv.Address == cmp.Or(n.Address, n.Name)
+}
+
+// endsAsCandidate reports whether n's last election produced no leader that it knows of.
+func (n *Node) endsAsCandidate() bool {
+	for _, m := range slices.Backward(n.Significant) {
+		if m.Effect == effect.BecameCandidate {
+			return true
+		}
+		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader ||
+			m.Effect == effect.BecameFollower && m.Capture("leader") != "" {
+			break
+		}
+	}
+	return false
+}
+
+// JoinedAt returns when a Raft configuration first listed all of the given controllers, or the zero time.
+func (hist *History) JoinedAt(controllers []string) time.Time {
+	for _, m := range hist.Memberships {
+		absent := func(name string) bool { return !slices.ContainsFunc(m.Servers, hist.controller(name).is) }
+		if len(m.Servers) > 1 && !slices.ContainsFunc(controllers, absent) {
+			return m.At
+		}
+	}
+	return time.Time{}
+}
+
+// lastMembersWithout returns the latest Raft configuration that a node other than n logged. It prefers that of another
+// cluster, which is then the one that n is to join.
+func (hist *History) lastMembersWithout(n *Node) (servers []Server) {
+	for _, m := range slices.Backward(hist.Memberships) {
+		switch id := hist.controller(m.Node).ClusterID; {
+		case m.Node == n.Name:
+		case id != "" && id != n.ClusterID:
+			return m.Servers
+		case servers == nil:
+			servers = m.Servers
+		}
+	}
+	return servers
+}
+
+// StoppedVoters returns the names of the stopped controllers that vote in the same cluster as the given ones, without
+// those.
+func (hist *History) StoppedVoters(besides []string) []string {
+	var names []string
+	for _, sv := range hist.lastVoters(hist.End(), nil) {
+		n := hist.FindNode(sv.ID, sv.Address)
+		if n != nil && n.State == "stopped" && !slices.Contains(besides, n.Name) {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// databasePath matches the directory of an absolute database path in any log format.
+//
+//	"dbPath":"/var/lib/ziti-controller/raft/ctrl-ha.db"
+var databasePath = regexp.MustCompile(`dbPath[\\":=\[ ]+(/[^\s"\\\]]+)/[^\s"/\\\]]+\.db\b`)
+
+// dataDir returns the directory in which the node last opened its database, or "".
+func (n *Node) dataDir() string {
+	for _, m := range slices.Backward(n.Significant) {
+		if m.Effect != effect.StorageOpened {
+			continue
+		}
+		if path := databasePath.FindStringSubmatch(m.Text); path != nil {
+			return path[1]
+		}
+		break
+	}
+	return ""
+}
+
+// maxWriteTypes is how many command types a summary of writes names.
+const maxWriteTypes = 4
+
+// WritesBefore summarizes the Raft entries that a controller applied before a time, or all of them for the zero time:
+// "3 writes (2 CreateEntityCommand[Identity] and 1 SyncSnapshotCommand)". It returns "" if its log shows none.
+func (hist *History) WritesBefore(controller string, until time.Time) string {
+	n := hist.controller(controller)
+	seen, counts := map[uint64]bool{}, map[string]int{}
+	for _, st := range n.streams {
+		for _, a := range st.applied {
+			if a.kind != 0 && !seen[a.index] && (until.IsZero() || a.at().Add(-n.Offset).Before(until)) {
+				seen[a.index] = true
+				counts[hist.commandNames[a.kind]]++
+			}
+		}
+	}
+	if len(seen) == 0 {
+		return ""
+	}
+	types := textutil.SortedKeys(counts)
+	slices.SortStableFunc(types, func(a, b string) int { return counts[b] - counts[a] })
+	var parts []string
+	others := len(seen)
+	for _, name := range types[:min(len(types), maxWriteTypes)] {
+		parts, others = append(parts, fmt.Sprintf("%d %s", counts[name], name)), others-counts[name]
+	}
+	if others > 0 {
+		parts = append(parts, textutil.Count(others, "other", "others"))
+	}
+	return fmt.Sprintf("%s (%s)", textutil.Count(len(seen), "write", "writes"), textutil.And(parts))
+}
+
+// Texts returns the text of the first limit matches of a node.
+func (hist *History) Texts(node string, limit int) []string {
+	matches := hist.controller(node).Matches
+	texts := make([]string, min(len(matches), limit))
+	for i := range texts {
+		texts[i] = matches[i].Text
+	}
+	return texts
+}

@@ -1,0 +1,123 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// hasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
+func (hist *History) hasConcurrentDuplicate(n *Node) bool {
+	if n.ID == "" {
+		return false
+	}
+	for _, o := range hist.nodesWithID(n.ID) {
+		if o != n && o.First.Before(n.Last) && n.First.Before(o.Last) {
+			return true
+		}
+	}
+	return false
+}
+
+// addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
+func (hist *History) addSameIDFacts() {
+	for _, a := range hist.Nodes {
+		for _, b := range hist.nodesWithID(a.ID) {
+			if a.ID == "" || hist.index.rank[b] <= hist.index.rank[a] || !a.First.Before(b.Last) ||
+				!b.First.Before(a.Last) {
+				continue
+			}
+			// 1.3 and earlier log a name, which two members may share
+			x, y := hist.configuredID(a), hist.configuredID(b)
+			if x == y && x != "" || a.Address == b.Address {
+				older, newer := a, b
+				if b.First.Before(a.First) {
+					older, newer = b, a
+				}
+				captures := fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
+				hist.addFact("same-id", b.Name, newer.First, captures, FirstStartup(b), FirstStartup(a))
+			}
+		}
+	}
+}
+
+// addReplacementFacts looks for members that are removed and immediately added again at another address. It adds the
+// fact address-changed if the member had just restarted, and otherwise member-replaced: a second process took its ID.
+func (hist *History) addReplacementFacts() {
+	type removal struct {
+		m       *event.Match
+		address string
+	}
+	removals := map[string]removal{} // by logging node and member ID
+	addresses := map[string]string{} // by member ID
+	for _, m := range hist.Significant {
+		id := m.Capture("member")
+		switch key := m.Node + "\x00" + id; {
+		case m.Effect != effect.MembersChanged:
+		case isRemoval(m):
+			if addresses[id] != "" {
+				removals[key] = removal{m, addresses[id]}
+			}
+		default:
+			r, removed := removals[key]
+			if !removed || m.At.Sub(r.m.At) > 2*time.Second || m.Capture("address") == r.address {
+				break
+			}
+			name := "member-replaced"
+			if old := hist.FindNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
+				name = "address-changed"
+			}
+			hist.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m,
+				r.m)
+		}
+		for _, sv := range ParseServers(m.Capture("servers")) {
+			addresses[sv.ID] = sv.Address
+		}
+	}
+}
+
+// addAddressChangeFacts adds the fact address-changed when a peer connects from an address that differs from the one in
+// the Raft configuration.
+func (hist *History) addAddressChangeFacts() {
+	known := map[string]string{}
+	reported := map[string]bool{}
+	for _, m := range hist.Significant {
+		for _, v := range hist.listedMembers(m) {
+			known[v.ID] = v.Address
+		}
+		id, addr := m.Capture("peer"), m.Capture("address")
+		if m.Effect == effect.PeerConnected && strings.Contains(addr, ":") &&
+			known[id] != "" && known[id] != addr && !reported[id+addr] {
+			reported[id+addr] = true
+			n := hist.FindNode(id, "")
+			if n == nil || restartedRecently(n, m.At) {
+				hist.addFact("address-changed", m.Node, m.At, fields("member", id, "old", known[id], "new", addr), m)
+			}
+		}
+	}
+}
+
+// configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
+func (hist *History) configuredID(n *Node) string {
+	own := ownAddresses(n)
+	for _, m := range hist.Memberships {
+		for _, sv := range m.Servers {
+			if slices.Contains(own, sv.Address) {
+				return sv.ID
+			}
+		}
+	}
+	return ""
+}
+
+func restartedRecently(n *Node, at time.Time) bool {
+	for _, r := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
+		if r.From.Before(at) && at.Sub(r.From) < 2*time.Minute {
+			return true
+		}
+	}
+	return false
+}

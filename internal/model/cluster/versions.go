@@ -1,0 +1,87 @@
+package cluster
+
+import (
+	"cmp"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
+// is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
+func (hist *History) addVersionFacts() {
+	reported := map[string]bool{}
+	var known []*Node // usually few, even among thousands of log fragments
+	for _, n := range hist.Nodes {
+		if lastStartupVersion(n) != "" {
+			known = append(known, n)
+		}
+	}
+	for i, a := range known {
+		for _, b := range known[i+1:] {
+			for _, x := range a.Lifetimes {
+				for _, y := range b.Lifetimes {
+					if x.Version == "" || y.Version == "" || x.Version == y.Version || reported[a.Name+b.Name] ||
+						x.To.Before(y.From) || y.To.Before(x.From) {
+						continue
+					}
+					reported[a.Name+b.Name] = true
+					over := "no"
+					switch {
+					case lastStartupVersion(a) == lastStartupVersion(b):
+						over = "yes"
+					case hist.hasHoleAfterLastStartup(a) || hist.hasHoleAfterLastStartup(b):
+						over = "unknown"
+					}
+					captures := fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
+					hist.addFact("versions-differ", b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
+				}
+			}
+		}
+	}
+}
+
+// hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
+// which could hide a restart.
+func (hist *History) hasHoleAfterLastStartup(n *Node) bool {
+	last := LastLifetime(n)
+	return last != nil && n.hasHole(last.From, hist.End())
+}
+
+// lastStartupVersion returns the last version that a node logged at startup, or "".
+func lastStartupVersion(n *Node) string {
+	v := ""
+	for _, r := range n.Lifetimes {
+		if r.Version != "" {
+			v = r.Version
+		}
+	}
+	return v
+}
+
+// ControllerVersions returns the last known version of each controller by name, including those without a log. It is
+// "" if unknown. A controller that enters read-only mode logs its own version and that of its peer.
+func (hist *History) ControllerVersions() map[string]string {
+	versions, asOf := map[string]string{}, map[string]time.Time{}
+	note := func(name, version string, at time.Time) {
+		if name != "" && version != "" && !at.Before(asOf[name]) {
+			versions[name], asOf[name] = version, at
+		}
+	}
+	for _, n := range hist.Nodes {
+		if _, known := versions[n.Name]; !known && (IsController(n) || n.IsActiveController()) {
+			versions[n.Name] = ""
+		}
+		for _, m := range n.Matches {
+			if m.Effect == effect.Started {
+				note(n.Name, m.Capture("version"), m.At)
+			} else if m.Effect == effect.ReadOnly {
+				note(n.Name, m.Capture("local"), m.LastAt)
+				peer := m.Capture("peer")
+				note(cmp.Or(hist.Inventory.ControllerName(peer), peer), m.Capture("version"), m.LastAt)
+			}
+		}
+	}
+	return versions
+}

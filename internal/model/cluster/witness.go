@@ -1,0 +1,78 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/event/effect"
+)
+
+// Each node's log is compared with those of other nodes. A real cluster is small enough to compare all pairs. With many
+// nodes, only the most informative ones are compared, to avoid quadratic time.
+const (
+	maxWitnesses      = 24 // up to this many nodes, all pairs are compared
+	witnessSampleSize = 4  // beyond that, this many with the most entries and this many peers
+)
+
+// selectWitnesses sets each node's witnesses, the other nodes that its log is compared with, in the order of ns.
+func selectWitnesses(ns []*Node) {
+	if len(ns) <= maxWitnesses {
+		for _, n := range ns {
+			n.witnesses = slices.DeleteFunc(slices.Clone(ns), func(o *Node) bool { return o == n })
+		}
+		return
+	}
+	rank, ids, applied := map[*Node]int{}, map[string]*Node{}, map[*Node]int{}
+	for i, n := range ns {
+		rank[n] = i
+		if n.ID != "" && ids[n.ID] == nil {
+			ids[n.ID] = n
+		}
+		for _, st := range n.streams {
+			applied[n] += len(st.applied)
+		}
+	}
+	best := slices.Clone(ns)
+	slices.SortStableFunc(best, func(a, b *Node) int { return cmp.Compare(applied[b], applied[a]) })
+	best = slices.DeleteFunc(best[:witnessSampleSize], func(n *Node) bool { return applied[n] == 0 })
+	for _, n := range ns {
+		candidates := n.connectedPeers(ids)
+		for _, o := range best {
+			if applied[n] > 0 && !slices.Contains(candidates, o) {
+				candidates = append(candidates, o)
+			}
+		}
+		for _, o := range candidates {
+			if o == n {
+				continue
+			}
+			if !slices.Contains(n.witnesses, o) {
+				n.witnesses = append(n.witnesses, o)
+			}
+			if len(o.witnesses) < maxWitnesses && !slices.Contains(o.witnesses, n) {
+				o.witnesses = append(o.witnesses, n)
+			}
+		}
+	}
+	for _, n := range ns {
+		slices.SortFunc(n.witnesses, func(a, b *Node) int { return cmp.Compare(rank[a], rank[b]) })
+	}
+}
+
+// connectedPeers returns the first few nodes that n logged a connect or disconnect with.
+func (n *Node) connectedPeers(ids map[string]*Node) []*Node {
+	var out []*Node
+	for _, st := range n.streams {
+		for _, m := range st.matches {
+			if m.Effect != effect.PeerConnected && m.Effect != effect.PeerDisconnected {
+				continue
+			}
+			if o := ids[m.Capture("peer")]; o != nil && o != n && !slices.Contains(out, o) {
+				if out = append(out, o); len(out) == witnessSampleSize {
+					return out
+				}
+			}
+		}
+	}
+	return out
+}

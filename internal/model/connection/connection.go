@@ -1,0 +1,186 @@
+// Package connection records when the control channels, links, API sessions and hosted services of a process went up
+// and down. Package health turns these events into outages.
+// pack/shared/connection-state.yaml describes the captures that feed it.
+package connection
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// FromRouter is the kind of a control channel in the controller's log. Its peer is the ID of the router.
+const FromRouter diagnosis.LinkKind = "router"
+
+// ReportedLink is the kind of a link between two routers in the controller's log.
+const ReportedLink diagnosis.LinkKind = "reported-link"
+
+// State is what a line says about a connection.
+type State string
+
+// The states.
+const (
+	Up      State = "up"
+	Down    State = "down"
+	Failed  State = "failed"  // an attempt to connect failed
+	Removed State = "removed" // no longer configured, so neither up nor down
+	Cut     State = "cut"     // a circuit was dropped because the connection is down
+)
+
+// A Key identifies what a process is connected to. Peer is empty if the line does not say.
+type Key struct {
+	Kind diagnosis.LinkKind
+	Peer string
+}
+
+// An Event is one line about a connection.
+type Event struct {
+	Key
+	Channel   string // the number by which a tunneler refers to an edge router
+	Instance  string // distinguishes parallel links to one peer; both ends use the same one
+	Iteration string
+	Origin    string    // the router that dialed a reported link
+	Ends      [2]string // the nodes of a reported link, as far as any log names them
+	State     State
+	Time      time.Time     // on the clock of its log
+	Repeated  time.Duration // until the last repetition of its line
+	Source    string
+	Line      int
+	Circuits  int          // how many were dropped because the connection went down
+	Match     *event.Match // may be nil if the connection is up
+}
+
+// A Log is the record of one process. The zero value is ready to use.
+type Log struct {
+	events    []Event
+	run       int               // the index of the first event since the process last started
+	restarted bool              // the log shows that start
+	channels  map[string]string // the edge routers of the current run, by channel number; "" if unnamed
+	retried   map[Key]bool      // a failed attempt has been recorded since the connection was last up
+}
+
+// Add records m if it is about a connection. Of the attempts that fail in a row, only the
+// first is kept.
+func (l *Log) Add(m *event.Match) {
+	if m.Capture("connection-type") == "" {
+		return
+	}
+	get := m.Capture
+	e := Event{
+		Key: Key{diagnosis.LinkKind(get("connection-type")), get("remote")}, Channel: get("channel"),
+		Instance: get("instance"), Iteration: get("iteration"), Origin: get("origin"),
+		State: State(get("state")), Time: m.Time, Source: m.Source, Line: m.Line,
+	}
+	if e.State == Cut {
+		l.countDroppedCircuit(e.Instance)
+		return
+	}
+	l.add(e, m)
+}
+
+// Append adds the events of the next piece of the same log.
+func (l *Log) Append(next *Log) {
+	for i, e := range next.events {
+		if next.restarted && i == next.run {
+			l.Restart()
+		}
+		l.add(e, nil)
+	}
+	if next.restarted && next.run == len(next.events) {
+		l.Restart()
+	}
+	for channel, name := range next.channels {
+		l.add(Event{Channel: channel, Key: Key{Peer: name}}, nil)
+	}
+}
+
+// add records e. m is its line, or nil if e already has a copy.
+func (l *Log) add(e Event, m *event.Match) {
+	if l.retried == nil {
+		l.channels, l.retried = map[string]string{}, map[Key]bool{}
+	}
+	if e.Channel != "" {
+		e.Peer = l.nameChannel(e.Channel, e.Peer)
+	}
+	if e.State == "" || e.State == Failed && l.retried[e.Key] {
+		return
+	}
+	if e.State == Up {
+		clear(l.retried) // the line may not name the connection in the way that a failure does
+	} else if e.State == Failed {
+		l.retried[e.Key] = true
+	}
+	if m != nil && (e.State == Down || e.State == Failed) {
+		e.Match = m
+	}
+	if len(l.events) == cap(l.events) {
+		l.events = slices.Grow(l.events, len(l.events))
+	}
+	l.events = append(l.events, e)
+}
+
+// countDroppedCircuit charges a circuit to the last time that a connection went down.
+func (l *Log) countDroppedCircuit(instance string) {
+	const maxSearched = 4000
+	for i := len(l.events) - 1; i >= max(0, len(l.events)-maxSearched); i-- {
+		if e := &l.events[i]; e.Instance == instance && e.State == Down {
+			e.Circuits++
+			return
+		}
+	}
+}
+
+// nameChannel returns the edge router of a channel. name is the one in the current line, if any. When it is first
+// learned, the earlier events of the channel get it too.
+func (l *Log) nameChannel(channel, name string) string {
+	if known, seen := l.channels[channel]; seen && known == "" && name != "" {
+		for i := l.run; i < len(l.events); i++ {
+			if l.events[i].Channel == channel {
+				l.events[i].Peer = name
+			}
+		}
+	}
+	l.channels[channel] = cmp.Or(name, l.channels[channel])
+	return l.channels[channel]
+}
+
+// Restart records that the process started, which ends all its connections.
+func (l *Log) Restart() {
+	l.run, l.restarted = len(l.events), true
+	clear(l.channels)
+	clear(l.retried)
+}
+
+// Events returns all events in the order of the log.
+func (l *Log) Events() []Event { return l.events }
+
+// Channels returns the names of a tunneler's edge routers by channel number. A name is empty if it was not logged.
+func (l *Log) Channels() map[string]string { return l.channels }
+
+// LastStates returns what the current process last logged about each peer of a kind.
+func (l *Log) LastStates(kind diagnosis.LinkKind) map[string]State {
+	states := map[string]State{}
+	for _, e := range l.events[l.run:] {
+		if e.Kind == kind {
+			states[e.Peer] = e.State
+		}
+	}
+	return states
+}
+
+// EdgeRouters returns the sorted names of the edge routers that a tunneler uses.
+func (l *Log) EdgeRouters() []string {
+	states := l.LastStates(diagnosis.EdgeRouter)
+	for _, name := range l.channels {
+		states[name] = cmp.Or(states[name], Up)
+	}
+	return slices.DeleteFunc(textutil.SortedKeys(states),
+		func(name string) bool { return name == "" || states[name] == Removed })
+}
+
+// HasOneEdgeRouter reports whether a tunneler is known to use at most one edge router.
+func (l *Log) HasOneEdgeRouter() bool { return len(l.channels) <= 1 && len(l.EdgeRouters()) <= 1 }

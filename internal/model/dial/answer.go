@@ -1,0 +1,230 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+const (
+	maxEvidence       = 3
+	maxListedServices = 10
+)
+
+// ServiceReport returns the report for a service, given by name or ID.
+func (n *Network) ServiceReport(service string) *diagnosis.Dial {
+	d := n.AnalyzeService(service)
+	suggestion, known := n.suggestOrResetIfUnknown(d)
+	out := &diagnosis.Dial{
+		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.Services.IDOf[d.Service],
+		Unknown: !known, Suggestion: suggestion,
+		Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), IncidentDials: d.incidentDials,
+		Step: d.Step, Why: d.Why, Affected: d.scope, Path: n.path(d),
+		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: []diagnosis.Evidence{},
+	}
+	for _, m := range d.evidence() {
+		out.Evidence = append(out.Evidence, n.evidence(m))
+	}
+	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
+		e := n.evidence(c.match)
+		e.Label = c.description
+		out.Changed = append(out.Changed, e)
+	}
+	observations := d.failing
+	if len(observations) == 0 {
+		observations = d.all
+	}
+	for _, k := range observations {
+		out.First.Time = cmp.Or(out.First.Time, k.firstTime())
+		if k.lastTime().After(out.Last.Time) {
+			out.Last.Time = k.lastTime()
+		}
+	}
+	nodes := n.nodesByStep(d)
+	for _, step := range Steps {
+		s := diagnosis.DialStep{Step: step, State: d.stateAtStep(step), Node: nodes[step],
+			Evidence: []diagnosis.Evidence{}}
+		if s.State == diagnosis.StepFailed {
+			s.Evidence = out.Evidence
+		}
+		out.Steps = append(out.Steps, s)
+	}
+	return out
+}
+
+// suggestOrResetIfUnknown reports whether the input mentions d's service. If it does not but has a similar name, the
+// user probably meant that one: it is returned as suggestion, and d is reset, discarding conclusions drawn from the
+// absence of the service.
+func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known bool) {
+	services := n.knownServices()
+	if slices.Contains(services, d.Service) {
+		return "", true
+	}
+	suggestion = textutil.ClosestSpelling(d.Service, slices.Values(services))
+	if i := slices.IndexFunc(services, func(s string) bool { return strings.EqualFold(s, d.Service) }); i >= 0 {
+		suggestion = services[i]
+	}
+	if suggestion != "" {
+		*d = Dial{Service: d.Service, Missing: []string{"a log that mentions " + d.Service}}
+	}
+	if more := len(services) - maxListedServices; more > 0 {
+		services = append(services[:maxListedServices], textutil.Thousands(more)+" more")
+	}
+	if len(services) > 0 {
+		d.scope = "The logs mention " + textutil.And(services) + "."
+	}
+	return suggestion, false
+}
+
+// ServiceSummaries returns a row for each service that was dialed.
+func (n *Network) ServiceSummaries() []diagnosis.DialSummary {
+	out := []diagnosis.DialSummary{}
+	for _, d := range n.AnalyzeAllServices() {
+		out = append(out, diagnosis.DialSummary{
+			Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), Step: d.Step,
+		})
+	}
+	return out
+}
+
+func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
+	l := n.logOf(m)
+	return diagnosis.Evidence{
+		Source: m.Source, Line: m.Quotable().Line,
+		Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
+	}
+}
+
+// evidence returns the lines that show why dials fail: those that show the root cause, then the first failure in each
+// log, starting with the log that is closest to the server. If the root cause is known, only one failure is included,
+// since the other logs only pass it on.
+func (d *Dial) evidence() []*event.Match {
+	out := slices.Clone(d.originLines)
+	limit := maxEvidence
+	if len(out) > 0 {
+		limit = len(out) + 1
+	}
+	decisive := slices.Clone(d.decisive)
+	slices.SortStableFunc(decisive, func(a, b *observation) int {
+		return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy))
+	})
+	seen := map[string]bool{}
+	for _, k := range decisive {
+		if !seen[k.match.Source] && len(out) < limit {
+			seen[k.match.Source] = true
+			out = append(out, k.match)
+		}
+	}
+	return out
+}
+
+// stateAtStep returns the outcome of the dials at a step.
+func (d *Dial) stateAtStep(step string) diagnosis.StepState {
+	passed := stepIndex(d.Step) - 1
+	switch {
+	case step == d.Step:
+		return diagnosis.StepFailed
+	case d.Step == stepNone:
+		return diagnosis.StepOK
+	case d.Step == "":
+		passed = stepIndex(map[string]string{
+			"unanswered": "client-session", "nobody-hosts": "controller", "route-error": "controller",
+			"route-timeout": "controller", "host-left": "path", "host-refused": "egress-router",
+			"host-silent": "egress-router",
+		}[d.Why])
+	case len(d.decisive) > 0 && d.decisive[0].reason == "nobody-hosts": // without a terminator there is no path to try
+		passed = min(passed, stepIndex("controller"))
+	}
+	if stepIndex(step) <= passed {
+		return diagnosis.StepOK
+	}
+	return diagnosis.StepNotSeen
+}
+
+// nodesByStep returns the name of the node at each step, where it is known.
+func (n *Network) nodesByStep(d *Dial) map[string]string {
+	out := map[string]string{}
+	set := func(step, name string) { out[step] = cmp.Or(out[step], name) }
+	observations := d.failing
+	if len(observations) == 0 {
+		observations = d.successes
+	}
+	if d.client != nil {
+		set("intercept", n.nameOf(d.client))
+		observations = slices.DeleteFunc(slices.Clone(observations), func(k *observation) bool {
+			return k.clientKey != n.names.Clients.Find(d.client.clientKey())
+		})
+	}
+	c := n.captures(d)
+	set("egress-router", cmp.Or(c["egress"], c["to"]))
+	set("host", c["host"])
+	set("server", c["server"])
+	for _, k := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
+		switch k.loggedBy {
+		case "client":
+			set("intercept", n.nameOf(k.log))
+			set("ingress-router", k.log.ingress)
+		case "host", "server":
+			set("host", n.nameOf(k.log))
+			set("server", k.server)
+		default:
+			set(k.loggedBy, n.nameOf(k.log))
+		}
+	}
+	set("intercept", n.failingClient(d))
+	set("ingress-router", c["router"])
+	out["client-login"], out["client-session"] = out["intercept"], out["intercept"]
+	return out
+}
+
+// lastDialOfClient returns the observations from the moment of the last one that a client logged. They take precedence,
+// so that a path is that of one dial.
+func lastDialOfClient(all []*observation) []*observation {
+	for _, last := range slices.Backward(all) {
+		if last.loggedBy == "client" {
+			return slices.DeleteFunc(slices.Clone(all),
+				func(k *observation) bool { return k.timeDistance(last) > maxLogDelay })
+		}
+	}
+	return nil
+}
+
+// path returns the hops of a dial up to the one that fails. If that is undetermined, it continues to the host.
+func (n *Network) path(d *Dial) []diagnosis.Hop {
+	hops := []diagnosis.Hop{}
+	if d.Step == "" && len(d.failing) == 0 {
+		return hops
+	}
+	roles := map[string]string{
+		"intercept": "client", "client-login": "client", "client-session": "client", "ingress-router": "router",
+		"controller": "controller", "path": "link", "egress-router": "router", "host": "host", "server": "server",
+	}
+	nodes := n.nodesByStep(d)
+	for _, step := range Steps {
+		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.stateAtStep(step)}
+		if hop.State == diagnosis.StepFailed {
+			if hop.Role == "client" {
+				hops = hops[:0]
+			}
+			hops = append(hops, hop)
+			if next := nodes["egress-router"]; step == "path" && next != "" {
+				hops = append(hops, diagnosis.Hop{Role: "router", Node: next, State: diagnosis.StepNotSeen})
+			}
+			break
+		}
+		optional := step == "egress-router" || step == "server" || step == "host" && d.Step != ""
+		switch {
+		case step == "client-login", step == "client-session", step == "path":
+		case optional && (hop.Node == "" || hop.State != diagnosis.StepOK && d.Step != ""):
+		case step == "host" && hop.Node != "" && hop.Node == nodes["egress-router"]: // the router hosts it itself
+		default:
+			hops = append(hops, hop)
+		}
+	}
+	return hops
+}

@@ -1,0 +1,207 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// change is a line that reports that something on the path started, stopped or changed.
+type change struct {
+	log           *processLog
+	match         *event.Match
+	affects       string // space-separated steps and reasons that the change can cause to fail
+	router        string // the ID of the router that it concerns
+	service       string // set if it concerns only one service
+	refinement    string // "REASON SPECIFIC": a failure reason, and the more specific one that this line implies
+	formerVersion string // set if a process started with another one
+	description   string // a description, if the line does not speak for itself
+}
+
+const (
+	changeLookback   = 15 * time.Minute // how far to look back if no dial succeeded earlier
+	propagationDelay = 2 * time.Minute  // how long a change can take to reach every router
+)
+
+func (n *Network) addChange(l *processLog, m *event.Match) {
+	if m.Capture("touches") == "" {
+		return
+	}
+	c := &change{
+		log: l, match: m, affects: m.Capture("touches"), router: m.Capture("router"),
+		service: m.Capture("service"), refinement: m.Capture("makes"),
+	}
+	if is := m.Capture("version"); is != "" {
+		if was := l.version; was != "" && was != is {
+			c.formerVersion = was
+			c.description = "Version changed from " + was + " to " + is
+		}
+		l.version = is
+	}
+	if kind := m.Capture("kind"); kind != "" {
+		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.service))
+		c.description = subject + " was " + m.Capture("did")
+		if strings.HasSuffix(c.description, " from") {
+			c.description += " " + cmp.Or(n.nameOf(l), "a tunneler")
+		}
+		if by := m.Capture("by"); by != "" {
+			c.description += " by " + by
+		}
+	}
+	n.changes = append(n.changes, c)
+}
+
+// addBackendChange records a change if a tunneler begins to host a service at another address than before.
+func (n *Network) addBackendChange(l *processLog, m *event.Match, service string) {
+	if was, is := l.hosts[service], m.Capture("server"); was != "" && is != "" && was != is {
+		n.changes = append(n.changes, &change{
+			log: l, match: m, affects: "server", service: service,
+			description: "The backend address of " + service + " changed from " + was + " to " + is,
+		})
+	}
+}
+
+func (c *change) when(n *Network) time.Time { return n.commonTime(c.log, c.match.Time) }
+
+// canCause reports whether a change can explain the failing step of d.
+func (c *change) canCause(n *Network, d *Dial) bool {
+	about := strings.Fields(c.affects)
+	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) &&
+		(c.service == "" || n.names.Services.Name(c.service) == d.Service)
+}
+
+// findChanges records in d the changes between the last success and the first failure that can affect the failing step.
+func (n *Network) findChanges(d *Dial) {
+	since := d.Since()
+	if since.IsZero() {
+		return
+	}
+	from := since.Add(-changeLookback)
+	var lastSuccess time.Time
+	for _, k := range d.successes {
+		if t := k.lastTime(); t.Before(since) && t.After(lastSuccess) &&
+			(k.clientKey == d.failing[0].clientKey || d.failing[0].clientKey == "") {
+			lastSuccess = t
+		}
+	}
+	if !lastSuccess.IsZero() {
+		from = lastSuccess.Add(-propagationDelay)
+	}
+	routers := map[string]bool{}
+	for _, k := range d.decisive {
+		for _, key := range []string{"from", "to", "router", "egress"} {
+			routers[k.match.Capture(key)] = true
+		}
+		routers[k.log.router] = true
+	}
+	delete(routers, "")
+	if d.Step == "egress-router" && d.Why != "misconfigured" { // the failures name only the initiating router
+		clear(routers)
+		if egress := d.captures["egress"]; egress != "" {
+			routers[cmp.Or(n.names.Routers.IDOf[egress], egress)] = true
+		}
+	}
+	for _, c := range n.changes {
+		t := c.when(n)
+		concerns := c.router == "" || len(routers) == 0 || routers[c.router]
+		if t.After(from) && !t.After(since) && concerns && c.canCause(n, d) {
+			d.changes = append(d.changes, c)
+		}
+	}
+	slices.SortStableFunc(d.changes, func(a, b *change) int { return a.when(n).Compare(b.when(n)) })
+	n.refineReason(d)
+}
+
+// refineReason uses the changes before an incident to make its reason more specific.
+func (n *Network) refineReason(d *Dial) {
+	traced := d.captures["egress"] != ""
+	lost := slices.ContainsFunc(d.changes, func(c *change) bool { return c.match.Capture("link") != "" })
+	for _, c := range d.changes {
+		if was, is, _ := strings.Cut(c.refinement, " "); was != "" && was == d.Why && !lost {
+			d.Why, d.originLines = is, append(d.originLines, c.match)
+			d.captures["router"] = c.router
+		}
+		if d.Why == "router-gone" && c.router != "" && !traced {
+			d.captures["egress"], d.originLines = c.router, []*event.Match{c.match}
+		}
+		if c.match.Capture("kind") != "" && c.match.Capture("anonymous") == "" {
+			d.captures["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " +
+				strings.ToLower(c.description[:1]) + c.description[1:] + "."
+		}
+	}
+}
+
+// A Change is a restart, a reload or an edit of the data model.
+type Change struct {
+	Line        *event.Match
+	Description string   // a sentence without its period
+	Affects     []string // the steps and reasons with which it can make dials fail
+	Service     string   // set if it concerns only one
+	IsLocal     bool     // it concerns only the node that logged it
+}
+
+// Changes returns the changes within a period, in order. It leaves out those that are made all day, and what several
+// controllers log about one write is one change.
+func (n *Network) Changes(from, to time.Time) (all []Change) {
+	const maxEarlierPerDay = 12
+	n.correlate()
+	earlier := map[string]map[time.Time]bool{} // the ten-minute periods in which a change was made
+	for _, c := range n.changes {
+		at, m := c.when(n), c.match
+		m.Node, m.At, m.LastAt = n.nodeOf(m.Source, m.Stream), at, at
+		if at.After(to) || from.Sub(at) > 24*time.Hour {
+			continue
+		}
+		change := Change{m, c.description, strings.Fields(c.affects), c.service, m.Capture("local") != ""}
+		if change.IsLocal {
+			change.Description = c.describeLocal()
+		}
+		switch {
+		case change.Description == "":
+		case !at.Before(from):
+			all = append(all, change)
+		case earlier[change.Description] == nil:
+			earlier[change.Description] = map[time.Time]bool{}
+		default:
+			earlier[change.Description][at.Truncate(event.Related)] = true
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Change) int { return event.ByTime(a.Line, b.Line) })
+	last := map[string]time.Time{}
+	return slices.DeleteFunc(all, func(c Change) bool {
+		repeats := c.Line.At.Sub(last[c.Description]) < event.Nearby
+		last[c.Description] = c.Line.At
+		return repeats || len(earlier[c.Description]) >= maxEarlierPerDay
+	})
+}
+
+// describeLocal says what the node that logged a change did.
+func (c *change) describeLocal() string {
+	text := c.match.Node + " " + c.match.Capture("local")
+	if c.formerVersion != "" {
+		text += " with " + c.match.Capture("version") + " instead of " + c.formerVersion
+	}
+	return text
+}
+
+// FailureReasons returns the step and the reason of each kind of failure that accounts for a fifth or more of the lines
+// about failed dials in a period.
+func (n *Network) FailureReasons(from, to time.Time) map[string]bool {
+	n.correlate()
+	counts, total := map[string]int{}, 0
+	for _, l := range n.orderedLogs {
+		for _, o := range selectDials(l.observations, false, from, to) {
+			counts[o.step] += o.dials
+			counts[o.reason] += o.dials
+			total += o.dials
+		}
+	}
+	found := map[string]bool{}
+	for word, count := range counts {
+		found[word] = 5*count >= total
+	}
+	return found
+}

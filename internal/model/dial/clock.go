@@ -1,0 +1,271 @@
+package dial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"zlog/internal/base/panics"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/connection"
+)
+
+const (
+	maxLogDelay = 2 * time.Second  // between two processes' lines about one dial
+	routerWait  = 35 * time.Second // how long a router keeps waiting after its client timed out
+
+	maxLinesPerSubject = 40          // lines that are compared per log and subject
+	offsetBucket       = time.Second // many logs have only whole seconds
+)
+
+// SharedEvents calls yield for each circuit and link that two logs mention, with the time of its first line in each.
+// exact is false if either line may have been written after a timeout.
+func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
+	if len(n.orderedLogs) < 2 {
+		return
+	}
+	type sighting struct {
+		log, pairedWith *processLog
+		at              time.Time
+		exact           bool
+	}
+	first := map[string]*sighting{}
+	see := func(id string, s sighting) {
+		switch known := first[id]; {
+		case s.at.IsZero() || !s.log.dated:
+		case known == nil:
+			first[id] = &s
+		case known.log != s.log && known.pairedWith != s.log:
+			known.pairedWith = s.log
+			yield(known.log.key(), s.log.key(), s.at.Sub(known.at), known.exact && s.exact)
+		}
+	}
+	for _, l := range n.orderedLogs {
+		latest := map[uint64]time.Time{} // in a replayed log, an ID can recur
+		for _, o := range l.observations {
+			latest[o.circuit] = o.time
+		}
+		for _, o := range l.observations {
+			if o.circuit != 0 && latest[o.circuit].Sub(o.time) < time.Hour {
+				see(o.circuitName(), sighting{log: l, at: o.time, exact: o.ok})
+			}
+		}
+		for _, e := range l.connections.Events() {
+			// A controller may learn of a link long after it was established.
+			if e.Kind == diagnosis.RouterLink && e.State == connection.Up && e.Instance != "" && e.Iteration != "" {
+				see(e.Instance+" "+e.Iteration, sighting{log: l, at: e.Time, exact: true})
+			}
+		}
+	}
+	n.sharedSeries(yield)
+}
+
+// sharedSeries yields the dials that a router and another node both logged without a circuit ID. Such a dial is
+// identified by its service, error or connection number and by its place in a series: the intervals between the dials
+// must be the same in both logs, and fit at only one offset.
+func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
+	n.nameServices()
+	n.useServiceNames()
+	routers := map[string][]*observation{}
+	for _, l := range n.orderedLogs {
+		if l.dated && l.isRouter() {
+			l.addBySubject(routers)
+		}
+	}
+	found := make([][]pairing, len(n.orderedLogs))
+	panics.Each(len(found), len(found), func() func(int) {
+		return func(i int) {
+			if l := n.orderedLogs[i]; l.dated && !l.isRouter() && len(routers) > 0 {
+				found[i] = l.offsetsFrom(routers)
+			}
+		}
+	})
+	for i, l := range n.orderedLogs {
+		for _, p := range found[i] {
+			for range p.weight {
+				yield(p.other.key(), l.key(), p.ahead, true)
+			}
+		}
+	}
+}
+
+// offsetsFrom returns the offset of l from each router at which their dials fit, weighted by the number of those dials.
+func (l *processLog) offsetsFrom(routers map[string][]*observation) (offsets []pairing) {
+	byRouter := map[*processLog][]pairing{}
+	for _, p := range l.pairWith(routers) {
+		if p.weight < byCircuit {
+			p.weight = 1
+			byRouter[p.other] = append(byRouter[p.other], p)
+		}
+	}
+	byOrder := func(a, b *processLog) int { return a.order - b.order }
+	for _, router := range slices.SortedFunc(maps.Keys(byRouter), byOrder) {
+		ahead, dials := bestOffset(byRouter[router])
+		_, rival := bestOffset(slices.DeleteFunc(byRouter[router], func(p pairing) bool {
+			return (p.ahead - ahead).Abs() <= maxLogDelay
+		}))
+		// Two dials suffice only for an offset as unlikely as a whole number of hours.
+		wholeHours := (ahead - ahead.Round(time.Hour)).Abs() <= time.Second
+		if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && wholeHours {
+			offsets = append(offsets, pairing{router, ahead, dials})
+		}
+	}
+	return offsets
+}
+
+func (l *processLog) isRouter() bool { return l.steps["ingress-router"] || l.steps["egress-router"] }
+
+func (l *processLog) key() streams.Key { return streams.Key{Source: l.source, Stream: l.stream} }
+
+// The weights of the subjects by which lines are paired. A more reliable one is higher.
+const (
+	byCircuit    = 100
+	byConnection = 3
+	byService    = 1
+)
+
+// pairingSubjects returns the keys by which a line is paired with lines of other logs, with their weights.
+func (o *observation) pairingSubjects() map[string]int {
+	subjects := map[string]int{}
+	if conn := o.capture("conn"); o.circuit != 0 {
+		subjects[o.circuitName()] = byCircuit
+	} else if conn != "" && (o.reason != "unanswered" || o.service == "") {
+		subjects["connection "+conn] = byConnection
+	}
+	if o.service != "" && (o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok) { // a host logs no circuit
+		subjects["service "+o.service] = byService
+		subjects["hosted"] = byService // the router may know only the ID of the service, and the host only its name
+	}
+	if !o.ok && o.circuit == 0 && o.reason != "" && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
+		subjects["failure "+o.reason+" "+o.service] = byService
+	}
+	return subjects
+}
+
+// placeUndatedLogs finds when the dials happened in the logs that only count seconds since startup, and so have no
+// clock. Two logs write their lines about one dial at nearly the same moment.
+func (n *Network) placeUndatedLogs() {
+	var undated []*processLog
+	for _, l := range n.orderedLogs {
+		if l.clockOffset, l.aligned = l.nodeOffset, l.dated; !l.dated && len(l.observations) > 0 {
+			undated = append(undated, l)
+		}
+	}
+	if len(undated) == 0 || len(n.orderedLogs) < 2 {
+		return
+	}
+	placed := map[string][]*observation{} // by subject
+	for _, l := range n.orderedLogs {
+		if l.dated {
+			l.addBySubject(placed)
+		}
+	}
+	if len(placed) == 0 { // the others are placed relative to the first
+		undated[0].addBySubject(placed)
+	}
+	for range 2 { // a log may share dials only with another undated one
+		for _, l := range undated {
+			if !l.aligned && l.placeAmong(placed) {
+				l.addBySubject(placed)
+			}
+		}
+	}
+}
+
+// addBySubject adds the latest dials of l to an index. Further attempts of a dial are left out.
+func (l *processLog) addBySubject(index map[string][]*observation) {
+	const maxLines, maxLogsPerSubject = 1000, 8
+	added := map[string]int{}
+	for _, o := range slices.Backward(l.observations[max(0, len(l.observations)-maxLines):]) {
+		if o.time.IsZero() || o.folded {
+			continue
+		}
+		for subject := range o.pairingSubjects() {
+			list := index[subject]
+			if added[subject] > 0 && list[len(list)-1].time.Sub(o.time).Abs() <= maxLogDelay {
+				list[len(list)-1] = o
+			} else if added[subject] < maxLinesPerSubject && len(list) < maxLogsPerSubject*maxLinesPerSubject {
+				added[subject]++
+				index[subject] = append(list, o)
+			}
+		}
+	}
+}
+
+// A pairing is a line of one log and a line of another that may be about the same dial.
+type pairing struct {
+	other  *processLog
+	ahead  time.Duration // of the line in other
+	weight int
+}
+
+func (l *processLog) pairWith(index map[string][]*observation) []pairing {
+	own := map[string][]*observation{}
+	l.addBySubject(own)
+	var pairs []pairing
+	paired := map[[2]*observation]bool{}
+	for _, subject := range textutil.SortedKeys(own) { // the most reliable first
+		lines := own[subject]
+		weight := lines[0].pairingSubjects()[subject]
+		for _, o := range lines {
+			for _, other := range index[subject] {
+				pair := [2]*observation{o, other}
+				if other.log != l && (weight == byCircuit || o.loggedBy != other.loggedBy) && !paired[pair] {
+					paired[pair] = true
+					pairs = append(pairs, pairing{other.log, o.time.Sub(other.time), weight})
+				}
+			}
+		}
+	}
+	return pairs
+}
+
+// bestOffset returns the time difference with the most weight, and that weight. It sorts pairs.
+func bestOffset(pairs []pairing) (best time.Duration, most int) {
+	slices.SortFunc(pairs, func(a, b pairing) int { return cmp.Compare(a.ahead, b.ahead) })
+	sum, end := 0, 0
+	for i, p := range pairs {
+		for ; end < len(pairs) && pairs[end].ahead-p.ahead <= offsetBucket; end++ {
+			sum += pairs[end].weight
+		}
+		if sum > most || sum == most && p.ahead.Abs() < best.Abs() {
+			best, most = pairs[(i+end)/2].ahead, sum
+		}
+		sum -= p.weight
+	}
+	return best, most
+}
+
+// placeAmong gives l the offset at which most of its lines coincide with placed ones, and reports whether it has any.
+func (l *processLog) placeAmong(placed map[string][]*observation) bool {
+	pairs := l.pairWith(placed)
+	for i := range pairs {
+		pairs[i].ahead += pairs[i].other.clockOffset
+	}
+	l.clockOffset, _ = bestOffset(pairs)
+	l.aligned = len(pairs) > 0
+	return l.aligned
+}
+
+// commonTime converts a time in l to the common clock.
+func (n *Network) commonTime(l *processLog, t time.Time) time.Time { return t.Add(-l.clockOffset) }
+
+// timeOf returns the time of a line on the common clock.
+func (n *Network) timeOf(m *event.Match) time.Time { return n.commonTime(n.logOf(m), m.Time) }
+
+// firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
+// placed.
+func (o *observation) firstTime() time.Time {
+	if o.time.IsZero() || !o.log.dated && !o.log.aligned {
+		return time.Time{}
+	}
+	return o.time.Add(-o.log.clockOffset)
+}
+
+// circuitName returns the circuit of o as a key among other kinds of subject.
+func (o *observation) circuitName() string { return "circuit " + strconv.FormatUint(o.circuit, 16) }

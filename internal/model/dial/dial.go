@@ -1,0 +1,432 @@
+package dial
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// Steps are the stages of a dial, in order.
+var Steps = []string{
+	"intercept", "client-login", "client-session", "ingress-router", "controller", "path", "egress-router", "host",
+	"server",
+}
+
+const (
+	stepNone   = "none"   // no step fails
+	stepUnsure = "unsure" // the line cannot tell which step failed
+)
+
+// maxIncidentGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer
+// pause is the only sign that an incident ended.
+const maxIncidentGap = 2 * time.Hour
+
+// Dial is the analysis of the dials of one service.
+type Dial struct {
+	Service string
+	Dials   int
+	Failed  int
+	Step    string // the step that currently fails: stepNone if dials succeed, "" if the logs cannot tell
+	Why     string
+	Missing []string // logs that would narrow down the cause
+
+	all           []*observation    // in time order
+	successes     []*observation    // successes
+	failing       []*observation    // failures in the current incident
+	decisive      []*observation    // the failures that show Step and Why
+	originLines   []*event.Match    // other lines that show them
+	changes       []*change         // between the last success and the first failure
+	scope         string            // a sentence on who is affected, if not everyone is
+	incidentDials int               // dials since the incident began, including successes
+	client        *processLog       // the client's log, if no dial reached the network
+	captures      map[string]string // values for the diagnosis, in addition to the captures of decisive
+}
+
+// AnalyzeService analyzes the dials of a service, given by name or ID.
+func (n *Network) AnalyzeService(service string) *Dial {
+	n.correlate()
+	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
+	d.all = n.byService[d.Service]
+	var failures []*observation
+	overruled := supersededObservations(d.all)
+	for _, k := range d.all {
+		switch {
+		case overruled[k]:
+		case k.ok:
+			d.successes = append(d.successes, k)
+		default:
+			failures = append(failures, k)
+		}
+	}
+	d.Failed = countDials(failures)
+	d.Dials = d.Failed + countDials(d.successes)
+	d.failing = currentFailures(failures, d.successes)
+	if len(d.failing) == 0 {
+		n.classifyWithoutFailures(d)
+		return d
+	}
+	n.classifyFailures(d)
+	return d
+}
+
+// AnalyzeAllServices analyzes every service that was dialed, in order of name.
+func (n *Network) AnalyzeAllServices() []*Dial {
+	n.correlate()
+	var out []*Dial
+	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
+		out = append(out, n.AnalyzeService(service))
+	}
+	return out
+}
+
+// knownServices returns the name of every service that the input mentions, or its ID if the name is unknown.
+func (n *Network) knownServices() []string {
+	n.correlate()
+	all := slices.Collect(maps.Keys(n.byService))
+	all = slices.AppendSeq(all, maps.Keys(n.names.Services.IDOf))
+	for _, l := range n.orderedLogs {
+		all = slices.AppendSeq(all, maps.Keys(l.hasAccess))
+		all = slices.AppendSeq(all, maps.Keys(l.hosts))
+		all = slices.AppendSeq(all, maps.Keys(l.bindRejected))
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
+}
+
+// vantagePoint returns the kind of log in which an observation was made, such as the client's or the controller's.
+// Circuit events repeat the controller's log, so they count as a separate vantage point.
+func (o *observation) vantagePoint() string {
+	if o.event {
+		return "events"
+	}
+	return o.loggedBy
+}
+
+// countDials returns the number of dials that observations represent. Each kind of log (client, router, controller)
+// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry, and is used only if
+// no other log shows a dial.
+func countDials(observations []*observation) int {
+	counts, seen := map[string]int{}, map[sighting]bool{}
+	for _, k := range observations {
+		if k.circuit != 0 {
+			key := sighting{place: k.vantagePoint(), circuit: k.circuit}
+			if seen[key] {
+				continue
+			}
+			seen[key] = true
+		}
+		counts[k.vantagePoint()] += k.dials
+	}
+	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
+		counts["egress-router"])
+	if n == 0 {
+		return max(counts["host"], counts["server"])
+	}
+	return n
+}
+
+// supersededObservations returns the observations that do not show the final outcome of their dial: failed attempts
+// whose retry succeeded, and lines that report progress for a dial that then failed. The observations of each log must
+// be in order.
+func supersededObservations(observations []*observation) map[*observation]bool {
+	if !slices.ContainsFunc(observations, func(k *observation) bool { return !k.ok }) {
+		return nil
+	}
+	established, failed := map[uint64]bool{}, map[uint64]bool{}
+	for _, k := range observations {
+		switch {
+		case k.circuit == 0:
+		case !k.ok:
+			failed[k.circuit] = true
+		case stepIndex(k.loggedBy) <= stepIndex("controller"): // these report success only for a complete circuit
+			established[k.circuit] = true
+		}
+	}
+	type caller struct {
+		in              *processLog
+		service, client string
+	}
+	out, unpaired := map[*observation]bool{}, map[caller][]*observation{} // later failures, the earliest last
+	for _, k := range slices.Backward(observations) {
+		if k.refuted || failed[k.circuit] && k.ok != established[k.circuit] {
+			out[k] = true
+		}
+		if k.loggedBy == "host" && !k.folded { // a host logs no circuit IDs
+			c := caller{k.log, k.service, k.client}
+			switch later := unpaired[c]; {
+			case !k.ok:
+				unpaired[c] = append(later, k)
+			case len(later) > 0 && later[len(later)-1].time.Sub(k.time) < routerWait:
+				out[k], unpaired[c] = true, later[:len(later)-1]
+			}
+		}
+	}
+	return out
+}
+
+// currentFailures returns the incident at the end of the logs: the failures after each client's last success.
+func currentFailures(failures, successes []*observation) []*observation {
+	lastSuccess := map[string]time.Time{} // by client; "" is any client
+	for _, k := range successes {
+		for _, client := range []string{k.clientKey, ""} {
+			if t := k.lastTime(); t.After(lastSuccess[client]) {
+				lastSuccess[client] = t
+			}
+		}
+	}
+	var current []*observation
+	var latest time.Time
+	for _, k := range failures {
+		t, client := k.firstTime(), k.clientKey
+		if isServiceWide(k.reason) {
+			client = ""
+		}
+		if !t.IsZero() && t.Before(lastSuccess[client]) {
+			continue
+		}
+		// Circuit events include every success, so a pause between them does not end an incident.
+		if len(current) > 0 && t.Sub(latest) > maxIncidentGap && (!k.event || !current[0].event) {
+			current = nil
+		}
+		if k.lastTime().After(latest) {
+			latest = k.lastTime()
+		}
+		current = append(current, k)
+	}
+	return current
+}
+
+// isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
+func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
+
+// lastTime returns the time of the last dial that an observation stands for, on the common clock.
+func (o *observation) lastTime() time.Time {
+	if o.firstTime().IsZero() {
+		return time.Time{}
+	}
+	return o.firstTime().Add(o.span)
+}
+
+// minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.
+const minFailedCircuits = 3
+
+// latestFailureRun returns the final failure event of each of the latest consecutive circuits that failed with the same
+// cause, newest first. It returns nil if there are fewer than minFailedCircuits.
+func (d *Dial) latestFailureRun() []*observation {
+	var run []*observation
+	seen := map[uint64]bool{}
+	for _, k := range slices.Backward(d.failing) {
+		if !k.event || k.circuit != 0 && seen[k.circuit] {
+			continue
+		}
+		if len(run) > 0 && k.capture("cause") != run[0].capture("cause") {
+			break
+		}
+		seen[k.circuit], run = true, append(run, k)
+	}
+	if countDials(run) < minFailedCircuits {
+		return nil
+	}
+	return run
+}
+
+// classifyFailures determines the failing step and the reason.
+func (n *Network) classifyFailures(d *Dial) {
+	recent := d.failing
+	if run := d.latestFailureRun(); run != nil {
+		d.captures["cause"] = run[0].capture("cause")
+		first := run[len(run)-1]
+		recent = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
+			if k.event {
+				return k.capture("cause") != d.captures["cause"]
+			}
+			return k.lastTime().Before(first.firstTime().Add(-routerWait))
+		})
+	}
+	votes, best := map[string]int{}, ""
+	for _, k := range recent {
+		reason := k.step + " " + k.reason
+		votes[reason] += max(k.match.Count, 1)
+		tied := votes[reason] == votes[best] && stepIndex(k.step) > stepIndex(best)
+		if k.step != stepUnsure && (best == "" || votes[reason] > votes[best] || tied) {
+			best = reason
+		}
+	}
+	if best == "" {
+		n.classifyWithoutKnownStep(d, recent)
+	} else {
+		d.Step, d.Why, _ = strings.Cut(best, " ")
+		d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
+			return k.step != d.Step || k.reason != d.Why
+		})
+	}
+	n.traceRootCause(d)
+	n.dropEarlierFailures(d)
+	n.findChanges(d)
+	n.recordAffectedScope(d)
+}
+
+// stepIndex returns the position of a step in Steps. The step may be followed by a reason.
+func stepIndex(step string) int {
+	step, _, _ = strings.Cut(step, " ")
+	return slices.Index(Steps, step)
+}
+
+// classifyWithoutKnownStep handles failures of which no line names the step.
+func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
+	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
+	last := failures[0] // the latest of the most specific ones
+	for _, k := range failures {
+		if vagueness[k.reason] <= vagueness[last.reason] {
+			last = k
+		}
+	}
+	d.Why = last.reason
+	d.decisive = slices.DeleteFunc(slices.Clone(failures), func(k *observation) bool { return k.reason != d.Why })
+	host := n.firstHostLog(d.Service)
+	switch {
+	case d.Why == "host-refused" && host != nil:
+		d.Step = "host"
+	case d.Why == "host-silent" && host != nil:
+		d.Step = "host"
+		for _, k := range d.all {
+			if k.log == host && k.ok && !k.firstTime().Before(d.Since().Add(-routerWait)) {
+				d.Step, d.Why, d.captures["server"] = "server", "no-answer", k.server
+			}
+		}
+	case d.Why == "host-refused", d.Why == "host-silent":
+		d.Missing = append(d.Missing, hostLogRequest(d))
+	case d.Why == "route-error", d.Why == "route-timeout":
+		d.Missing = append(
+			d.Missing,
+			routerLogRequest(n.names.Routers.Name(last.capture("egress")), "the terminating router"),
+		)
+	default:
+		router := routerLogRequest(last.log.ingress, "the client's edge router")
+		d.Missing = append(d.Missing, router+", at the time of the dial")
+		if !slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool { return l.steps["controller"] }) {
+			d.Missing = append(d.Missing, "the log from each controller")
+		}
+	}
+}
+
+func hostLogRequest(d *Dial) string {
+	return "the log from the tunneler or application that hosts " + d.Service
+}
+
+func routerLogRequest(name, role string) string {
+	if name == "" {
+		return "the log from " + role
+	}
+	return "the log from " + name + ", " + role
+}
+
+// hostLogs returns the logs of the processes that host a service.
+func (n *Network) hostLogs(service string) []*processLog {
+	var hosts []*processLog
+	for _, l := range n.orderedLogs {
+		if _, ok := l.hosts[service]; ok {
+			hosts = append(hosts, l)
+		}
+	}
+	for _, k := range n.byService[service] {
+		if stepIndex(k.loggedBy) >= stepIndex("host") && !slices.Contains(hosts, k.log) {
+			hosts = append(hosts, k.log)
+		}
+	}
+	return hosts
+}
+
+// firstHostLog returns the log of the first process that hosts a service, or nil.
+func (n *Network) firstHostLog(service string) *processLog {
+	if hosts := n.hostLogs(service); len(hosts) > 0 {
+		return hosts[0]
+	}
+	return nil
+}
+
+// classifyWithoutFailures handles a service without current failures. Either it works, or its dials never leave the
+// client.
+func (n *Network) classifyWithoutFailures(d *Dial) {
+	if n.blameClientAccess(d) {
+		return
+	}
+	succeeded, attributed := map[string]bool{}, false // by client
+	for _, k := range d.successes {
+		succeeded[k.clientKey] = true
+		attributed = attributed || k.clientKey != ""
+	}
+	for _, l := range n.possibleClients() {
+		if (l.intercepts || l.steps["client"]) && (d.client == nil || !succeeded[n.names.Clients.Find(l.clientKey())]) {
+			d.client = l
+		}
+	}
+	switch {
+	case d.client == nil && len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].event):
+		d.Step = stepNone
+	case d.client == nil:
+		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
+	case len(d.successes) == 0:
+		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
+	case succeeded[n.names.Clients.Find(d.client.clientKey())]:
+		d.Step = stepNone
+	case attributed && d.client.intercepted[d.Service] != nil:
+		d.Step, d.Why, d.originLines = "intercept", "not-caught", append(d.originLines, d.client.intercepted[d.Service])
+		d.captures["client"] = n.nameOf(d.client)
+	default:
+		d.Missing = append(
+			d.Missing,
+			hostLogRequest(d)+" or from the client's edge router, to show whose dials succeeded",
+		)
+	}
+}
+
+// blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the
+// service.
+func (n *Network) blameClientAccess(d *Dial) bool {
+	for _, l := range n.possibleClients() {
+		if _, hosts := l.hosts[d.Service]; l.authFailure != nil && !hosts {
+			d.Step, d.Why, d.client = "client-login", "not-logged-in", l
+			d.originLines = append(d.originLines, l.authFailure)
+			d.captures["client"] = n.nameOf(l)
+			return true
+		}
+	}
+	for _, l := range n.possibleClients() {
+		if sees, known := l.hasAccess[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
+			d.Step, d.Why, d.client = "intercept", "not-offered", l
+			d.captures["client"] = n.nameOf(l)
+			if m := l.removed[d.Service]; m != nil && known {
+				d.originLines, d.captures["withdrawn"] = append(d.originLines, m), n.timeOfDay(m)
+			}
+			return true
+		}
+	}
+	return false
+}
+
+// timeOfDay formats the time of a line, on the common clock.
+func (n *Network) timeOfDay(m *event.Match) string {
+	if l := n.logOf(m); m.Time.IsZero() || !l.dated && !l.aligned {
+		return ""
+	}
+	return n.commonTime(n.logOf(m), m.Time).UTC().Format("15:04")
+}
+
+// Since returns when the current incident began, or the zero time if that is unknown.
+func (d *Dial) Since() time.Time {
+	for _, k := range d.failing {
+		if t := k.firstTime(); !t.IsZero() {
+			return t
+		}
+	}
+	return time.Time{}
+}
+
+// lastFailure returns the latest failure of the current incident, which must not be empty.
+func (d *Dial) lastFailure() *observation {
+	return slices.MaxFunc(d.failing, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
+}

@@ -1,0 +1,283 @@
+package dial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// Facts lists the facts that a Network provides to the rules.
+var Facts = []string{"dial-fails", "link-unsteady", "link-lost", "service-not-offered"}
+
+// A failed dial usually succeeds when it is retried. So unless the user asks about a service, its failures are reported
+// only if they persist and are recent.
+const (
+	minFailures         = 2
+	minIncidentDuration = 5 * time.Minute
+	maxIncidentAge      = time.Hour
+	maxBurst            = 2 * time.Minute
+)
+
+// maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
+// intentional.
+const maxInaccessibleServices = 3
+
+// NodeResolver provides the lookups that a Network cannot do itself: which node wrote a log, and when a node's log
+// ends.
+type NodeResolver struct {
+	Node func(source, stream string) string // the node that wrote a log
+	End  func(node string) time.Time        // when a node's log ends
+}
+
+// isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
+// user did not ask about that service.
+func (d *Dial) isWorthReporting(logs NodeResolver) bool {
+	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
+		return true
+	}
+	if countDials(d.failing) < minFailures ||
+		!slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
+		return false
+	}
+	last := d.lastFailure()
+	lasted := last.lastTime().Sub(d.Since())
+	end := logs.End(logs.Node(last.log.source, last.log.stream))
+	if logs.End("").Sub(last.lastTime()) >= event.Settled && d.twoBriefBursts() { // a laptop's log may end with them
+		return false
+	}
+	return lasted >= minIncidentDuration && end.Sub(last.lastTime()) <= max(maxIncidentAge, lasted)
+}
+
+// twoBriefBursts reports whether all failures are close to either the first or the last one. Two short interruptions
+// explain that as well as one outage does.
+func (d *Dial) twoBriefBursts() bool {
+	from, to := d.Since().Add(maxBurst), d.lastFailure().lastTime().Add(-maxBurst)
+	return !slices.ContainsFunc(d.failing, func(k *observation) bool {
+		return k.lastTime().After(from) && k.firstTime().Before(to)
+	})
+}
+
+// Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
+// fail for the same reason at the same place share one fact. asked is the service that the user asks about, if any. It
+// has a fact of its own, however few of its dials failed.
+func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
+	clear(n.incidents)
+	var out []*event.Match
+	if asked != "" {
+		d := n.AnalyzeService(asked)
+		if asked = d.Service; d.hasKnownReason() {
+			out = append(out, n.dialFailsFact([]*Dial{d}, logs))
+		}
+	}
+	if n.failed { // skip correlating the logs of a healthy network
+		groups := map[string][]*Dial{}
+		var order []string
+		for _, d := range n.AnalyzeAllServices() {
+			if d.Service == asked || !d.isWorthReporting(logs) || !d.hasKnownReason() {
+				continue
+			}
+			c := n.captures(d)
+			place := []string{d.Why, c["server"], c["from"], c["to"], c["host"], c["check"], c["cause"]}
+			key := strings.Join(place, "\x00")
+			if d.Step == "egress-router" {
+				key += c["egress"]
+			}
+			if groups[key] == nil {
+				order = append(order, key)
+			}
+			groups[key] = append(groups[key], d)
+		}
+		for _, key := range order {
+			out = append(out, n.dialFailsFact(groups[key], logs))
+		}
+	}
+	return slices.Concat(out, n.inaccessibleServiceFacts(logs), n.linkFacts(logs))
+}
+
+// hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.
+func (d *Dial) hasKnownReason() bool {
+	if d.Step != "" {
+		return d.Step != stepNone
+	}
+	fromEvents := len(d.decisive) > 0 && d.decisive[0].event || d.captures["cause"] != ""
+	return d.Why == "nobody-hosts" || d.Why == "host-left" || fromEvents
+}
+
+// maxNamedServices is how many services a fact names before it counts the rest.
+const maxNamedServices = 5
+
+// dialFailsFact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
+func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
+	f := n.newFact("dial-fails", logs, func(yield func(*event.Match)) {
+		for _, d := range group {
+			for _, m := range d.originLines {
+				yield(m)
+			}
+			for _, k := range slices.Concat(d.decisive, d.failing) {
+				yield(k.match)
+			}
+		}
+	})
+	first := group[0]
+	about := diagnosis.DialIncident{Service: first.Service, Path: n.path(first), Missing: first.Missing}
+	var services []string
+	dials := 0
+	for _, d := range group {
+		services = append(services, d.Service)
+		about.Failed += countDials(d.failing)
+		about.Dials += d.incidentDials
+		dials += d.Dials
+	}
+	about.Services = services
+	captures := n.captures(first)
+	captures["services"] = textutil.AndAtMost(services, maxNamedServices, "other services")
+	captures["service-count"] = strconv.Itoa(len(group))
+	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
+	captures["failed"], captures["dials"] = strconv.Itoa(about.Failed), strconv.Itoa(dials)
+	f.Captures = sortedFields(captures)
+	n.incidents[f] = &about
+	return f
+}
+
+// Incident returns the failing dials behind a fact that Facts returned last, or nil if there are none.
+func (n *Network) Incident(fact *event.Match) *diagnosis.DialIncident { return n.incidents[fact] }
+
+// inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No
+// line shows that the client wants them, so this applies only if the logs include exactly one client.
+func (n *Network) inaccessibleServiceFacts(logs NodeResolver) []*event.Match {
+	var client *processLog
+	for _, l := range n.orderedLogs {
+		if l.intercepts && len(l.hosts) == 0 {
+			if client != nil {
+				return nil
+			}
+			client = l
+		}
+	}
+	if client == nil || !client.started {
+		return nil
+	}
+	n.correlate()
+	var lacks []string
+	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
+		if client.hasAccess[service] {
+			continue
+		}
+		if d := n.AnalyzeService(service); d.Why == "not-offered" && len(d.successes) > 0 {
+			lacks = append(lacks, service)
+		}
+	}
+	if len(lacks) == 0 || len(lacks) > maxInaccessibleServices {
+		return nil
+	}
+	offered := slices.Sorted(maps.Keys(client.intercepted))
+	f := n.newFact("service-not-offered", logs, func(yield func(*event.Match)) {
+		for _, service := range offered {
+			yield(client.intercepted[service])
+		}
+	})
+	f.Captures = sortedFields(map[string]string{
+		"client": n.nameOf(client), "service": strings.Join(lacks, ", "), "one": lacks[0],
+		"gets": strings.Join(offered, ", "),
+	})
+	return []*event.Match{f}
+}
+
+// newFact returns a fact whose evidence is the lines that its last argument yields. The fact takes its position from
+// the first line.
+func (n *Network) newFact(name string, logs NodeResolver, evidence func(yield func(*event.Match))) *event.Match {
+	f := &event.Match{Signature: "fact:" + name, Count: 1}
+	seen := map[*event.Match]bool{}
+	evidence(func(m *event.Match) {
+		if seen[m] {
+			return
+		}
+		seen[m] = true
+		m.Node, m.At = logs.Node(m.Source, m.Stream), n.commonTime(n.logOf(m), m.Time)
+		m.LastAt = m.At.Add(m.Last.Sub(m.Time))
+		f.Because = append(f.Because, m)
+		if len(f.Because) == 1 {
+			f.Node, f.Source, f.Line = m.Node, m.Source, m.Line
+			f.Time, f.At, f.Last, f.LastAt = m.Time, m.At, m.Last, m.LastAt
+		}
+		if m.At.Before(f.At) {
+			f.Time, f.At = m.Time, m.At
+		}
+		if m.LastAt.After(f.LastAt) {
+			f.Last, f.LastAt = m.Last, m.LastAt
+		}
+	})
+	return f
+}
+
+// captures returns the values that a diagnosis of d can refer to.
+func (n *Network) captures(d *Dial) map[string]string {
+	internal := []string{"at", "went", "circuit", "conn", "service-id", "client-id", "peer", "event"}
+	all := map[string]string{}
+	for _, k := range slices.Backward(d.decisive) {
+		for _, c := range k.match.Captures {
+			if all[c.Key] == "" && !slices.Contains(internal, c.Key) {
+				all[c.Key] = c.Value
+			}
+		}
+	}
+	maps.Copy(all, d.captures)
+	for _, key := range []string{"router", "egress", "from", "to"} {
+		all[key] = n.routerName(all[key])
+	}
+	for _, k := range d.failing {
+		switch {
+		case k.loggedBy == "client":
+			all["client"], all["ingress"] = cmp.Or(all["client"], k.log.client), cmp.Or(all["ingress"], k.log.ingress)
+		case k.loggedBy == "ingress-router" && all["router"] == "":
+			all["router"] = n.nameOf(k.log)
+		}
+	}
+	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
+	all["service"], all["step"], all["why"] = d.Service, d.Step, d.Why
+	if since := d.Since(); !since.IsZero() {
+		all["since"] = since.UTC().Format("15:04")
+	}
+	cause := ""
+	if all["cause"] != "" {
+		cause = "Circuit events report " + all["cause"] + "."
+	}
+	// A single space instead of "", so that a summary can end with this capture unconditionally.
+	all["whom"] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.scope+" "+all["changed"]), " "), " ")
+	return all
+}
+
+// hostName returns the name of the process that connects to the backend server. That is the terminating router if no
+// tunneler is known and the router logged the server's error.
+func (n *Network) hostName(d *Dial, egress string) string {
+	for _, k := range d.decisive {
+		if k.loggedBy == "host" {
+			return n.nameOf(k.log)
+		}
+	}
+	if host := n.firstHostLog(d.Service); host != nil {
+		return n.nameOf(host)
+	}
+	if d.Step == "server" {
+		return egress
+	}
+	return ""
+}
+
+// sortedFields converts the values that are not empty to captures, in order of key.
+func sortedFields(values map[string]string) []event.Field {
+	var out []event.Field
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		if values[key] != "" {
+			out = append(out, event.Field{Key: key, Value: values[key]})
+		}
+	}
+	return out
+}

@@ -1,0 +1,130 @@
+package dial
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/model/health"
+)
+
+// Correlating logs takes individual lines, but only recent ones and those that can be quoted. The others are folded
+// into runs as they are read from the record. A run has the time of each of its dials.
+const (
+	maxRecentLines = 20_000 // of all logs, whose successes stay separate
+	minRecentLines = 200    // of one log
+	foldBatch      = 2048
+)
+
+// A folder folds the observations of one log, once the lines that can overrule them have been read.
+type folder struct {
+	pending []*observation
+	spare   []*observation
+	counted map[sighting]bool // scratch space
+}
+
+// A sighting is the outcome of a circuit as one kind of log saw it.
+type sighting struct {
+	place   string
+	circuit uint64
+	ok      bool
+}
+
+// add adds the next observation of a log. It is folded if o.old is set.
+func (f *folder) add(o observation) {
+	var slot *observation
+	if n := len(f.spare); n > 0 {
+		slot, f.spare = f.spare[n-1], f.spare[:n-1]
+	} else {
+		slot = &observation{}
+	}
+	*slot = o
+	if f.pending = append(f.pending, slot); len(f.pending) == 2*foldBatch {
+		f.flush(foldBatch)
+	}
+}
+
+// flush moves the first n pending observations to their log. Folding discards circuit IDs, so it drops the lines that
+// another one overrules, and counts each circuit once.
+func (f *folder) flush(n int) {
+	fillServices(&processLog{observations: f.pending})
+	overruled := supersededObservations(f.pending)
+	clear(f.counted)
+	for i, o := range f.pending {
+		if o.circuit != 0 && (i >= n || !o.old) {
+			f.counted[sighting{o.vantagePoint(), o.circuit, o.ok}] = true
+		}
+	}
+	for _, o := range f.pending[:n] {
+		switch {
+		case !o.old:
+			o.refuted = overruled[o] && o.loggedBy == "host"
+			o.run = nil
+		case overruled[o] || f.fold(o):
+			f.spare = append(f.spare, o)
+			continue
+		}
+		o.log.observations = append(o.log.observations, o)
+	}
+	f.pending = slices.Delete(f.pending, 0, n)
+}
+
+// fold adds o to the latest run of its kind and returns true, or makes it the start of a new one.
+func (f *folder) fold(o *observation) bool {
+	if s := (sighting{o.vantagePoint(), o.circuit, o.ok}); o.circuit != 0 {
+		if f.counted[s] {
+			o.dials = 0
+		}
+		f.counted[s] = true
+	}
+	run := o.run
+	var after time.Duration
+	if run != nil {
+		after = o.time.Sub(run.time)
+	}
+	if run == nil || run.service != o.service || after < 0 || !o.ok && after-run.span > health.RetryGap {
+		o.circuit, o.folded = 0, true
+		o.run = o
+		return false
+	}
+	run.dials += o.dials
+	if run.span = max(run.span, after+o.span); o.dials > 0 {
+		run.repeats = append(run.repeats, after)
+	}
+	if m := run.match; m != nil {
+		m.Count += o.match.Count
+		m.Last = m.Time.Add(run.span)
+	}
+	return true
+}
+
+// between returns the dials of o within a period, or nil if there are none.
+func (o *observation) between(from, to time.Time) *observation {
+	if o.lastTime().Before(from) || o.firstTime().After(to) {
+		return nil
+	}
+	if !o.firstTime().Before(from) && !o.lastTime().After(to) {
+		return o
+	}
+	first, _ := slices.BinarySearch(o.repeats, from.Sub(o.firstTime()))
+	end, _ := slices.BinarySearch(o.repeats, to.Sub(o.firstTime())+1)
+	within := o.repeats[first:max(first, end)]
+	if !o.firstTime().Before(from) {
+		within = slices.Concat([]time.Duration{0}, within)
+	}
+	if len(within) == 0 {
+		return nil
+	}
+	part := *o
+	part.time, part.span = o.time.Add(within[0]), within[len(within)-1]-within[0]
+	part.dials, part.repeats = len(within), nil
+	return &part
+}
+
+// appendTimes appends the times of the dials of o, given that of the first.
+func (o *observation) appendTimes(times []time.Time, first time.Time) []time.Time {
+	times = append(times, first)
+	for _, after := range o.repeats {
+		times = append(times, first.Add(after))
+	}
+	return times
+}

@@ -1,0 +1,53 @@
+package dial
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"zlog/internal/input/record"
+)
+
+func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
+	const successes, failures = 20_000, 25_000
+	start := at("08:00:00")
+	timeOf := func(i int) time.Time { return start.Add(time.Duration(i) * 10 * time.Second) }
+	store := record.New(nil, record.BatchBudget)
+	for _, source := range []string{"router", "ctrl"} { // logs are read one after the other
+		for i := range successes + failures {
+			circuit := fmt.Sprint("circuit c", i)
+			if source == "router" {
+				store.Add(successfulDial(source, i, timeOf(i), "egress-router", "service billing", circuit))
+			}
+			switch {
+			case i < successes:
+			case source == "router":
+				store.Add(failedDial(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
+			default: // a failed attempt, then the response to the client, which does not name the service
+				store.Add(failedDial(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
+				store.Add(failedDial(source, i, timeOf(i), "controller", "server refused", circuit))
+			}
+			if i == 7 {
+				store.Add(failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
+			}
+		}
+	}
+	n := Trace(store)
+	if kept := len(n.orderedLogs[0].observations); kept > maxRecentLines {
+		t.Errorf("%d observations were kept", kept)
+	}
+	if got := n.Tally("billing", timeOf(successes+5000), timeOf(successes+5099)); got.Failed != 100 {
+		t.Errorf("a period has %d failed dials, want 100", got.Failed)
+	}
+	d := n.ServiceReport("billing")
+	if d.Dials != successes+failures || d.Failed != failures || d.IncidentFailures != failures {
+		t.Errorf("dials, failed, trouble = %d, %d, %d; want %d, %d, %[5]d",
+			d.Dials, d.Failed, d.IncidentFailures, successes+failures, failures)
+	}
+	if first, last := timeOf(successes), timeOf(successes+failures-1); !d.First.Equal(first) || !d.Last.Equal(last) {
+		t.Errorf("failures from %s to %s, want %s to %s", d.First, d.Last, first, last)
+	}
+	if rare := n.ServiceReport("wiki"); rare.Failed != 1 {
+		t.Errorf("an early failure of another service was counted %d times, want 1", rare.Failed)
+	}
+}

@@ -1,0 +1,178 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/rules"
+)
+
+// FillInventory adds the names, IDs and dependencies that the logs of its nodes and the evidence files show.
+func (n *Network) FillInventory(inv *inventory.Inventory) {
+	n.correlate()
+	router := func(id string) *inventory.Entity {
+		return inv.Add(rules.Reference{Kind: string(inventory.Router), ID: id, Name: n.names.Routers.NameOf[id]}, "")
+	}
+	service := func(nameOrID string) *inventory.Entity {
+		name := n.names.Services.Name(nameOrID)
+		if id := n.names.Services.IDOf[name]; id != "" {
+			return inv.Add(rules.Reference{Kind: string(inventory.Service), ID: id, Name: name}, "")
+		}
+		return inv.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, "")
+	}
+	for _, l := range n.orderedLogs {
+		name := n.nodeOf(l.source, l.stream)
+		if name == "" || inv.NodeName(name) != name {
+			continue
+		}
+		node := inv.Node(name)
+		if l.router != "" {
+			inv.AddNode(inventory.Router, name, l.router, n.names.Routers.NameOf[l.router])
+			inv.AddPair(inventory.Router, name, l.router)
+		}
+		for _, channel := range textutil.SortedKeys(l.connections.Channels()) {
+			if peer := l.connections.Channels()[channel]; peer != "" {
+				node.Needs(inv.Add(rules.Reference{Kind: string(inventory.Router), Name: peer, Channel: channel}, name))
+			}
+		}
+		hosted := map[string]bool{}
+		for s := range l.hosts {
+			hosted[s] = true
+		}
+		for _, o := range l.observations {
+			if o.service != "" && stepIndex(o.loggedBy) >= stepIndex("egress-router") {
+				hosted[o.service] = true
+			}
+		}
+		for _, s := range textutil.SortedKeys(hosted) {
+			if node.Kind != inventory.Controller {
+				service(s).Needs(node)
+			}
+		}
+	}
+	inv.AddNames(n.names)
+	n.addClientIDs(inv)
+	for _, s := range textutil.SortedKeys(n.terminators) {
+		for id := range n.terminators[s] {
+			service(s).Needs(router(id))
+		}
+	}
+}
+
+// addClientIDs adds the identity IDs of the clients whose logs were provided.
+func (n *Network) addClientIDs(inv *inventory.Inventory) {
+	nodes := map[string]string{} // by canonical key
+	for _, l := range n.orderedLogs {
+		if l.router == "" && l.client != "" {
+			nodes[n.names.Clients.Find(l.clientKey())] = inv.NodeName(n.nodeOf(l.source, l.stream))
+		}
+	}
+	seen := map[string]bool{"": true}
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if seen[o.clientID] {
+				continue
+			}
+			seen[o.clientID] = true
+			if node := nodes[n.names.Clients.Find("id "+o.clientID)]; node != "" {
+				inv.AddPair(inventory.Tunneler, node, o.clientID)
+			}
+		}
+	}
+}
+
+// UseClocks puts the logs on the common clock of the nodes. offsetOf returns how far a log's clock is ahead of it.
+func (n *Network) UseClocks(offsetOf func(source, stream string) time.Duration) {
+	for _, l := range n.orderedLogs {
+		if offset := offsetOf(l.source, l.stream); offset != l.nodeOffset {
+			l.nodeOffset, n.correlated = offset, false
+		}
+	}
+}
+
+// EdgeRouters returns the routers to which a tunneler was connected throughout a period, and at any time in it. ok is
+// false if its log does not go back to its startup, so that it may have had others.
+func (n *Network) EdgeRouters(node string, from, to time.Time) (always, ever []string, ok bool) {
+	for _, l := range n.orderedLogs {
+		if l.started && n.nodeOf(l.source, l.stream) == node {
+			return n.spans[node].OfKind(diagnosis.EdgeRouter).Connected(from, to)
+		}
+	}
+	return nil, nil, false
+}
+
+// Connections returns what a log says about the connections of its process. A router whose log was provided is
+// named after its node, and the peer of a reported link is the pair of its routers.
+func (n *Network) Connections(source, stream string) []connection.Event {
+	l := n.logs[logKey{source, stream}]
+	if l == nil || l.continues != nil {
+		return nil
+	}
+	n.correlate()
+	nodeOf := n.routerNodes()
+	events := slices.Clone(l.connections.Events())
+	for i := range events {
+		switch e := &events[i]; e.Kind {
+		case diagnosis.HostedService:
+		case connection.ReportedLink:
+			a, b := nodeOf(n.linkEnds[e.Instance][0]), nodeOf(n.linkEnds[e.Instance][1])
+			e.Ends, e.Peer = [2]string{a, b}, min(a, b)+" "+max(a, b)
+		default:
+			e.Peer = nodeOf(e.Peer)
+		}
+	}
+	return events
+}
+
+// routerNodes returns a function that gives the node of a router, or its name if it has no log.
+func (n *Network) routerNodes() func(router string) string {
+	nodes := map[string]string{}
+	for _, l := range n.orderedLogs {
+		if l.router != "" {
+			nodes[n.names.Routers.Name(l.router)] = n.nodeOf(l.source, l.stream)
+		}
+	}
+	return func(router string) string {
+		name := n.names.Routers.Name(router)
+		return cmp.Or(nodes[name], name)
+	}
+}
+
+// UseConnections provides the spans, by node, that were replayed from Connections.
+func (n *Network) UseConnections(spans map[string]health.Spans) { n.spans = spans }
+
+// FailingClients returns the sorted names of the clients whose dials failed during a period, for each of some services.
+// A router logs only the hostname of a client, which counts if some log shows an identity of that name.
+func (n *Network) FailingClients(services []string, from, to time.Time) map[string][]string {
+	n.correlate()
+	identities, nodes := map[string]string{}, map[string]string{}
+	for _, l := range n.orderedLogs {
+		if node := n.nodeOf(l.source, l.stream); l.client != "" && node != diagnosis.ThisNode {
+			nodes[n.names.Clients.Find(l.clientKey())] = node
+		}
+		for _, o := range l.observations {
+			if o.client != "" {
+				identities[strings.ToLower(o.client)] = o.client
+			}
+		}
+	}
+	out := map[string][]string{}
+	for _, service := range services {
+		failing := map[string]bool{}
+		for _, o := range n.byService[n.names.Services.Name(service)] {
+			if !o.ok && o.loggedBy == "ingress-router" && !o.firstTime().After(to) && !o.lastTime().Before(from) {
+				failing[cmp.Or(nodes[o.clientKey], identities[strings.ToLower(o.peer)])] = true
+			}
+		}
+		delete(failing, "")
+		out[service] = textutil.SortedKeys(failing)
+	}
+	return out
+}

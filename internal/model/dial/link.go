@@ -1,0 +1,183 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+)
+
+// A link holds the outages between two routers.
+type link struct {
+	from, to string
+	outages  map[string]health.Spans // by the node that reports them
+}
+
+// The thresholds for reporting the outages of a link.
+const (
+	sameOutageWindow   = 90 * time.Second // reports within this time are about the same outage
+	minFlappingOutages = 4                // outages within an hour
+	maxBriefOutage     = time.Minute      // shorter outages are not reported on their own
+)
+
+// findLinkEnds takes the routers of each link from the line that names them best. A router's line omits the router
+// itself, and a fault names only one end.
+func (n *Network) findLinkEnds() {
+	n.linkEnds = map[string][2]string{}
+	best := map[string]int{}
+	for _, l := range n.orderedLogs {
+		for _, e := range l.connections.Events() {
+			if e.Instance == "" || e.State != connection.Up {
+				continue
+			}
+			from, to := cmp.Or(e.Origin, l.router), cmp.Or(e.Peer, l.router)
+			named := slices.DeleteFunc([]string{e.Origin, e.Peer, from, to}, func(id string) bool { return id == "" })
+			if len(named) > best[e.Instance] {
+				n.linkEnds[e.Instance], best[e.Instance] = [2]string{from, to}, len(named)
+			}
+		}
+	}
+}
+
+// links returns the links that had an outage, by the pair of their routers.
+func (n *Network) links() map[string]*link {
+	links := map[string]*link{}
+	for _, node := range textutil.SortedKeys(n.spans) {
+		for _, s := range n.spans[node] {
+			ends, isLink := n.linkEnds[s.Instance]
+			if !isLink || s.State != connection.Down || s.Witness != "" {
+				continue
+			}
+			pair := min(ends[0], ends[1]) + " " + max(ends[0], ends[1])
+			if links[pair] == nil {
+				links[pair] = &link{ends[0], ends[1], map[string]health.Spans{}}
+			}
+			links[pair].outages[node] = append(links[pair].outages[node], s)
+		}
+	}
+	return links
+}
+
+// bestWitness returns the node that reports the most outages of a link and, among those, the first to.
+func (l *link) bestWitness() string {
+	return slices.MinFunc(textutil.SortedKeys(l.outages), func(a, b string) int {
+		return cmp.Or(len(l.outages[b])-len(l.outages[a]), l.outages[a][0].Time.Compare(l.outages[b][0].Time))
+	})
+}
+
+// restoredAt returns when a link was up again, even if the node that lost it restarted first, or the zero time.
+func (n *Network) restoredAt(node string, outage *health.Span) time.Time {
+	if outage.Recovery != nil {
+		return outage.Until
+	}
+	return n.spans[node].NextUp(outage.Peer, outage.Time)
+}
+
+// linkFacts returns the facts about links that are flapping at the end of the logs, and about longer outages.
+func (n *Network) linkFacts(logs NodeResolver) []*event.Match {
+	var out []*event.Match
+	links := n.links()
+	for _, pair := range textutil.SortedKeys(links) {
+		k := links[pair]
+		node := k.bestWitness()
+		all := k.outages[node]
+		if from := flappingStart(all); from >= 0 {
+			if f := n.linkFact("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= maxIncidentAge {
+				out = append(out, f)
+				continue
+			}
+		}
+		for i, s := range all {
+			until := n.restoredAt(node, s)
+			lasts := until.IsZero() && i == len(all)-1 && logs.End(node).Sub(s.Time) >= minIncidentDuration
+			if k.to != "" && (lasts || until.Sub(s.Time) > maxBriefOutage) {
+				out = append(out, n.linkFact("link-lost", logs, k, all[i:i+1]))
+			}
+		}
+	}
+	listOverlappingOutages(out)
+	return out
+}
+
+// listOverlappingOutages adds to the facts about outages that overlapped and ended which links they cover and for what
+// period. Such outages are one occurrence of a finding.
+func listOverlappingOutages(facts []*event.Match) {
+	const maxListed = 3
+	over := slices.DeleteFunc(slices.Clone(facts),
+		func(f *event.Match) bool { return f.Signature != "fact:link-lost" || f.Capture("now") != "no" })
+	slices.SortStableFunc(over, event.ByTime)
+	for len(over) > 0 {
+		n, last := 0, over[0]
+		links := map[string]bool{}
+		for ; n < len(over) && !over[n].At.After(last.LastAt); n++ {
+			if links[over[n].Capture("from")+" → "+over[n].Capture("to")] = true; over[n].LastAt.After(last.LastAt) {
+				last = over[n]
+			}
+		}
+		shared := sortedFields(map[string]string{
+			"overlaps": "yes", "first": over[0].Capture("since"), "last": last.Capture("until"),
+			"links": textutil.AndAtMost(textutil.SortedKeys(links), maxListed, "others"),
+		})
+		for i := 0; n > 1 && i < n; i++ {
+			over[i].Captures = append(over[i].Captures, shared...)
+		}
+		over = over[n:]
+	}
+}
+
+// flappingStart returns the index of the outage at which a link began to flap, or -1 if it is not flapping.
+func flappingStart(outages health.Spans) int {
+	first := len(outages) - minFlappingOutages
+	if first < 0 || outages[len(outages)-1].Time.Sub(outages[first].Time) > time.Hour {
+		return -1
+	}
+	for first > 0 && outages[first].Time.Sub(outages[first-1].Time) <= time.Hour/2 {
+		first--
+	}
+	return first
+}
+
+// linkFact returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
+func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages health.Spans) *event.Match {
+	first, last := outages[0], outages[len(outages)-1]
+	cut := 0
+	f := n.newFact(name, logs, func(yield func(*event.Match)) {
+		yield(first.Match)
+		for _, node := range textutil.SortedKeys(k.outages) {
+			circuits := 0
+			for _, s := range k.outages[node].After(first.Time.Add(-sameOutageWindow)) {
+				if s.Time.Sub(last.Time) > sameOutageWindow {
+					break
+				}
+				yield(s.Match)
+				circuits += s.Circuits
+			}
+			cut = max(cut, circuits)
+		}
+	})
+	known := map[string]string{
+		"from": n.routerName(k.from), "to": n.routerName(k.to),
+		"times": strconv.Itoa(len(outages)), "since": first.Time.UTC().Format("15:04"), "now": "yes",
+	}
+	if until := n.restoredAt(k.bestWitness(), last); !until.IsZero() {
+		if name == "link-lost" { // no line is logged while the link stays down
+			f.Last, f.LastAt = f.Last.Add(until.Sub(f.LastAt)), until
+		}
+		known["now"], known["until"] = "no", until.UTC().Format("15:04")
+		known["for"] = until.Sub(last.Time).Round(time.Second).String()
+	}
+	if cut > 0 {
+		known["cut"] = textutil.Count(cut, "circuit was", "circuits were") + " dropped."
+	}
+	f.Captures = sortedFields(known)
+	return f
+}
+
+func (n *Network) logOf(m *event.Match) *processLog {
+	return n.logs[logKey{m.Source, m.Stream}].joined()
+}

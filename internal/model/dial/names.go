@@ -1,0 +1,171 @@
+package dial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/connection"
+)
+
+// nameOf returns the name of the process that wrote a log: its router or identity name, or else the name of its node.
+func (n *Network) nameOf(l *processLog) string {
+	if name := n.zitiName(l); name != "" || n.nodeOf == nil {
+		return cmp.Or(name, l.stream)
+	}
+	if node := n.nodeOf(l.source, l.stream); node != diagnosis.ThisNode {
+		return cmp.Or(node, l.stream)
+	}
+	return ""
+}
+
+// zitiName returns the router or identity name of the process that wrote a log, or "" if it is unknown.
+func (n *Network) zitiName(l *processLog) string {
+	return cmp.Or(n.names.Routers.NameOf[l.router], l.client)
+}
+
+// routerName returns the name of a router that is given by ID. If that is unknown, it falls back to the name of the
+// router's node, and then to the ID.
+func (n *Network) routerName(id string) string {
+	if name := n.names.Routers.Name(id); name != id || id == "" {
+		return name
+	}
+	for _, l := range n.orderedLogs {
+		if l.router == id {
+			return cmp.Or(n.nameOf(l), id)
+		}
+	}
+	return id
+}
+
+// LogName returns the router or identity name of the process that wrote a log, or "" if it is unknown.
+func (n *Network) LogName(source, stream string) string {
+	l := n.logs[logKey{source, stream}].joined()
+	if l == nil {
+		return ""
+	}
+	if n.failed {
+		n.correlate() // identifies more routers
+	}
+	return n.zitiName(l)
+}
+
+// SetNodeNameLookup provides the names of nodes, which are used for logs that have no router or identity name.
+func (n *Network) SetNodeNameLookup(nodeOf func(source, stream string) string) { n.nodeOf = nodeOf }
+
+// identifyRouters finds the IDs of routers whose logs do not include it. It uses the controller's line about the same
+// circuit, or else the log of a client that has only one edge router.
+func (n *Network) identifyRouters() {
+	routers := map[[2]string]string{} // by step, and circuit or client
+	for _, l := range n.orderedLogs {
+		for _, k := range l.observations {
+			if k.loggedBy == "controller" && k.circuit != 0 {
+				for step, capture := range map[string]string{"ingress-router": "router", "egress-router": "egress"} {
+					key := [2]string{step, k.circuitName()}
+					routers[key] = cmp.Or(routers[key], k.capture(capture))
+				}
+			}
+		}
+		if l.ingress != "" && l.connections.HasOneEdgeRouter() {
+			id := cmp.Or(n.names.Routers.IDOf[l.ingress], l.ingress)
+			routers[[2]string{"ingress-router", n.names.Clients.Find(l.clientKey())}] = id
+		}
+	}
+	for _, l := range n.orderedLogs {
+		for i := 0; i < len(l.observations) && l.router == ""; i++ {
+			if k := l.observations[i]; !k.ok { // after a retry, another router may have succeeded with the circuit
+				l.router = cmp.Or(
+					routers[[2]string{k.loggedBy, k.circuitName()}],
+					routers[[2]string{k.loggedBy, k.clientKey}],
+				)
+			}
+		}
+	}
+	n.identifyRoutersByLinks()
+	n.identifyDisconnectedRouter()
+	n.nameRoutersByClients()
+}
+
+// identifyRoutersByLinks identifies the routers whose logs name only the other end of their links. The log of that end,
+// or a controller's, names both.
+func (n *Network) identifyRoutersByLinks() {
+	ends := map[string]map[string]bool{} // by link ID
+	for _, l := range n.orderedLogs {
+		for _, e := range l.connections.Events() {
+			if e.Instance == "" {
+				continue
+			}
+			if ends[e.Instance] == nil {
+				ends[e.Instance] = map[string]bool{}
+			}
+			for _, id := range []string{e.Origin, e.Peer, l.router} {
+				ends[e.Instance][id] = true
+			}
+			delete(ends[e.Instance], "")
+		}
+	}
+	for _, l := range n.orderedLogs {
+		for _, e := range l.connections.Events() {
+			both := ends[e.Instance]
+			if l.router == "" && e.Kind == diagnosis.RouterLink && len(both) == 2 && both[e.Peer] {
+				ids := slices.Sorted(maps.Keys(both))
+				l.router = ids[1-slices.Index(ids, e.Peer)]
+			}
+		}
+	}
+}
+
+// identifyDisconnectedRouter identifies a router whose circuit requests get no response, provided that it is the only
+// such router and that the controllers have lost only one.
+func (n *Network) identifyDisconnectedRouter() {
+	var unanswered []*processLog
+	offline := map[string]bool{}
+	for _, l := range n.orderedLogs {
+		if slices.ContainsFunc(l.observations, func(k *observation) bool {
+			return k.loggedBy == "ingress-router" && k.controllerUnreachable()
+		}) {
+			unanswered = append(unanswered, l)
+		}
+		for id, state := range l.connections.LastStates(connection.FromRouter) {
+			if state == connection.Down {
+				offline[id] = true
+			}
+		}
+	}
+	if len(unanswered) != 1 || len(offline) != 1 || unanswered[0].router != "" {
+		return
+	}
+	for id := range offline {
+		if len(n.logsOfRouter(n.names.Routers.Name(id))) == 0 {
+			unanswered[0].router = id
+		}
+	}
+}
+
+func (o *observation) controllerUnreachable() bool {
+	return o.step == "controller" && (o.reason == "no-answer" || o.reason == "no-controller")
+}
+
+// nameRoutersByClients names the routers of which only the ID is known, using clients that have a single edge router.
+func (n *Network) nameRoutersByClients() {
+	for _, l := range n.orderedLogs {
+		if l.ingress == "" || n.names.Routers.IDOf[l.ingress] != "" || !l.connections.HasOneEdgeRouter() {
+			continue
+		}
+		for _, router := range n.orderedLogs {
+			if n.names.Routers.NameOf[router.router] == "" && n.servesClient(router, l) {
+				n.names.Routers.Add(l.ingress, router.router)
+			}
+		}
+	}
+}
+
+// servesClient reports whether a router logged a dial by a client.
+func (n *Network) servesClient(router, client *processLog) bool {
+	id := n.names.Clients.Find(client.clientKey())
+	return router.steps["ingress-router"] &&
+		slices.ContainsFunc(router.observations, func(k *observation) bool {
+			return k.loggedBy == "ingress-router" && k.clientKey == id
+		})
+}

@@ -1,0 +1,263 @@
+package dial
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/record"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/health"
+)
+
+// at returns a time of day on the date that all test logs share.
+func at(clock string) time.Time {
+	t, err := time.Parse(time.DateTime, "2026-04-02 "+clock)
+	if err != nil {
+		panic(err)
+	}
+	return t
+}
+
+// newMatch returns a match with the given effect. Each capture is written as "key value".
+func newMatch(source string, number int, t time.Time, what effect.Effect, captures ...string) *event.Match {
+	m := &event.Match{Signature: "s", Effect: what, Source: source, Line: number, Time: t, Last: t, Clock: event.ClockZoned, Count: 1}
+	for _, c := range captures {
+		key, value, _ := strings.Cut(c, " ")
+		m.Captures = append(m.Captures, event.Field{Key: key, Value: value})
+	}
+	return m
+}
+
+func failedDial(source string, number int, t time.Time, place, why string, more ...string) *event.Match {
+	return newMatch(source, number, t, effect.Dial, append([]string{"at " + place, "went failed", "why " + why}, more...)...)
+}
+
+func successfulDial(source string, number int, t time.Time, place string, more ...string) *event.Match {
+	return newMatch(source, number, t, effect.Dial, append([]string{"at " + place, "went ok"}, more...)...)
+}
+
+func newNetwork(ms ...*event.Match) *Network {
+	store := record.New(nil, record.BatchBudget)
+	for _, m := range ms {
+		store.Add(m)
+	}
+	n := Trace(store)
+	return n
+}
+
+func TestDial_FailingStep(t *testing.T) {
+	refused := []*event.Match{
+		failedDial("client", 1, at("08:00:00"), "client", "unsure host-refused", "service billing", "circuit c1"),
+		failedDial("client", 2, at("08:05:00"), "client", "unsure host-refused", "service billing", "circuit c2"),
+	}
+	host := failedDial("host", 1, at("08:00:00"), "host", "server refused", "service billing", "client anna", "server db:5432")
+	for name, c := range map[string]struct {
+		lines         []*event.Match
+		step, missing string
+	}{
+		"the host knows more than the client": {append(refused, host), "server", ""},
+		"the host's log is missing":           {refused, "", "the log from the tunneler or application that hosts billing"},
+		"the client times out":                {[]*event.Match{failedDial("client", 1, at("08:00:00"), "client", "unsure unanswered", "service billing", "conn 4")}, "", "the log from the client's edge router, at the time of the dial"},
+		"the router is correlated by connection ID": {[]*event.Match{
+			failedDial("client", 1, at("08:00:10"), "client", "unsure unanswered", "service billing", "conn 4"),
+			failedDial("router", 1, at("08:00:30"), "ingress-router", "controller no-answer", "conn 4", "peer pc7"),
+			failedDial("router", 2, at("08:00:31"), "ingress-router", "path no-path", "conn 5", "peer pc8"),
+		}, "controller", ""},
+		"it works again": {[]*event.Match{
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "role client", "service billing", "self client", "client anna"),
+			failedDial("client", 2, at("08:00:00"), "client", "host nobody-hosts", "service billing"),
+			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client anna"),
+		}, stepNone, ""},
+		"others can dial it": {[]*event.Match{
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
+			failedDial("client", 2, at("08:00:00"), "client", "ingress-router posture", "service billing"),
+			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
+		}, "ingress-router", ""},
+		"the client has no access": {[]*event.Match{
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "starts yes"),
+			newMatch("client", 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service wiki"),
+			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
+		}, "intercept", ""},
+		"the client is not logged in": {[]*event.Match{
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "starts yes"),
+			newMatch("client", 2, at("07:00:01"), effect.DialName, "login refused"),
+			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
+		}, "client-login", ""},
+		"the client never dials": {[]*event.Match{
+			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
+			newMatch("client", 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service billing"),
+			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
+		}, "intercept", ""},
+		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := newNetwork(c.lines...).AnalyzeService("billing")
+			if d.Step != c.step || strings.Join(d.Missing[:min(len(d.Missing), 1)], "") != c.missing {
+				t.Errorf("%q (%s), missing %q; want %q, %q", d.Step, d.Why, d.Missing, c.step, c.missing)
+			}
+		})
+	}
+}
+
+// The host's clock is two hours ahead, and the client's log has no dates.
+func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
+	store := record.New(nil, record.BatchBudget)
+	start := at("06:00:00")
+	for i := range 5 {
+		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
+		client := successfulDial("client", i, time.Unix(0, 0).Add(when.Sub(start)), "client", "service billing", circuit)
+		client.Clock = event.ClockStart
+		store.Add(client)
+		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		store.Add(successfulDial("host", i, when.Add(2*time.Hour), "host", "service billing", "client anna"))
+	}
+	offsets := map[string]time.Duration{}
+	n := Trace(store)
+	n.SharedEvents(func(_, b streams.Key, ahead time.Duration, _ bool) { offsets[b.Source] = ahead })
+	n.UseClocks(func(source, _ string) time.Duration { return offsets[source] })
+	n.correlate()
+	for _, l := range n.orderedLogs {
+		if got, want := l.observations[4].firstTime(), at("08:16:00"); got.Sub(want).Abs() > time.Second {
+			t.Errorf("%s: the last dial was at %s, want %s", l.source, got, want)
+		}
+	}
+}
+
+func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
+	store := record.New(nil, record.BatchBudget)
+	for i := range 5 {
+		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
+		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		store.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
+	}
+	n := Trace(store)
+	n.correlate()
+	for _, l := range n.orderedLogs {
+		if l.clockOffset != 0 || !l.aligned {
+			t.Errorf("%s: offset %s, aligned %t", l.source, l.clockOffset, l.aligned)
+		}
+	}
+}
+
+func TestNodesByStep_FollowsOneDial(t *testing.T) {
+	n := newNetwork(
+		failedDial("client", 1, at("08:00:00"), "client", "host nobody-hosts", "service billing"),
+		failedDial("ctrl1", 1, at("08:00:00"), "controller", "host nobody-hosts", "service billing"),
+		failedDial("ctrl2", 1, at("08:07:00"), "controller", "host nobody-hosts", "service billing"))
+	n.SetNodeNameLookup(func(source, _ string) string { return source })
+	if got := n.nodesByStep(n.AnalyzeService("billing")); got["intercept"] != "client" || got["controller"] != "ctrl1" {
+		t.Errorf("got %v", got)
+	}
+}
+
+// Three logs report each link outage.
+func TestLostLinks_OutagePatterns(t *testing.T) {
+	const reported = "connection-type reported-link"
+	for name, c := range map[string]struct {
+		every, back time.Duration
+		times       int
+		want        string
+	}{
+		"once":                  {time.Hour, 30 * time.Second, 1, ""},
+		"each night":            {24 * time.Hour, 30 * time.Second, 9, ""},
+		"every ten minutes":     {10 * time.Minute, 30 * time.Second, 9, "fact:link-unsteady ra-rb 08:00 no 9 circuits were dropped."},
+		"once for half an hour": {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no 1 circuit was dropped."},
+		"once, still down":      {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes 1 circuit was dropped."},
+	} {
+		store := record.New(nil, record.BatchBudget)
+		var last time.Time
+		for i := range c.times {
+			last = at("08:00:00").Add(time.Duration(i) * c.every)
+			for _, log := range []string{"router-a", "router-b", "ctrl1"} {
+				store.Add(newMatch(log, i, last.Add(-time.Minute), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+				store.Add(newMatch(log, i, last, effect.DialChange, "touches path", reported, "state down", "instance l1"))
+				if log == "ctrl1" {
+					store.Add(newMatch(log, i, last, effect.DialChange, reported, "state cut", "instance l1"))
+				}
+				if c.back > 0 {
+					store.Add(newMatch(log, i, last.Add(c.back), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+				}
+			}
+		}
+		got := ""
+		n := Trace(store)
+		n.SetNodeNameLookup(func(source, _ string) string { return source })
+		spans := map[string]health.Spans{}
+		for _, l := range n.orderedLogs {
+			spans[l.source] = health.Replay(n.Connections(l.source, ""), nil)
+		}
+		n.UseConnections(spans)
+		for _, f := range n.Facts(NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}, "") {
+			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
+		}
+		if got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestServiceNames_LearnedFromDials(t *testing.T) {
+	byTime := func(hosted ...string) (lines []*event.Match) {
+		for i := range 6 {
+			when := at("08:00:00").Add(time.Duration(i*i) * time.Minute)
+			lines = append(lines, successfulDial("router", i, when, "egress-router", "service-id s1"))
+			for _, name := range hosted {
+				lines = append(lines, successfulDial("host", i, when, "host", "service "+name))
+			}
+		}
+		return lines
+	}
+	for name, c := range map[string]struct {
+		lines []*event.Match
+		want  string
+	}{
+		"one line": {[]*event.Match{failedDial("client", 1, at("08:00:00"), "client", "host nobody-hosts", "service billing", "service-id s1")}, "billing"},
+		"one circuit": {[]*event.Match{
+			successfulDial("client", 1, at("08:00:00"), "client", "service billing", "circuit c1"),
+			successfulDial("router", 1, at("08:00:00"), "egress-router", "service-id s1", "circuit c1"),
+		}, "billing"},
+		"the same moments":    {byTime("billing"), "billing"},
+		"two candidate names": {byTime("billing", "wiki"), "s1"},
+	} {
+		if got := newNetwork(c.lines...).AnalyzeService("s1").Service; got != c.want {
+			t.Errorf("%s: the service is called %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
+	closed := func(source, peer string) *event.Match {
+		return newMatch(source, 1, at("08:00:00"), effect.DialName, "connection-type link", "state down", "instance l1", "remote "+peer)
+	}
+	n := newNetwork(closed("a", "rb"), closed("b", "ra"))
+	if n.correlate(); n.orderedLogs[0].router != "ra" || n.orderedLogs[1].router != "rb" {
+		t.Errorf("got %q and %q", n.orderedLogs[0].router, n.orderedLogs[1].router)
+	}
+}
+
+func TestDial_FailureBeforeTheCauseIsNotPartOfIt(t *testing.T) {
+	d := newNetwork(
+		newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
+		failedDial("client", 2, at("07:30:00"), "client", "ingress-router no-router", "service billing"),
+		successfulDial("host", 1, at("07:40:00"), "host", "service billing", "client ben"),
+		newMatch("client", 3, at("08:00:00"), effect.DialName, "login refused"),
+		failedDial("client", 4, at("08:01:00"), "client", "ingress-router no-router", "service billing"),
+	).AnalyzeService("billing")
+	if d.Why != "not-logged-in" || !d.Since().Equal(at("08:01:00")) {
+		t.Errorf("%s since %v", d.Why, d.Since())
+	}
+}
+
+func TestDial_AnySuccessShowsThatAServiceIsHostedAgain(t *testing.T) {
+	d := newNetwork(
+		failedDial("router", 1, at("08:00:00"), "ingress-router", "host nobody-hosts", "service billing", "peer pc7"),
+		successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
+	).AnalyzeService("billing")
+	if len(d.failing) > 0 {
+		t.Errorf("dials still fail: %s", d.Why)
+	}
+}

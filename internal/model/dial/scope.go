@@ -1,0 +1,147 @@
+package dial
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+)
+
+// recordAffectedScope records who is affected if some dials still succeed, because that narrows down the cause.
+func (n *Network) recordAffectedScope(d *Dial) {
+	since := d.Since()
+	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool {
+		return k.firstTime().Before(since)
+	})
+	d.incidentDials = countDials(d.failing) + countDials(successes)
+	if server := onlyFailingServer(d.failing, successes); server != "" {
+		d.scope = "Only " + server + " is affected; the service's other addresses work."
+		return
+	}
+
+	unaffected, workingRouters := clientsAndRouters(successes)
+	affected, failingRouters := clientsAndRouters(d.failing)
+	for client := range affected {
+		delete(unaffected, client)
+	}
+	if len(unaffected) == 0 || len(affected) == 0 {
+		return
+	}
+	working := slices.DeleteFunc(successes, func(k *observation) bool { return !unaffected[k.clientKey] })
+	others := textutil.Count(countClients(working), "other client", "other clients")
+	// Few routers log their successes, so one is singled out only if the failure is one that it can cause.
+	if len(failingRouters) == 1 && len(affected) > 1 && stepIndex(d.Step) <= stepIndex("path") {
+		for l := range failingRouters {
+			if !workingRouters[l] {
+				router := cmp.Or(n.nameOf(l), "one router")
+				d.scope = fmt.Sprintf("Only clients of %s are affected; %s can dial the service.", router, others)
+				return
+			}
+		}
+	}
+	if d.Step == "controller" || d.Step == "path" { // these affect a whole router, whose other clients may not be known
+		d.scope = others + " can still dial the service."
+		return
+	}
+	if countClients(d.failing) == 1 {
+		client := cmp.Or(n.failingClient(d), "one client")
+		d.scope = fmt.Sprintf("Only %s is affected; %s can dial the service.", client, others)
+		return
+	}
+	d.scope = fmt.Sprintf("%d clients are affected; %s can dial the service.", countClients(d.failing), others)
+}
+
+// countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
+// so it counts at each step separately and returns the highest count.
+func countClients(observations []*observation) int {
+	seen, counts, most := map[[2]string]bool{}, map[string]int{}, 0
+	for _, k := range observations {
+		if key := [2]string{k.loggedBy, k.clientKey}; k.clientKey != "" && !seen[key] {
+			seen[key] = true
+			counts[k.loggedBy]++
+			most = max(most, counts[k.loggedBy])
+		}
+	}
+	return most
+}
+
+// clientsAndRouters returns the clients and the initiating routers of some dials.
+func clientsAndRouters(observations []*observation) (clients map[string]bool, routers map[*processLog]bool) {
+	clients, routers = map[string]bool{}, map[*processLog]bool{}
+	for _, k := range observations {
+		if k.clientKey != "" {
+			clients[k.clientKey] = true
+		}
+		if k.loggedBy == "ingress-router" {
+			routers[k.log] = true
+		}
+	}
+	return clients, routers
+}
+
+// onlyFailingServer returns the backend address that all failures share, provided that another one works.
+func onlyFailingServer(failures, successes []*observation) string {
+	server := ""
+	for _, k := range failures {
+		if k.server != "" && server != "" && k.server != server {
+			return ""
+		}
+		server = cmp.Or(k.server, server)
+	}
+	if slices.ContainsFunc(successes, func(k *observation) bool { return k.server != "" && k.server != server }) {
+		return server
+	}
+	return ""
+}
+
+// failingClient returns the name of a client whose dials fail, or "" if no line has one.
+func (n *Network) failingClient(d *Dial) string {
+	name := ""
+	for _, k := range d.failing {
+		if k.loggedBy == "client" && k.log.client != "" {
+			return k.log.client
+		}
+		name = cmp.Or(name, k.client, k.peer)
+	}
+	return name
+}
+
+// CommonFactor returns a sentence on what the failed dials of some services have in common during a period in which
+// others succeeded, or "".
+func (n *Network) CommonFactor(services []string, from, to time.Time) string {
+	const minDials = 5
+	var failures []*observation
+	succeeded := 0
+	for _, service := range services {
+		tally := n.Tally(service, from, to)
+		succeeded += max(0, tally.Dials-tally.Failed)
+		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
+	}
+	total := countDials(failures)
+	if succeeded < minDials || total < minDials {
+		return ""
+	}
+	for _, factor := range []struct{ step, verb string }{
+		{"ingress-router", "entered through"}, {"controller", "were routed by"}, {"client", "came from"},
+	} {
+		byLog := map[*processLog][]*observation{}
+		for _, o := range failures {
+			if o.loggedBy == factor.step {
+				byLog[o.log] = append(byLog[o.log], o)
+			}
+		}
+		// With only one such log, all failures would seem to be its own.
+		logs := slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
+			return !l.steps[factor.step] && (factor.step != "ingress-router" || l.router == "")
+		})
+		for _, l := range logs {
+			if own := countDials(byLog[l]); len(logs) > 1 && 10*own >= 9*total && n.nameOf(l) != "" {
+				return fmt.Sprintf("%d of the %d failed dials %s %s, while %d other dials succeeded.",
+					own, total, factor.verb, n.nameOf(l), succeeded)
+			}
+		}
+	}
+	return ""
+}

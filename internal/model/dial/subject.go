@@ -1,0 +1,161 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+)
+
+// Clients returns the clients that dialed, in order of name, whether or not their logs were provided.
+func (n *Network) Clients() []diagnosis.Subject {
+	var all []diagnosis.Subject
+	byKey := n.clientsByKey()
+	for _, key := range textutil.SortedKeys(byKey) {
+		all = append(all, *byKey[key])
+	}
+	slices.SortStableFunc(all, func(a, b diagnosis.Subject) int { return cmp.Compare(a.Name, b.Name) })
+	return slices.CompactFunc(all, func(a, b diagnosis.Subject) bool { return a.Name == b.Name })
+}
+
+// Client returns the client that a name, a hostname or an ID identifies, or nil.
+func (n *Network) Client(word string) *diagnosis.Subject {
+	for _, c := range n.Clients() {
+		if c.IsCalled(word) {
+			return &c
+		}
+	}
+	return nil
+}
+
+// clientsByKey returns the client for each clientKey.
+func (n *Network) clientsByKey() map[string]*diagnosis.Subject {
+	n.correlate()
+	type names struct{ node, identity, host, id string }
+	found := map[string]names{}
+	for _, l := range n.orderedLogs {
+		if l.client != "" && l.router == "" || l.steps["client"] {
+			found[n.names.Clients.Find(l.clientKey())] = names{node: n.nodeOf(l.source, l.stream), identity: l.client}
+		}
+	}
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if c := found[o.clientKey]; o.clientKey != "" {
+				c.identity = cmp.Or(c.identity, o.client)
+				c.host = cmp.Or(c.host, o.peer)
+				c.id = cmp.Or(c.id, o.clientID)
+				found[o.clientKey] = c
+			}
+		}
+	}
+	byKey := map[string]*diagnosis.Subject{}
+	for key, c := range found {
+		if name := cmp.Or(c.node, c.identity, c.host, c.id); name != "" {
+			byKey[key] = &diagnosis.Subject{
+				Kind: string(inventory.Tunneler), Name: name, Logged: c.node != "",
+				IDs: []string{c.id}, Aliases: []string{c.identity, c.host},
+			}
+			byKey[key].Compact()
+		}
+	}
+	return byKey
+}
+
+// involves returns a test for the observations of the dials that a subject made, carried or received.
+func (n *Network) involves(s *diagnosis.Subject) func(*observation) bool {
+	if s.Kind == string(inventory.Service) {
+		return func(o *observation) bool { return o.service == s.Name }
+	}
+	clients, own := n.clientsByKey(), map[*processLog]bool{}
+	for _, l := range n.orderedLogs {
+		own[l] = s.Logged && n.nodeOf(l.source, l.stream) == s.Name
+	}
+	return func(o *observation) bool {
+		client := clients[o.clientKey]
+		return own[o.log] || client != nil && client.Name == s.Name
+	}
+}
+
+// Runs returns when the dials that involve a subject succeeded and failed, in order, however few they were.
+func (n *Network) Runs(s *diagnosis.Subject) (runs []diagnosis.DialRun) {
+	involved := n.involves(s)
+	dials := slices.DeleteFunc(slices.Clone(n.outcomes("")), func(o *observation) bool { return !involved(o) })
+	sortByTime(dials)
+	const maxPause = 30 * time.Minute // between the failures of one run
+	track := health.Track{Gap: maxPause, Successes: timesOf(dials, true, (*observation).firstTime)}
+	successes := track.Successes
+	addSuccesses := func(count int) {
+		if count > 0 {
+			run := diagnosis.DialRun{From: successes[0], To: successes[count-1]}
+			within := selectDials(dials, true, run.From, run.To)
+			run.Dials, run.Services = countDials(within), servicesOf(within)
+			runs = append(runs, run)
+			successes = successes[count:]
+		}
+	}
+	for _, outage := range track.Outages(health.FailuresAt(timesOf(dials, false, (*observation).firstTime))) {
+		before, _ := slices.BinarySearchFunc(successes, outage.From, time.Time.Compare)
+		addSuccesses(before)
+		runs = append(runs, failedRun(selectDials(dials, false, outage.From, outage.Last), outage))
+	}
+	addSuccesses(len(successes))
+	return runs
+}
+
+func servicesOf(dials []*observation) []string {
+	services := map[string]bool{}
+	for _, o := range dials {
+		services[o.service] = true
+	}
+	delete(services, "")
+	return textutil.SortedKeys(services)
+}
+
+// failedRun cites the first line of the hop that is furthest along the path, which knows most about the cause.
+func failedRun(failures []*observation, outage health.Outage) diagnosis.DialRun {
+	run := diagnosis.DialRun{From: outage.From, To: outage.Last, Dials: countDials(failures), Failed: true}
+	run.Services = servicesOf(failures)
+	furthest := -1
+	for _, o := range failures {
+		hasLine := o.time.Sub(o.match.Time).Abs() < time.Second // a part of a folded run has none
+		if step := stepIndex(o.loggedBy); hasLine && step > furthest {
+			furthest = step
+			run.Source, run.Line = o.log.source, o.line
+		}
+	}
+	return run
+}
+
+// KeepDialsOf discards the dials that do not involve a client.
+func (n *Network) KeepDialsOf(s *diagnosis.Subject) {
+	involved := n.involves(s)
+	circuits := map[uint64]bool{}
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if o.circuit != 0 && involved(o) {
+				circuits[o.circuit] = true
+			}
+		}
+	}
+	for _, l := range n.orderedLogs {
+		l.observations = slices.DeleteFunc(l.observations, func(o *observation) bool {
+			return !involved(o) && !circuits[o.circuit]
+		})
+	}
+	n.onlyClient = s
+	n.indexByService()
+}
+
+// possibleClients returns the logs of the processes whose dials are in question. One that only hosts is not a client.
+func (n *Network) possibleClients() []*processLog {
+	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
+		if n.onlyClient != nil {
+			return n.nodeOf(l.source, l.stream) != n.onlyClient.Name
+		}
+		return l.steps["host"] && !l.steps["client"] && !l.intercepts
+	})
+}

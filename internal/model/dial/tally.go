@@ -1,0 +1,236 @@
+package dial
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+)
+
+// outcomes returns the observations of a service that show how a dial ended, in order. An empty service stands for all,
+// including those that no line names.
+func (n *Network) outcomes(service string) []*observation {
+	n.correlate()
+	service = n.names.Services.Name(service)
+	if known, ok := n.outcomesOf[service]; ok {
+		return known
+	}
+	all := slices.Clone(n.byService[service])
+	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
+		all = append(all, n.orderedLogs[i].observations...)
+	}
+	superseded := supersededObservations(all)
+	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
+		// A router reports that it passed a dial on, whatever becomes of it.
+		return superseded[o] || o.firstTime().IsZero() || o.ok && o.loggedBy == "egress-router"
+	})
+	return n.outcomesOf[service]
+}
+
+// Tally counts the dials of a service that failed within a period, and all dials from the first of them to the last. A
+// dial that several nodes logged counts once. An empty service stands for all.
+func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally {
+	all := n.outcomes(service)
+	failures := selectDials(all, false, from, to)
+	tally := diagnosis.DialTally{Service: service, Failed: countDials(failures)}
+	for _, o := range failures {
+		if tally.First.IsZero() || o.firstTime().Before(tally.First.Time) {
+			tally.First.Time = o.firstTime()
+		}
+		tally.Last.Time = event.Later(tally.Last.Time, o.lastTime())
+	}
+	// The total is unknown if no log would have shown a success, or if some successes were only counted.
+	logged := slices.ContainsFunc(all, func(o *observation) bool { return o.ok })
+	if logged && !slices.ContainsFunc(all, func(o *observation) bool {
+		return o.dials > len(o.repeats)+1 && o.firstTime().Before(to) && o.lastTime().After(from)
+	}) {
+		tally.Dials = tally.Failed + countDials(selectDials(all, true, tally.First.Add(1), tally.Last.Add(-1)))
+	}
+	return tally
+}
+
+func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*observation) {
+	for _, o := range all {
+		if o.ok == ok {
+			if part := o.between(from, to); part != nil {
+				selected = append(selected, part)
+			}
+		}
+	}
+	return selected
+}
+
+// Successes returns the times, in order, at which dials of a service succeeded within a period. They include at least
+// the last success before it and the first one after it.
+func (n *Network) Successes(service string, from, to time.Time) (times []time.Time) {
+	for _, o := range n.outcomes(service) {
+		if !o.ok {
+			continue
+		}
+		first, _ := slices.BinarySearch(o.repeats, from.Sub(o.firstTime()))
+		end, _ := slices.BinarySearch(o.repeats, to.Sub(o.firstTime()))
+		near := observation{repeats: o.repeats[max(0, first-1):min(len(o.repeats), max(first, end)+1)]}
+		times = near.appendTimes(times, o.firstTime())
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	return times
+}
+
+// timesOf returns the sorted times of the dials that succeeded, or of those that failed.
+func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) (times []time.Time) {
+	for _, o := range all {
+		if o.ok == ok {
+			times = o.appendTimes(times, timeOf(o))
+		}
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	return times
+}
+
+// AllSucceeded reports whether dials were made between two times, and none of them failed.
+func (n *Network) AllSucceeded(from, to time.Time) bool {
+	n.correlate()
+	from = from.Add(event.Nearby)
+	made := false
+	for _, l := range n.orderedLogs {
+		if len(selectDials(l.observations, false, from, to)) > 0 {
+			return false
+		}
+		made = made || len(selectDials(l.observations, true, from, to)) > 0
+	}
+	return made
+}
+
+// SustainedOutages returns the periods in which the dials of some service kept failing for minutes and none succeeded.
+// Each node may have seen too few of them to tell.
+func (n *Network) SustainedOutages() []health.Outage {
+	if !n.failed {
+		return nil
+	}
+	n.correlate()
+	var all []health.Outage
+	for _, service := range textutil.SortedKeys(n.byService) {
+		all = append(all, n.sustained(n.outcomes(service), service)...)
+	}
+	byRouter := map[string][]*observation{} // the terminating router stands in for a service that no log names
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if router := o.capture("to"); router != "" && o.service == "" && !o.firstTime().IsZero() {
+				byRouter[router] = append(byRouter[router], o)
+			}
+		}
+	}
+	for _, router := range textutil.SortedKeys(byRouter) {
+		sortByTime(byRouter[router])
+		all = append(all, n.sustained(byRouter[router], "")...)
+	}
+	slices.SortStableFunc(all, health.ByStart)
+	return all
+}
+
+// sustained returns the long outages among the dials of one subject. service is "" if it is unknown.
+func (n *Network) sustained(dials []*observation, service string) []health.Outage {
+	const minDials = 6
+	failures := health.FailuresAt(timesOf(dials, false, (*observation).firstTime))
+	track := health.Track{Gap: minIncidentDuration}
+	isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > minIncidentDuration }
+	if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
+		return nil
+	}
+	if service != "" {
+		track.Successes = n.Successes(service, failures[0].From, failures[len(failures)-1].Last)
+	}
+	return slices.DeleteFunc(track.Outages(failures), func(o health.Outage) bool {
+		if !isLong(o) {
+			return true
+		}
+		d := Dial{failing: selectDials(dials, false, o.From, o.Last)}
+		return !hasDials(d.failing, minDials) || d.twoBriefBursts()
+	})
+}
+
+// hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart
+// are about different dials, even if different hops logged them.
+func hasDials(failures []*observation, atLeast int) bool {
+	if countDials(failures) >= atLeast {
+		return true
+	}
+	count := 0
+	track := health.Track{Gap: event.Nearby}
+	for _, run := range track.Outages(health.FailuresAt(timesOf(failures, false, (*observation).firstTime))) {
+		count += countDials(selectDials(failures, false, run.From, run.Last))
+	}
+	return count >= atLeast
+}
+
+// HostSuccesses returns the sorted times at which a hosting node, whose log ends at end, connected a dial to the
+// backend of a service. A host logs that a dial arrived, and nothing more unless it fails, so an arrival that no
+// failure follows is a success. logged is false if its log has no arrivals.
+func (n *Network) HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool) {
+	n.correlate()
+	var all []*observation
+	for _, l := range n.orderedLogs {
+		if !l.steps["host"] || n.nodeOf == nil || n.nodeOf(l.source, l.stream) != node {
+			continue
+		}
+		for _, o := range l.observations {
+			if o.loggedBy == "host" && o.loggedService == service && !o.time.IsZero() {
+				all = append(all, o)
+				logged = logged || o.ok
+			}
+		}
+	}
+	superseded := supersededObservations(all)
+	all = slices.DeleteFunc(all, func(o *observation) bool {
+		return superseded[o] || end.Sub(o.nodeTime()) < routerWait // it may still fail
+	})
+	return timesOf(all, true, (*observation).nodeTime), logged
+}
+
+// nodeTime returns the time of o on the clock of the findings, on which a log without dates is not placed.
+func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.nodeOffset) }
+
+// Unrecovered returns the services of which the last dials failed, within an hour of the end of the logs.
+func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
+	if !n.failed {
+		return nil
+	}
+	n.correlate()
+	for _, service := range textutil.SortedKeys(n.byService) {
+		from := end.Add(-maxIncidentAge)
+		for _, o := range n.outcomes(service) {
+			if o.ok {
+				from = event.Later(from, o.lastTime())
+			}
+		}
+		if tally := n.Tally(service, from, end); tally.Failed > 0 {
+			all = append(all, tally)
+		}
+	}
+	return all
+}
+
+// ServicesCutOff returns the services of which some nodes logged several dials, within a period, that failed for want
+// of a connection. Such a line often leaves the service to another log. If links are down, a missing path counts on
+// any node.
+func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.Time) (services []string) {
+	const minDials = 3
+	n.correlate()
+	for _, service := range textutil.SortedKeys(n.byService) {
+		failures := slices.DeleteFunc(selectDials(n.outcomes(service), false, from, to), func(o *observation) bool {
+			if linksDown && o.step == "path" {
+				return false
+			}
+			cutOff := o.step == "path" || o.step == "client-login" || o.reason == "no-router" ||
+				o.controllerUnreachable()
+			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log.source, o.log.stream))
+		})
+		if countDials(failures) >= minDials {
+			services = append(services, service)
+		}
+	}
+	return services
+}

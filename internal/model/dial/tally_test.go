@@ -1,0 +1,49 @@
+package dial
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/input/record"
+)
+
+func TestHostSuccesses_FoldedDialsKeepTheirTimes(t *testing.T) {
+	const dials, outageFrom = 40_000, 39_900
+	var want []time.Time
+	timeOf := func(i int) time.Time { return at("08:00:00").Add(time.Duration(i) * time.Minute) }
+	store := record.New(nil, record.BatchBudget)
+	for i := range dials {
+		store.Add(successfulDial("host", 2*i, timeOf(i), "host", "service wiki"))
+		if i >= outageFrom || i%7 == 0 && i < 1000 {
+			store.Add(failedDial("host", 2*i+1, timeOf(i), "host", "server refused", "service wiki"))
+		} else {
+			want = append(want, timeOf(i))
+		}
+	}
+	store.Add(failedDial("host", 2*dials, timeOf(dials), "host", "server refused", "service unlogged"))
+
+	n := Trace(store)
+	n.SetNodeNameLookup(func(source, _ string) string { return source })
+	if _, logged := n.HostSuccesses("host", "unlogged", timeOf(dials)); logged {
+		t.Error("a service without arrivals logs its successes")
+	}
+	if got, _ := n.HostSuccesses("host", "wiki", timeOf(dials)); !slices.EqualFunc(got, want, time.Time.Equal) {
+		t.Errorf("the %d successes differ from the %d that were logged", len(got), len(want))
+	}
+}
+
+func TestSustainedOutages_WithoutServiceNames(t *testing.T) {
+	for routers, want := range map[int]int{1: 1, 4: 0} {
+		var lines []*event.Match
+		for i := range 8 {
+			when := at("08:00:00").Add(time.Duration(i) * time.Minute)
+			lines = append(lines, failedDial("router", i, when, "ingress-router", "unsure host-silent", fmt.Sprint("to r", i%routers)))
+		}
+		if got := newNetwork(lines...).SustainedOutages(); len(got) != want {
+			t.Errorf("toward %d routers: %v", routers, got)
+		}
+	}
+}

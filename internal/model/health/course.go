@@ -1,0 +1,94 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// A Course is how a finding went: when it occurred, and whether it is over. Its fields are those of a Diagnosis.
+type Course struct {
+	Status      diagnosis.Status
+	From, Until diagnosis.Time
+	Occurrences []diagnosis.Occurrence
+	Stale       bool
+	Pattern     diagnosis.Pattern
+}
+
+// relapseWindow is how soon a failure must return after a recovery to count as the same occurrence. A process in a
+// restart loop is briefly healthy after every start.
+const relapseWindow = 5 * time.Minute
+
+// Past reports whether c has recovered or is stale.
+func (c *Course) Past() bool { return c.Status == diagnosis.Resolved || c.Stale }
+
+// Duration returns the total time that the occurrences cover.
+func (c *Course) Duration() time.Duration { return diagnosis.TotalDuration(c.Occurrences) }
+
+// SetOccurrences sets c's occurrences, status and times from the occurrences at each place (a node, or a subject on a
+// node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final
+// status of any place; From and Until are those of the last occurrence with that status.
+func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
+	c.Occurrences, c.Status = nil, ""
+	all := slices.Concat(places...)
+	if len(all) == 0 {
+		return
+	}
+	slices.SortStableFunc(all, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
+	for _, o := range all {
+		if n := len(c.Occurrences); n > 0 && c.Occurrences[n-1].Overlaps(o.From.Add(-relapseWindow), o.From.Time) {
+			extend(&c.Occurrences[n-1], o)
+			continue
+		}
+		c.Occurrences = append(c.Occurrences, o)
+	}
+	status := diagnosis.Resolved
+	for _, place := range places {
+		if n := len(place); n > 0 {
+			status = worseStatus(status, place[n-1].Status)
+		}
+	}
+	c.Status = status
+	last := c.Occurrences[len(c.Occurrences)-1]
+	for _, o := range c.Occurrences {
+		if o.Status == status {
+			last = o
+		}
+	}
+	c.From, c.Until, c.Status = last.From, last.Until, last.Status
+}
+
+// EndOccurrences records that c is over. Occurrences without a recovery end with their last line.
+func (c *Course) EndOccurrences() {
+	for i := range c.Occurrences {
+		o := &c.Occurrences[i]
+		if o.Until.IsZero() {
+			o.Until = o.Last
+		}
+		o.Status, c.From, c.Until = diagnosis.Resolved, o.From, o.Until
+	}
+	c.Status = diagnosis.Resolved
+}
+
+// extend extends o with p, which starts no earlier.
+func extend(o *diagnosis.Occurrence, p diagnosis.Occurrence) {
+	if p.Last.After(o.Last.Time) {
+		o.Last = p.Last
+	}
+	if o.Status = worseStatus(o.Status, p.Status); o.Status != diagnosis.Resolved {
+		o.Until = diagnosis.Time{}
+	} else if p.Until.After(o.Until.Time) {
+		o.Until = p.Until
+	}
+}
+
+// worseStatus returns the more serious of two statuses.
+func worseStatus(a, b diagnosis.Status) diagnosis.Status {
+	for _, s := range []diagnosis.Status{diagnosis.Ongoing, diagnosis.UnknownStatus} {
+		if a == s || b == s {
+			return s
+		}
+	}
+	return diagnosis.Resolved
+}

@@ -1,0 +1,42 @@
+package health
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func atMinute(m int) diagnosis.Time {
+	return diagnosis.Time{Time: time.Date(2026, 11, 22, 0, m, 0, 0, time.UTC)}
+}
+
+func resolvedOccurrence(from, last, until int) diagnosis.Occurrence {
+	return diagnosis.Occurrence{From: atMinute(from), Last: atMinute(last), Until: atMinute(until), Status: diagnosis.Resolved}
+}
+
+func TestSetOccurrences_MergesPlaces(t *testing.T) {
+	first, second := []diagnosis.Occurrence{resolvedOccurrence(10, 14, 15), resolvedOccurrence(500, 500, 501)}, []diagnosis.Occurrence{resolvedOccurrence(12, 16, 17)}
+	ongoing := diagnosis.Occurrence{From: atMinute(502), Last: atMinute(502), Status: diagnosis.Ongoing}
+	for name, tc := range map[string]struct {
+		places [][]diagnosis.Occurrence
+		want   []diagnosis.Occurrence
+	}{
+		"all recovered": {[][]diagnosis.Occurrence{first, second}, []diagnosis.Occurrence{resolvedOccurrence(10, 16, 17), resolvedOccurrence(500, 500, 501)}},
+		"one is ongoing": {[][]diagnosis.Occurrence{{ongoing}, first, second},
+			[]diagnosis.Occurrence{resolvedOccurrence(10, 16, 17), {From: atMinute(500), Last: atMinute(502), Status: diagnosis.Ongoing}}},
+		"relapse": {[][]diagnosis.Occurrence{{resolvedOccurrence(10, 10, 11), resolvedOccurrence(14, 14, 15), resolvedOccurrence(18, 18, 19)}}, []diagnosis.Occurrence{resolvedOccurrence(10, 18, 19)}},
+	} {
+		var d Course
+		d.SetOccurrences(tc.places...)
+		if !slices.EqualFunc(d.Occurrences, tc.want, func(a, b diagnosis.Occurrence) bool {
+			return a.From == b.From && a.Last == b.Last && a.Until == b.Until && a.Status == b.Status
+		}) {
+			t.Errorf("%s: occurrences = %v, want %v", name, d.Occurrences, tc.want)
+		}
+		if last := tc.want[len(tc.want)-1]; d.Status != last.Status || d.From != last.From || d.Until != last.Until {
+			t.Errorf("%s: %s from %v until %v, want %v", name, d.Status, d.From, d.Until, last)
+		}
+	}
+}

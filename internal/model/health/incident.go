@@ -1,0 +1,235 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// An Incident is what the logs show about some failures with one cause.
+type Incident struct {
+	Lead     Symptom
+	Symptoms []Symptom // those whose times can be trusted
+	Last     time.Time // the last failure
+	// ObservedUntil is the end of the logs that would show another failure.
+	ObservedUntil time.Time
+
+	// Recovered is when a line proves that it was over, although no symptom names that line as its success: its
+	// services were dialed again, or the process that had run out of a resource restarted.
+	Recovered time.Time
+	// Reconnected is when a connection that it broke was restored, according to either end, if that was as it ended.
+	Reconnected time.Time
+	// Cause holds the failed attempts that show its fault, and CauseRestored says that one of those connections has
+	// been restored since the last of them.
+	Cause         []*event.Match
+	CauseRestored bool
+	// ClockCorrected is set if it ended when the clock of its only node was set right.
+	ClockCorrected bool
+	// AwaitsDial is set if the logs would show a successful dial of its services, and have none since Last.
+	AwaitsDial bool
+}
+
+// A Symptom is one kind of failure in an incident.
+type Symptom struct {
+	diagnosis.Occurrence // the last, as far as its own lines show
+	Lines                []*event.Match
+
+	OnDemand      bool // it shows only when a client makes a request
+	Repeats       bool // it is logged for as long as it lasts
+	Own           bool // a process reports it about itself
+	AwaitsSuccess bool // it is logged once, and the success that would follow is missing
+	Concluded     bool // the history of the cluster has weighed the logs of all controllers
+}
+
+const (
+	// lateFailure is how long after a recovery requests can still fail, because of timeouts and backoff.
+	lateFailure = 3 * time.Minute
+	// minSilence is longer than the slowest steady retries, which are five minutes apart.
+	minSilence  = 8 * time.Minute
+	minAttempts = 8 // that establish a pace
+)
+
+// Outcome returns the status of an incident and, if it is resolved, its end.
+func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
+	lead := &in.Lead
+	switch {
+	case in.ClockCorrected:
+		return diagnosis.Resolved, in.Last
+	case in.any(in.isLooping):
+		return diagnosis.Ongoing, time.Time{}
+	case lead.Concluded && lead.Status == diagnosis.Resolved:
+		return lead.Status, lead.Until.Time
+	case lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats && !in.hasCauseEnded(),
+		in.any(func(s Symptom) bool { return s.AwaitsSuccess }):
+		return diagnosis.Ongoing, time.Time{}
+	case lead.Status == diagnosis.Resolved && in.Last.Sub(lead.Until.Time) <= lateFailure:
+		return diagnosis.Resolved, event.Later(lead.Until.Time, in.Last)
+	case !in.any(func(s Symptom) bool { return s.Status != diagnosis.Resolved }):
+		return diagnosis.Resolved, in.end()
+	case !in.Recovered.IsZero():
+		return diagnosis.Resolved, in.Recovered
+	case !in.Reconnected.IsZero() && !in.any(in.mayStillRetry):
+		return diagnosis.Resolved, event.Later(in.Reconnected, in.Last)
+	case (!lead.Concluded || lead.Repeats) && in.hasFallenSilent(), in.hasCauseEnded():
+		return diagnosis.Resolved, in.Last
+	case lead.Status == diagnosis.Ongoing || in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing }):
+		return diagnosis.Ongoing, time.Time{}
+	case lead.Status == diagnosis.Resolved:
+		return diagnosis.Resolved, in.end()
+	}
+	return lead.Status, time.Time{}
+}
+
+// EndWith returns an occurrence of a symptom, which cannot outlast its incident.
+func EndWith(symptom, incident diagnosis.Occurrence) diagnosis.Occurrence {
+	if incident.Status == diagnosis.Resolved && symptom.Status != diagnosis.Resolved {
+		symptom.Status = diagnosis.Resolved
+		symptom.Until.Time = event.Later(symptom.Last.Time, incident.Until.Time)
+	}
+	return symptom
+}
+
+func (in *Incident) any(holds func(Symptom) bool) bool {
+	return slices.ContainsFunc(in.Symptoms, holds)
+}
+
+func (in *Incident) end() time.Time {
+	end := in.Last
+	for i := range in.Symptoms {
+		if s := &in.Symptoms[i]; s.Last.Sub(in.Last) <= lateFailure {
+			end = event.Later(end, s.End())
+		}
+	}
+	return end
+}
+
+// isLooping reports whether a process keeps failing, as in a crash loop. A loop recovers at every turn, and is over
+// only when it has missed several.
+func (in *Incident) isLooping(s Symptom) bool {
+	const minTurns, missedTurns = 3, 2.5
+	if !s.Own || s.Status != diagnosis.Resolved {
+		return false
+	}
+	turns := SplitAtGaps(Failures(s.Lines), event.Nearby)
+	if len(turns) < minTurns { // or they follow each other more closely
+		p := paceOf(s.Lines)
+		isSteady := p.attempts >= minTurns && p.span > RetryGap && p.longest <= event.Nearby
+		return isSteady && in.ObservedUntil.Sub(p.last) < p.longest
+	}
+	period := s.Last.Sub(turns[0][0].From) / time.Duration(len(turns)-1)
+	return float64(in.ObservedUntil.Sub(s.Last.Time)) < missedTurns*float64(period)
+}
+
+// mayStillRetry reports whether the logs end before a retry of s would be overdue. Its pauses may be doubling.
+func (in *Incident) mayStillRetry(s Symptom) bool {
+	if s.OnDemand || s.Status == diagnosis.Resolved {
+		return false
+	}
+	p := paceOf(s.Lines)
+	patience := max(event.Nearby, p.longest*5/2)
+	if !in.Reconnected.IsZero() { // a node that is still backing off will succeed too
+		patience = min(patience, minSilence)
+	}
+	return in.ObservedUntil.Sub(p.last) <= patience
+}
+
+// hasCauseEnded reports whether the retries that show the fault have stopped, and its effects have too. Those follow
+// demand, so their own pace says little. They can outlast the fault, as expired sessions do.
+func (in *Incident) hasCauseEnded() bool {
+	p := paceOf(in.Cause)
+	outlasted := in.Last.Sub(p.last) > lateFailure
+	effectsEnded := in.ObservedUntil.Sub(in.Last) > lateFailure && (in.CauseRestored || !outlasted && !in.AwaitsDial)
+	return p.isSteady() && in.ObservedUntil.Sub(p.last) > p.overdue() && effectsEnded
+}
+
+// hasFallenSilent reports whether failures that repeated have missed so many turns that they must have stopped.
+func (in *Incident) hasFallenSilent() bool {
+	const certainTurns = 20
+	var lines []*event.Match
+	for _, s := range in.Symptoms {
+		if p := paceOf(s.Lines); s.Repeats || p.attempts >= minAttempts && p.span >= event.Related {
+			lines = append(lines, s.Lines...)
+		}
+	}
+	p, quiet := paceOf(lines), in.ObservedUntil.Sub(in.Last)
+	if p.attempts < 2 || in.any(in.mayStillRetry) {
+		return false
+	}
+	// A burst has no pace. And if the next dial would be logged, users may only have stopped trying.
+	if !p.isSteady() || in.AwaitsDial {
+		floor := event.Related / 2
+		if in.any(func(s Symptom) bool { return !s.OnDemand }) {
+			floor = 2 * event.Related
+		}
+		return quiet > max(floor, certainTurns*p.mean)
+	}
+	return quiet > p.overdue()
+}
+
+// LastSteadyFailure returns the last failure before a few that follow much later, or the zero time if none do.
+func LastSteadyFailure(lines []*event.Match) time.Time {
+	const maxStrays, missedTurns = 4, 10
+	times := Attempts(lines)
+	for n := max(minAttempts, len(times)-maxStrays); n < len(times); n++ {
+		mean := times[n-1].Sub(times[0]) / time.Duration(n-1)
+		if times[n].Sub(times[n-1]) > max(event.Related/2, missedTurns*mean) {
+			return times[n-1]
+		}
+	}
+	return time.Time{}
+}
+
+// A pace is the rhythm of some failures.
+type pace struct {
+	attempts      int
+	last          time.Time
+	span          time.Duration
+	mean, longest time.Duration // of the recent pauses
+}
+
+func (p pace) isSteady() bool { return p.attempts >= minAttempts && p.span >= RetryGap }
+
+// overdue returns the silence after which steady failures have stopped.
+func (p pace) overdue() time.Duration {
+	const missedTurns = 10
+	return max(minSilence, missedTurns*p.mean, 2*p.longest)
+}
+
+func paceOf(lines []*event.Match) pace {
+	const recentAttempts = 30
+	times := Attempts(lines)
+	if len(times) == 0 {
+		return pace{}
+	}
+	p := pace{attempts: len(times), last: times[len(times)-1]}
+	p.span = p.last.Sub(times[0])
+	recent := times[max(0, len(times)-recentAttempts):]
+	p.mean = p.last.Sub(recent[0]) / time.Duration(max(1, len(recent)-1))
+	for i := 1; i < len(recent); i++ {
+		p.longest = max(p.longest, recent[i].Sub(recent[i-1]))
+	}
+	return p
+}
+
+// Attempts returns the moments, in order, at which some lines were logged. One attempt leaves several lines, on
+// several nodes.
+func Attempts(lines []*event.Match) []time.Time {
+	var times []time.Time
+	for _, m := range lines {
+		times = append(times, m.At, m.LastAt)
+		for _, r := range m.Repeats {
+			times = append(times, m.At.Add(r.After))
+		}
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	var last time.Time
+	return slices.DeleteFunc(times, func(at time.Time) bool {
+		if at.Sub(last) <= event.Simultaneous {
+			return true
+		}
+		last = at
+		return false
+	})
+}

@@ -1,0 +1,66 @@
+package health
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+func TestIncident_Outcome(t *testing.T) {
+	last := time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
+	failing := func(attempts int, every time.Duration) Symptom {
+		s := Symptom{Repeats: true}
+		s.Status, s.Last.Time = diagnosis.Ongoing, last
+		for i := range 3 * attempts { // each attempt is logged three times
+			at := last.Add(time.Duration(i/3-attempts+1) * every)
+			s.Lines = append(s.Lines, &event.Match{At: at, LastAt: at, Count: 1})
+		}
+		return s
+	}
+	fast, slow := failing(40, 15*time.Second), failing(4, 10*time.Minute)
+	dials, awaiting, loop := failing(40, time.Minute), fast, slow
+	dials.OnDemand, awaiting.AwaitsSuccess = true, true
+	loop.Own, loop.Status, loop.Until = true, diagnosis.Resolved, loop.Last
+	soon := last.Add(10 * time.Second)
+	fastLoop := loop
+	fastLoop.Lines = failing(7, 30*time.Second).Lines
+	for _, tc := range []struct {
+		name     string
+		in       Incident
+		minutes  int
+		resolved bool
+	}{
+		{"retries pause", Incident{Symptoms: []Symptom{fast}}, 6, false},
+		{"retries stop", Incident{Symptoms: []Symptom{fast}}, 10, true},
+		{"one node is backing off", Incident{Symptoms: []Symptom{fast, slow}}, 10, false},
+		{"the retries of its cause stop", Incident{Symptoms: []Symptom{fast, slow}, Cause: fast.Lines}, 10, true},
+		{"the retries of its cause pause", Incident{Symptoms: []Symptom{fast, slow}, Cause: fast.Lines}, 6, false},
+		{"effects outlast a silent cause", Incident{Symptoms: []Symptom{dials}, Cause: fast.Lines[:45]}, 5, false},
+		{"effects outlasted a repair", Incident{Symptoms: []Symptom{dials}, Cause: fast.Lines[:45], CauseRestored: true}, 5, true},
+		{"effects of a repair go on", Incident{Symptoms: []Symptom{dials}, Cause: fast.Lines[:45], CauseRestored: true}, 2, false},
+		{"another node reconnected", Incident{Symptoms: []Symptom{fast, slow}, Reconnected: soon}, 10, true},
+		{"a reconnect, and a retry is not yet due", Incident{Symptoms: []Symptom{slow}, Reconnected: soon}, 2, false},
+		{"the success line is missing", Incident{Symptoms: []Symptom{awaiting}}, 600, false},
+		{"a burst has no pace", Incident{Symptoms: []Symptom{failing(10, 3*time.Second)}}, 10, false},
+		{"few dials are missed", Incident{Symptoms: []Symptom{dials}}, 9, false},
+		{"many dials are missed", Incident{Symptoms: []Symptom{dials}}, 12, true},
+		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsDial: true}, 12, false},
+		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
+		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
+		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{fastLoop}}, 0, false},
+		{"a fast crash loop stopped", Incident{Symptoms: []Symptom{fastLoop}}, 2, true},
+		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},
+	} {
+		in := tc.in
+		in.Lead, in.Last, in.ObservedUntil = in.Symptoms[0], last, last.Add(time.Duration(tc.minutes)*time.Minute)
+		if status, until := in.Outcome(); (status == diagnosis.Resolved) != tc.resolved || until.IsZero() == tc.resolved {
+			t.Errorf("%s: %s until %v", tc.name, status, until)
+		}
+	}
+	stray := &event.Match{At: last.Add(time.Hour), LastAt: last.Add(time.Hour)}
+	if got := LastSteadyFailure(append(dials.Lines, stray)); !got.Equal(last) || !LastSteadyFailure(fast.Lines).IsZero() {
+		t.Errorf("the last steady failure is at %v, want %v", got, last)
+	}
+}

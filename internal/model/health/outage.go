@@ -1,0 +1,264 @@
+// Package health decides when something failed and when it recovered: an operation of one node, a connection, a service
+// or a whole incident. docs/design/episodes.md describes the model.
+package health
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// An Outage is one uninterrupted failure of one subject on one node. Alarms, status, start times and occurrences are
+// all derived from outages; see docs/design/episodes.md.
+type Outage struct {
+	From, Last time.Time // of the first and last failure
+	Until      time.Time // when it ended; zero if it is open
+	End        Ending
+	Lines      []*event.Match
+}
+
+// Ending is what ended an outage.
+type Ending int
+
+// The endings.
+const (
+	Open Ending = iota
+	Success
+	Silence
+	Restart
+	Unobserved // the failures stopped, but only a success line could show a recovery
+)
+
+const (
+	// RetryGap is the longest pause between two retries of the same failure.
+	RetryGap = 2 * time.Minute
+	// DemandPatience is how long a failure that depends on demand must be absent before it is considered over.
+	DemandPatience = time.Hour
+	// backoffGap replaces RetryGap for retries that slow down gradually. OpenZiti backs off to five minutes.
+	backoffGap = 5*time.Minute + 30*time.Second
+)
+
+// A Track holds what can end the outages of one subject. All times are in order.
+type Track struct {
+	Successes []time.Time
+	Restarts  []time.Time                            // only for a state that is held in memory
+	Asleep    func(from, to time.Time) time.Duration // how long the host slept; nil if that does not matter
+	End       time.Time                              // of the log
+	Gap       time.Duration                          // the silence that separates outages; 0 if silence means nothing
+	Limit     time.Duration                          // how long a retried failure may last; 0 for other failures
+
+	OnDemand      bool // it fails only when a client makes a request
+	NeverSucceeds bool // the log has no success line about any subject
+}
+
+// Outages groups failures, which must be in order of their start, into outages. The last outage is left
+// open unless a success line or a restart ends it; see Track.Conclude.
+func (b *Track) Outages(failures []Outage) []Outage {
+	out := make([]Outage, 0, min(len(failures), 256))
+	var pause time.Duration // before the previous failure of the current outage
+	for _, f := range failures {
+		if n := len(out); n > 0 && !b.tryEnd(&out[n-1], f.From, pause) {
+			e := &out[n-1]
+			if since := f.From.Sub(e.Last); since > time.Second { // one attempt may write several lines
+				pause = since
+			}
+			e.Last, e.Lines = event.Later(e.Last, f.Last), append(e.Lines, f.Lines...)
+			continue
+		}
+		f.Lines, pause = slices.Clip(f.Lines), 0
+		f.Until, f.End = time.Time{}, Open
+		out = append(out, f)
+	}
+	if n := len(out); n > 0 {
+		b.tryEnd(&out[n-1], time.Time{}, pause)
+	}
+	return out
+}
+
+// Conclude decides whether e is over when the log ends. If it is a pattern of several episodes, it remains open after a
+// success, until the log has been quiet for longer than the episodes were apart.
+func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
+	quiet, loggedOnce := b.End.Sub(e.Last), b.Gap == 0
+	floor := event.Settled
+	if b.OnDemand && e.End != Success {
+		floor = DemandPatience
+	}
+	switch {
+	case pattern == "" && (e.End != Open || loggedOnce), pattern == diagnosis.Persistent && e.End == Success:
+	case quiet <= e.requiredSilence(floor):
+		e.End = Open
+	case pattern == diagnosis.Persistent:
+		e.End = Unobserved
+	case e.End == Open && !loggedOnce:
+		e.Until, e.End = e.Last, Silence
+	}
+	if e.End == Open && loggedOnce && b.NeverSucceeds && quiet > e.requiredSilence(event.Unrelated) {
+		e.End = Unobserved
+	}
+}
+
+// tryEnd ends e if something ended it before the next failure, and reports whether it did. next is zero if no
+// failure follows. pause is the most recent interval between e's failures.
+func (b *Track) tryEnd(e *Outage, next time.Time, pause time.Duration) bool {
+	repeats := b.Gap > 0 && b.Limit > 0
+	success, ok := FirstBetween(b.Successes, e.Last, next)
+	// Long after a repeating line has stopped, a success is about something else.
+	if ok && repeats && success.Sub(e.Last) > max(backoffGap, b.Limit) {
+		ok = false
+	}
+	horizon := next
+	if next.IsZero() {
+		horizon = b.End
+	}
+	restart, restarted := FirstBetween(b.Restarts, e.Last.Add(time.Second), horizon.Add(-b.Limit))
+	silence := next.Sub(e.Last)
+	switch {
+	case restarted && (!ok || success.Sub(restart) > b.Limit):
+		e.Until, e.End = restart, Restart
+	case ok:
+		e.Until, e.End = success, Success
+	case next.IsZero() || b.Gap == 0 || silence <= b.Gap:
+		return false
+	case repeats && silence <= backoffGap && silence <= 3*pause:
+		return false
+	case b.Asleep != nil && silence > event.Unrelated && silence-b.Asleep(e.Last, next) <= b.Gap:
+		return false
+	default:
+		e.Until, e.End = e.Last, Silence
+	}
+	return true
+}
+
+// FirstBetween returns the first of the sorted times in [from, to). A zero to means no upper bound.
+func FirstBetween(times []time.Time, from, to time.Time) (time.Time, bool) {
+	i, _ := slices.BinarySearchFunc(times, from, time.Time.Compare)
+	if i == len(times) || !to.IsZero() && !times[i].Before(to) {
+		return time.Time{}, false
+	}
+	return times[i], true
+}
+
+// requiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice
+// the longest of its recent pauses, and at least floor.
+func (e *Outage) requiredSilence(floor time.Duration) time.Duration {
+	const recent = 12
+	lines := event.Logged(e.Lines...)
+	for i, pauses := len(lines)-1, 0; i > 0 && pauses < recent; i-- {
+		if pause := lines[i].At.Sub(lines[i-1].LastAt); pause > time.Minute {
+			floor = max(floor, 2*pause)
+			pauses++
+		}
+	}
+	return floor
+}
+
+// Occurrence converts e to an occurrence for the report.
+func (e *Outage) Occurrence() diagnosis.Occurrence {
+	o := diagnosis.Occurrence{From: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}}
+	switch e.End {
+	case Open:
+		o.Status = diagnosis.Ongoing
+	case Unobserved:
+		o.Status = diagnosis.UnknownStatus
+	default:
+		o.Until.Time, o.Status = e.Until, diagnosis.Resolved
+	}
+	return o
+}
+
+// PersistentOccurrences returns the occurrences of a failure that is not retried, which only a success line can end.
+// observable reports whether the log would contain that line; if not, the status of an old failure is unknown.
+func PersistentOccurrences(
+	failures []Outage,
+	successes []time.Time,
+	observable bool,
+	end time.Time,
+) []diagnosis.Occurrence {
+	tl := Track{Successes: successes, End: end}
+	if !observable {
+		tl.Gap = event.Unrelated
+	}
+	var out []diagnosis.Occurrence
+	for _, e := range tl.Outages(failures) {
+		if e.End == Silence || e.End == Open && !observable && end.Sub(e.Last) > event.Unrelated {
+			e.End = Unobserved
+		}
+		out = append(out, e.Occurrence())
+	}
+	return out
+}
+
+// RecurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
+// that silence ends it, too.
+func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Time) []diagnosis.Occurrence {
+	tl := Track{Successes: successes, End: end, Gap: event.Unrelated}
+	var out []diagnosis.Occurrence
+	bare := slices.Clone(failures) // their lines can be many, and only those of an outage that fell silent matter
+	for i := range bare {
+		bare[i].Lines = nil
+	}
+	for _, e := range tl.Outages(bare) {
+		if silence := end.Sub(e.Last); e.End == Open && silence > event.Unrelated {
+			first, _ := slices.BinarySearchFunc(failures, e, ByStart)
+			if last := Merge(failures[first:]); silence > last.requiredSilence(event.Unrelated) {
+				e.Until, e.End = e.Last, Silence
+			}
+		}
+		out = append(out, e.Occurrence())
+	}
+	return out
+}
+
+// Failures returns one outage for each match that has a time. The matches must be in order.
+func Failures(ms []*event.Match) []Outage {
+	out := make([]Outage, 0, len(ms))
+	for i, m := range ms {
+		if m.At.IsZero() {
+			continue
+		}
+		out = append(out, Outage{From: m.At, Last: m.LastAt, Lines: ms[i : i+1]})
+	}
+	slices.SortStableFunc(out, ByStart)
+	return out
+}
+
+// FailuresAt returns one outage for each of some sorted times.
+func FailuresAt(times []time.Time) []Outage {
+	out := make([]Outage, len(times))
+	for i, at := range times {
+		out[i] = Outage{From: at, Last: at}
+	}
+	return out
+}
+
+// ByStart orders outages by their first failure.
+func ByStart(a, b Outage) int { return a.From.Compare(b.From) }
+
+// Merge returns one outage that spans all of es, which must be in order, and ends as the last one does.
+func Merge(es []Outage) Outage {
+	out := es[len(es)-1]
+	out.From, out.Lines = es[0].From, nil
+	for _, e := range es {
+		out.Last, out.Lines = event.Later(out.Last, e.Last), append(out.Lines, e.Lines...)
+	}
+	return out
+}
+
+// SplitAtGaps splits outages, which must be in order, wherever more than gap passes without a failure.
+func SplitAtGaps(es []Outage, gap time.Duration) [][]Outage {
+	var out [][]Outage
+	var last time.Time
+	start := 0
+	for i, e := range es {
+		if i > 0 && e.From.Sub(last) > gap {
+			out, start = append(out, es[start:i]), i
+		}
+		last = event.Later(last, e.Last)
+	}
+	if len(es) > 0 {
+		out = append(out, es[start:])
+	}
+	return out
+}

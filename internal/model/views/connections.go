@@ -1,0 +1,131 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+)
+
+// connectionsAt returns a node's connections at a time, sorted by kind and peer.
+func (v *Views) connectionsAt(n *cluster.Node, at time.Time) []diagnosis.Link {
+	var links []diagnosis.Link
+	for _, c := range n.Connections.At(at) {
+		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "yes", Why: "since " + timeSeenFrom(c.Time, at)}
+		if c.State == connection.Down {
+			v.describeLoss(&link, loss{c, n}, at)
+		} else if c.Kind == diagnosis.HostedService {
+			v.doubtHosting(&link, at)
+		} else {
+			v.doubtByPeer(&link, n, c, at)
+		}
+		link.Why += attribution(c)
+		links = append(links, link)
+	}
+	if v.Kind(n) == diagnosis.Router {
+		links = append(links, v.unloggedControlChannels(n, links, at)...)
+	}
+	slices.SortFunc(links, func(a, b diagnosis.Link) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Peer, b.Peer))
+	})
+	return links
+}
+
+// unloggedControlChannels returns the control channels of a router that a controller has lost at a time, and that are
+// not among the known ones because the router's log starts after they were established.
+func (v *Views) unloggedControlChannels(n *cluster.Node, known []diagnosis.Link, at time.Time) (links []diagnosis.Link) {
+	for _, peer := range v.Nodes {
+		if v.Kind(peer) != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
+			return l.Kind == diagnosis.ControlChannel && (l.Peer == peer.Name || l.Peer == "")
+		}) {
+			continue
+		}
+		up := health.Span{}
+		up.Kind, up.Peer, up.Time = diagnosis.ControlChannel, peer.Name, n.First
+		if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
+			up.Time = run.From
+		}
+		link := diagnosis.Link{Kind: up.Kind, Peer: up.Peer}
+		if v.doubtByPeer(&link, n, &up, at); link.Up != "" {
+			links = append(links, link)
+		}
+	}
+	return links
+}
+
+// attribution returns the clause that names the log of a change, if that is another node's.
+func attribution(c *health.Span) string {
+	if c.Witness == "" {
+		return ""
+	}
+	return ", according to " + c.Witness
+}
+
+// doubtByPeer makes a connection unknown if its other end has lost it. One end can take minutes longer to notice.
+func (v *Views) doubtByPeer(link *diagnosis.Link, n *cluster.Node, up *health.Span, at time.Time) {
+	peer := v.Node(up.Peer)
+	for i := 0; peer != nil && i < len(peer.Connections); i++ {
+		c := peer.Connections[i]
+		if c.Kind == up.Kind && c.Peer == n.Name && c.State == connection.Down &&
+			c.Time.Sub(up.Time) > event.Nearby && c.Covers(at) {
+			link.Up, link.Lost.Time = "unknown", c.Time
+			link.Why = "lost by " + peer.Name + " at " + timeSeenFrom(c.Time, at) + ", but not yet noticed here"
+			return
+		}
+	}
+}
+
+// doubtHosting makes a hosted service unknown if an incident at a time left it without terminators. A tunneler logs
+// that it hosts a service before the bind has succeeded.
+func (v *Views) doubtHosting(link *diagnosis.Link, at time.Time) {
+	for i := range v.incidents {
+		if in := &v.incidents[i]; slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) {
+			link.Up, link.Incident = "unknown", in.Finding
+			link.Why = "configured " + link.Why + ", but it is unavailable"
+			return
+		}
+	}
+}
+
+// addConnectionMoments adds a node's connection changes to the timeline. The first time that a connection comes up is
+// shown only in the full timeline, and so is a routine reconnect if there are incidents to show instead.
+func (v *Views) addConnectionMoments(l *momentList, n *cluster.Node) {
+	minor := map[connection.Key]bool{} // the latest loss was shown only in the full timeline
+	for _, c := range n.Connections {
+		weight, note := routine, ""
+		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "no"}
+		switch {
+		case c.State == connection.Up && (c.Previous == "" || minor[c.Key]):
+			link.Up, weight = "yes", detail
+		case c.State == connection.Up:
+			link.Up = "yes"
+		case c.State == connection.Removed && c.Previous != connection.Up:
+			continue
+		case c.Kind == diagnosis.RouterLink:
+			weight = notable
+		}
+		if minor[c.Key] = false; c.State == connection.Down {
+			lost := loss{c, n}
+			end := v.endOf(lost)
+			if minor[c.Key] = len(v.incidents) > 0 && lost.isRoutine(end); minor[c.Key] {
+				weight = detail
+			}
+			if end.Unknown || end.Why != "" {
+				note = "; no reconnect is logged"
+			}
+		}
+		what := link.Describe()
+		if c.Kind == diagnosis.HostedService && c.State == connection.Up {
+			if v.doubtHosting(&link, c.Time); link.Incident != "" {
+				what = "configured to host " + c.Peer + ", but it is unavailable"
+			}
+		}
+		m := l.add(weight, c.Time, n.Name, what+attribution(c)+note, nil)
+		m.Source, m.Line = c.Source, c.Line
+	}
+}

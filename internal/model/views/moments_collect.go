@@ -1,0 +1,347 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/cluster"
+)
+
+// momentList accumulates timeline events. Each description is a phrase that follows the node's name.
+type momentList []*moment
+
+// add appends an event to the timeline and returns it. weight is its importance when the timeline is shortened, what is
+// its description, and line is the match that shows it, or nil if there is none.
+func (l *momentList) add(weight int, at time.Time, node, what string, line *event.Match) *moment {
+	m := &moment{diagnosis.Moment{Time: diagnosis.Time{Time: at}, Node: node, What: what, Count: 1}, weight}
+	if line != nil {
+		m.Source, m.Line = line.Source, line.Line
+	}
+	*l = append(*l, m)
+	return m
+}
+
+// collectMoments returns the events of one cluster in time order.
+func (v *Views) collectMoments() []*moment {
+	var l momentList
+	for _, n := range v.Nodes {
+		runs := v.EstimateLifetimes(n)
+		for i := range runs {
+			if runs[i].IsFailedStart() {
+				l.addFailedStart(n, runs, i)
+				continue
+			}
+			l.addStart(n, runs, i)
+			l.addExit(n, runs, i)
+		}
+	}
+	v.addElectionMoments(&l)
+	for _, n := range v.Nodes {
+		v.addConnectionMoments(&l, n)
+		l.addGaps(n)
+	}
+	v.addFactMoments(&l)
+	v.addOutageMoments(&l)
+	v.addRaftEventMoments(&l)
+	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
+	return l
+}
+
+// lastToRun returns the index of the last of some processes that did not fail to start, or 0 if all did.
+func lastToRun(runs []cluster.EstimatedLifetime) int {
+	i := len(runs) - 1
+	for i > 0 && runs[i].IsFailedStart() {
+		i--
+	}
+	return i
+}
+
+// addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
+func (l *momentList) addFailedStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+	if i > 0 && runs[i-1].IsFailedStart() && runs[i].From.Sub(runs[i-1].To) <= event.Related {
+		(*l)[len(*l)-1].Count += runs[i].End.Count
+		return
+	}
+	r, what := runs[i], "failed to start"
+	if cmp.Or(r.FirstLine, r.End).Untimed {
+		what += diagnosis.UntimedNote
+	}
+	m := l.add(alarming, r.From, n.Name, what, r.End)
+	m.Kind, m.Count = diagnosis.ProcessExited, r.End.Count
+}
+
+// addStart adds the start of the node's i-th process, if the log shows it.
+func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+	r, version := runs[i], ""
+	if r.Version != "" && r.Version != "v0.0.0" {
+		version = " (" + r.Version + ")"
+	}
+	switch {
+	case r.Start != nil && i == 0:
+		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
+	case r.Start != nil:
+		weight, what := notable, "restarted"
+		if runs[i-1].Exit == cluster.ExitClean {
+			weight = routine
+		}
+		previous := runs[lastToRun(runs[:i])]
+		if downtime := r.From.Sub(previous.To); downtime > 0 && !previous.ExitUnknown && previous.Exit != cluster.ExitInGap {
+			what += " after " + cluster.FormatParsableDuration(downtime)
+		}
+		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
+	case r.FirstLine != nil && i > 0 && !cluster.IsController(n):
+		what := "restarted"
+		last := lastToRun(runs[:i])
+		if runs[last].Exit == cluster.ExitSilent { // its exit has no time, but the next process may have failed to start
+			last++
+		}
+		if last < i {
+			what += " after " + cluster.FormatParsableDuration(r.From.Sub(runs[last].To))
+		}
+		l.add(routine, r.From, n.Name, what, r.FirstLine).Kind = diagnosis.ProcessStarted
+	case r.FirstLine != nil && !cluster.IsController(n):
+		l.add(detail, r.From, n.Name, "started", r.FirstLine).Kind = diagnosis.ProcessStarted
+	}
+}
+
+// addExit adds the exit of the node's i-th process, if it exited.
+func (l *momentList) addExit(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+	r, weight := runs[i], alarming
+	switch {
+	case r.Exit == cluster.ExitLogEnd, r.Exit == cluster.ExitInGap, r.Exit == cluster.ExitSilent && i == len(runs)-1:
+		return
+	case r.Exit == cluster.ExitSilent && !cluster.IsController(n): // many clients never log a shutdown
+		return
+	case r.Exit == cluster.ExitClean:
+		weight = routine
+	case r.Exit == cluster.ExitSnapshot:
+		weight = notable
+	}
+	what := exitDescriptions[r.Exit]
+	if r.ExitUnknown {
+		what = "stopped logging, and later exited without logging a shutdown"
+	} else if r.End != nil && r.End.Untimed && r.To.Equal(r.End.At) {
+		what += diagnosis.UntimedNote
+	}
+	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
+}
+
+func (v *Views) addElectionMoments(l *momentList) {
+	for _, r := range v.Tenures {
+		what := "became leader"
+		switch {
+		case r.EndReason == "unseen":
+			what = "was leader, according to " + r.Start.Node
+		case r.Transferred && len(v.Tenures) > 1:
+			what = "became leader by transfer"
+		}
+		if r.Term != "" && r.EndReason != "unseen" {
+			what += " (term " + r.Term + ")"
+		}
+		l.add(notable, r.From, r.Node, what, r.Start)
+	}
+}
+
+// addOutageMoments adds the periods in which a controller could not reach another.
+func (v *Views) addOutageMoments(l *momentList) {
+	for _, n := range v.Nodes {
+		for _, o := range v.Outages(n) {
+			if o.To.Sub(o.From) < cluster.MinOutage {
+				continue
+			}
+			end, what := v.outageEnd(o), "lost contact with "+o.Peer
+			switch d := end.At.Sub(o.FirstLine().At); {
+			case d < time.Second:
+			case end.Unknown:
+				what += " for at least " + cluster.FormatParsableDuration(d)
+			case end.At.Before(o.To): // the peer was back by then, but followers reconnect only on demand
+				what = "could not reach " + o.Peer + " for " + cluster.FormatParsableDuration(d)
+			default:
+				what += " for " + cluster.FormatParsableDuration(d)
+			}
+			what += o.DescribeCause()
+			l.add(notable, o.FirstLine().At, n.Name, what, o.FirstLine())
+		}
+	}
+}
+
+func (l *momentList) addGaps(n *cluster.Node) {
+	for _, g := range n.Gaps {
+		switch g.Kind {
+		case cluster.GapLate:
+			l.add(routine, g.To, n.Name, "log starts", nil).Kind = diagnosis.LogBoundary
+		case cluster.GapHole:
+			l.add(notable, g.From, n.Name, "log has a gap until "+event.TimeOfDay(g.To), nil)
+		case cluster.GapEarly:
+			l.add(notable, g.From, n.Name, "log ends", nil).Kind = diagnosis.LogBoundary
+		case cluster.GapStart:
+			what := "log ends during startup"
+			if n.ConnectedSinceLastStart() {
+				what = "log ends"
+			}
+			l.add(notable, g.From, n.Name, what, nil).Kind = diagnosis.LogBoundary
+		}
+	}
+}
+
+// minTimelineOutage is how long a cluster may be without a leader or a peer before the timeline mentions it.
+const minTimelineOutage = 2 * time.Second
+
+func (v *Views) addFactMoments(l *momentList) {
+	quorumLost := map[time.Time]bool{}
+	for _, f := range v.Facts {
+		if f.Signature == "fact:quorum-lost" || f.Signature == "fact:quorum-unreachable" {
+			quorumLost[f.At] = true
+		}
+	}
+	for _, f := range v.Facts {
+		if d, err := time.ParseDuration(f.Capture("for")); err == nil && d < minTimelineOutage {
+			continue
+		}
+		name, _ := f.Fact()
+		weight, what := describeFact(name, f)
+		if what == "" || name == "no-leader" && quorumLost[f.At] {
+			continue
+		}
+		at := f.At
+		var line *event.Match
+		if len(f.Because) > 0 {
+			line = f.Because[0]
+		}
+		if name == "clock-skew" && f.Capture("line") != "" && line != nil {
+			at = line.At
+		}
+		if m := l.add(weight, at, f.Node, what, line); name == "killed" {
+			m.Kind = diagnosis.ProcessExited
+		}
+	}
+}
+
+// describeFact returns the weight and description of a fact, or "" if the timeline does not show it.
+func describeFact(name string, f *event.Match) (weight int, what string) {
+	get := f.Capture
+	switch name {
+	case "killed":
+		if get("away") == "to the end" {
+			return alarming, exitSeenByPeers
+		}
+	case "quorum-lost", "quorum-unreachable":
+		const format = "lost quorum: %s of %s voters unreachable for %s"
+		return alarming, fmt.Sprintf(format, get("gone"), get("voters"), get("for"))
+	case "shut-out":
+		return notable, "had no leader for " + get("for") + " while other members had one"
+	case "no-leader":
+		return routine, "had no leader for " + get("for")
+	case "frozen":
+		return alarming, "logged nothing for " + get("for") + " and did not respond to peers"
+	case "same-id":
+		return alarming, "ran as a second process with ID " + get("id")
+	case "member-replaced":
+		return alarming, fmt.Sprintf("replaced member %s at %s with one at %s", get("member"), get("old"), get("new"))
+	case "history-conflict":
+		return alarming, "applied a different entry from " + get("other") + " at index " + get("index")
+	case "blank-again":
+		return alarming, "started without its previous Raft state"
+	case "rolled-back":
+		const format = "restarted with a Raft log that ends at index %s, after applying index %s"
+		return alarming, fmt.Sprintf(format, get("last"), get("had"))
+	case "clock-skew":
+		return alarming, describeClockSkew(f)
+	case "start-stuck":
+		return alarming, "started but never opened its database"
+	}
+	return detail, ""
+}
+
+func describeClockSkew(f *event.Match) string {
+	offset, err := time.ParseDuration(f.Capture("offset"))
+	switch jumped := f.Capture("line") != ""; {
+	case err != nil:
+		return "clock differs from the other nodes"
+	case jumped && offset < 0:
+		return "clock jumped back by " + cluster.FormatParsableDuration(-offset)
+	case jumped:
+		return "clock jumped forward by " + cluster.FormatParsableDuration(offset)
+	case offset < 0:
+		return "clock is " + cluster.FormatParsableDuration(-offset) + " behind"
+	}
+	return "clock is " + cluster.FormatParsableDuration(offset) + " ahead"
+}
+
+// addRaftEventMoments adds the events that a single log line shows.
+func (v *Views) addRaftEventMoments(l *momentList) {
+	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
+	for _, m := range v.Significant {
+		if m.Effect != effect.BecameFollower {
+			if weight, what := describeRaftEvent(m); what != "" {
+				l.add(weight, m.At, m.Node, what, m)
+			}
+			continue
+		}
+		before := m.At.Add(-time.Millisecond)
+		for ; next < len(v.Tenures) && !v.Tenures[next].From.After(before); next++ {
+			r := v.Tenures[next]
+			ledUntil[r.Node] = event.Later(ledUntil[r.Node], r.To)
+		}
+		if leader := m.Capture("leader"); leader != "" && ledUntil[m.Node].After(before) {
+			l.add(alarming, m.At, m.Node, "stepped down and followed "+leader, m)
+		} else if leader != "" {
+			l.add(routine, m.At, m.Node, "followed leader "+leader, m)
+		}
+	}
+}
+
+// describeRaftEvent returns the weight and description of a match, or "" if the timeline does not show it.
+func describeRaftEvent(m *event.Match) (weight int, what string) {
+	get := m.Capture
+	switch m.Effect {
+	case effect.Founded:
+		return notable, "bootstrapped a Raft cluster"
+	case effect.ClusterID:
+		return routine, "set cluster ID " + get("cluster")
+	case effect.MembersChanged:
+		switch get("command") { // a raft.ConfigurationChangeCommand
+		case "0", "1": // AddVoter, AddNonvoter
+			return notable, "added member " + get("member") + " at " + get("address")
+		case "3": // RemoveServer
+			return notable, "removed member " + get("member")
+		}
+	case effect.SteppedDown:
+		return notable, "stepped down: could not reach a quorum"
+	case effect.NewerTerm:
+		return notable, "saw a newer term on " + get("peer")
+	case effect.RefusedCluster:
+		return alarming, "rejected a peer with a different cluster ID"
+	case effect.ReadOnly:
+		return notable, "became read-only: member versions differ"
+	case effect.ReadWrite:
+		return notable, "became writable again"
+	case effect.SnapshotReceived:
+		return notable, "installed a snapshot"
+	case effect.Leaderless:
+		if d, err := time.ParseDuration(get("elapsed")); err == nil {
+			return notable, "reported no leader for " + cluster.FormatParsableDuration(d)
+		}
+		return notable, "reported no leader"
+	case effect.VoteRefused:
+		return notable, "rejected a vote request from non-member " + get("address")
+	case effect.ApplyFailed:
+		return routine, "failed to apply index " + get("index")
+	case effect.WriteFailed:
+		return routine, "failed a write: no leader"
+	}
+	return detail, ""
+}
+
+// timeSeenFrom formats t as a time of day, with its date unless that is the date of now.
+func timeSeenFrom(t, now time.Time) string {
+	if t = t.UTC(); t.Year() > 1970 && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
+		return t.Format("2 Jan ") + event.TimeOfDay(t)
+	}
+	return event.TimeOfDay(t)
+}

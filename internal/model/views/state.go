@@ -1,0 +1,344 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/connection"
+)
+
+// StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
+// missing.
+func (v *Views) StatesAt(at time.Time) []diagnosis.State {
+	var out []diagnosis.State
+	for _, p := range v.parts {
+		out = append(out, p.StatesAt(at)...)
+	}
+	if out != nil {
+		return out
+	}
+	for _, n := range v.Nodes {
+		out = append(out, v.nodeStateAt(n, at))
+	}
+	seen := map[string]bool{}
+	for _, mb := range v.Memberships {
+		if mb.At.After(at) {
+			break
+		}
+		for _, sv := range mb.Servers {
+			if !seen[sv.ID] && v.FindNode(sv.ID, sv.Address) == nil {
+				seen[sv.ID] = true
+				out = append(out, v.missingMemberStateAt(sv, at))
+			}
+		}
+	}
+	for i := range out {
+		st := &out[i]
+		st.Voter, st.Links = "no", []diagnosis.Link{}
+		if st.Raft {
+			st.Voter = v.voterStatusAt(st.ID, at)
+			st.Links = append(st.Links, v.raftLinksAt(st, at, out)...)
+		}
+		if n := v.Node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
+			st.Links = append(st.Links, v.connectionsAt(n, at)...)
+		}
+		for _, in := range v.incidentSpans(st.Node) {
+			if !at.Before(in.From.Time) && (in.Status == diagnosis.Ongoing || at.Before(in.To.Time)) {
+				st.Incidents = append(st.Incidents, in)
+			}
+		}
+	}
+	sort.SliceStable(out, func(i, j int) bool { return out[i].Node < out[j].Node })
+	return out
+}
+
+func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
+
+// runsRaft reports whether the logs show that n is a clustered controller.
+func (v *Views) runsRaft(n *cluster.Node) bool {
+	if n.IsActiveController() ||
+		slices.ContainsFunc(n.Lifetimes, func(r *cluster.ProcessLifetime) bool { return r.Blank != nil }) {
+		return true
+	}
+	return n.ID != "" && slices.ContainsFunc(v.Memberships, func(mb cluster.Membership) bool {
+		return slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.ID == n.ID })
+	})
+}
+
+// nodeStateAt returns the state of a node whose log is present, without its connections.
+func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
+	st := diagnosis.State{
+		Node: n.Name, Kind: v.Kind(n), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
+		Version: cmp.Or(n.Version, v.NonStartupVersion(n)), ClusterID: n.ClusterID,
+		Role: "running", Certainty: "known", Why: "its log covers this time",
+	}
+	if at.Before(n.First) {
+		st.Role, st.Certainty, st.Why = "unknown", "unknown", "log starts at "+timeSeenFrom(n.First, at)
+		return st
+	}
+	confirmed := replayRoles(n, &st, at)
+	st.Index = n.AppliedIndexAt(at)
+	switch booting := st.Role == "starting"; {
+	case (booting || st.Role == "waiting") && st.Index > 2:
+		st.Role, st.Why, st.Certainty = "follower", "has applied Raft log entries", "inferred"
+		st.Source, st.Line = "", 0 // its startup line does not show this
+	case booting && (!st.Raft || at.Sub(confirmed) > cluster.AssumeStartedAfter && n.Last.Sub(confirmed) > cluster.AssumeStartedAfter):
+		st.Role = "running"
+	}
+	if mb := v.removalOf(n.ID, at); mb != nil && st.Role == "follower" {
+		st.Why = "removed from the cluster at " + timeSeenFrom(mb.At, at)
+		st.Source, st.Line = mb.Match.Source, mb.Match.Line
+	}
+	runs := v.EstimateLifetimes(n)
+	if len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil && at.Before(runs[1].From) {
+		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
+	}
+	markGoneIfExited(n, &st, runs, at)
+	for _, g := range n.Gaps {
+		if g.Kind == cluster.GapHole && !g.From.Before(confirmed) && !g.From.After(at) {
+			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.From, at) + " to " +
+				timeSeenFrom(g.To, at)
+			st.Certainty = "unknown"
+			break
+		}
+	}
+	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
+		return st
+	}
+	if m := v.refusedAfterLogEnd(n, at); m != nil {
+		st.Role, st.Certainty, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
+		st.Why = "log ends at " + timeSeenFrom(n.Last, at) + ", and " + m.Node + " got connection refused"
+	} else if st.Certainty = "unknown"; st.Role == "running" {
+		st.Why, st.Source, st.Line = "as of its last log line at "+timeSeenFrom(n.Last, at), "", 0
+	} else {
+		st.Why += "; as of its last log line at " + timeSeenFrom(n.Last, at)
+	}
+	return st
+}
+
+// removalOf returns the change that removed a member, unless it was added again by the given time.
+func (v *Views) removalOf(id string, at time.Time) (removal *cluster.Membership) {
+	for i := range v.Memberships {
+		switch mb := &v.Memberships[i]; {
+		case mb.At.After(at):
+			return removal
+		case mb.Match == nil || mb.Match.Effect != effect.MembersChanged:
+		case slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.ID == id }):
+			removal = nil
+		case id != "" && mb.Match.Capture("member") == id:
+			removal = mb
+		}
+	}
+	return removal
+}
+
+// replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
+// last line that set the role.
+func replayRoles(n *cluster.Node, st *diagnosis.State, at time.Time) (confirmed time.Time) {
+	for _, m := range n.Significant {
+		if m.At.After(at) {
+			break
+		}
+		switch m.Effect {
+		case effect.ElectionWon, effect.BecameCandidate:
+			st.Term = cmp.Or(m.Capture("term"), st.Term)
+		case effect.Started:
+			st.Term, st.Version = "", cmp.Or(m.Capture("version"), st.Version) // terms pass while it is down
+		}
+		role, why := roleAfter(n, m, st.Role, at)
+		if role == "" {
+			continue
+		}
+		if role != st.Role || st.Since.IsZero() {
+			st.Since = diagnosis.Time{Time: m.At}
+		}
+		st.Role, st.Why, st.Source, st.Line, confirmed = role, why, m.Source, m.Line, m.At
+	}
+	return confirmed
+}
+
+// roleAfter returns the role that m shows and the reason as of a later time, or "" if m leaves the role unchanged.
+func roleAfter(n *cluster.Node, m *event.Match, current string, at time.Time) (role, why string) {
+	switch m.Effect {
+	case effect.Started:
+		return "starting", "started at " + timeSeenFrom(m.At, at)
+	case effect.Launched, effect.RouterStarting:
+		if !n.HasController && n.IsFirstLine(m) {
+			return "running", "started at " + timeSeenFrom(m.At, at)
+		}
+	case effect.RouterStopping:
+		if !n.HasController {
+			return "stopped", exitDescriptions[cluster.ExitClean]
+		}
+	case effect.Waiting:
+		if current == "starting" || current == "running" {
+			return "waiting", "not initialized; waiting to bootstrap or join a cluster"
+		}
+	case effect.BecameLeader:
+		return "leader", "elected at " + timeSeenFrom(m.At, at)
+	case effect.BecameCandidate, effect.LostLeader:
+		return "candidate", "has no leader"
+	case effect.BecameFollower:
+		if leader := m.Capture("leader"); leader != "" {
+			return "follower", "following " + leader
+		} else if current != "starting" && current != "waiting" {
+			return "follower", "leader not logged"
+		}
+	case effect.SteppedDown:
+		return "follower", "stepped down"
+	case effect.Stopping, effect.Stopped:
+		return "stopped", exitDescriptions[cluster.ExitClean]
+	case effect.Panicked, effect.StartFailed:
+		return "stopped", exitDescriptions[cluster.ExitPanic]
+	case effect.Aborted:
+		return "stopped", exitDescriptions[cluster.ExitAborted]
+	}
+	return "", ""
+}
+
+// markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
+// time of that exit is unknown.
+func markGoneIfExited(n *cluster.Node, st *diagnosis.State, runs []cluster.EstimatedLifetime, at time.Time) {
+	for i := 1; i < len(runs); i++ {
+		r, next := runs[i-1], runs[i]
+		if r.Exit == cluster.ExitSilent && r.To.Equal(next.From) && !at.Before(r.From) && at.Before(r.To) {
+			st.Certainty = "inferred"
+			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
+		}
+		hasExited := r.To.Before(at) || r.ExitReported && r.To.Equal(at)
+		if r.Exit == cluster.ExitClean || !hasExited || !next.From.After(at) {
+			continue
+		}
+		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
+		exit, then := exitDescriptions[r.Exit], "; restarted at "
+		if r.IsFailedStart() {
+			if exit = "failed to start"; i > 1 && runs[i-2].IsFailedStart() && runs[i-2].To.Equal(r.To) {
+				exit += " repeatedly" // lines without timestamps all get the time of the line before them
+			}
+		}
+		if r.End != nil && r.End.Untimed {
+			st.Certainty, exit = "inferred", exit+" after "+timeSeenFrom(r.To, at)
+		}
+		if next.IsFailedStart() {
+			if then = "; failed to start again at "; cmp.Or(next.FirstLine, next.End).Untimed {
+				then = "; failed to start again after "
+			}
+		}
+		st.Why = exit + then + timeSeenFrom(next.From, at)
+		if r.ExitUnknown {
+			st.Role, st.Certainty = "unknown", "unknown"
+			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
+				timeSeenFrom(next.From, at)
+		}
+		if start := cmp.Or(next.Start, next.FirstLine); start != nil {
+			st.Source, st.Line = start.Source, start.Line
+		} else if next.Failed {
+			st.Source, st.Line = next.End.Source, next.End.Line
+		}
+	}
+}
+
+// refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
+// log had ended, or nil.
+func (v *Views) refusedAfterLogEnd(n *cluster.Node, at time.Time) *event.Match {
+	for _, m := range v.MentionsOf(n) {
+		if m.At.After(at) {
+			return nil
+		}
+		if m.Effect == effect.Unreachable && m.Capture("why") == "refused" && m.At.After(n.Last) &&
+			v.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+			return m
+		}
+	}
+	return nil
+}
+
+// missingMemberStateAt infers the state of a member whose log is missing from the other members' logs.
+func (v *Views) missingMemberStateAt(sv cluster.Server, at time.Time) diagnosis.State {
+	st := diagnosis.State{
+		Node: sv.ID, Kind: diagnosis.Controller, Raft: true, ID: sv.ID, Address: sv.Address,
+		Role: "unknown", Certainty: "unknown", Why: "log not provided",
+	}
+	for _, m := range v.Matches {
+		if m.At.After(at) {
+			break
+		}
+		same := m.Capture("peer") == sv.ID || m.Capture("address") == sv.Address
+		switch {
+		case m.Effect == effect.BecameFollower && m.Capture("leader") == sv.ID:
+			st.Role, st.Why = "leader", "followed by "+m.Node
+		case same && m.Effect == effect.PeerConnected:
+			if st.Why = "connected to " + m.Node; st.Role != "leader" {
+				st.Role = "running"
+			}
+		case same && m.Effect == effect.Unreachable && m.Capture("why") == "refused":
+			st.Role, st.Why = "gone", m.Node+" got connection refused"
+		case same && (m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed):
+			st.Role, st.Why = "unknown", "unreachable from "+m.Node
+		default:
+			continue
+		}
+		st.Certainty, st.Source, st.Line, st.Since = "inferred", m.Source, m.Line, diagnosis.Time{Time: m.At}
+	}
+	return st
+}
+
+func (v *Views) voterStatusAt(id string, at time.Time) string {
+	voter := "unknown"
+	for _, mb := range v.Memberships {
+		if mb.At.After(at) {
+			break
+		}
+		voter = "no"
+		for _, sv := range mb.Servers {
+			if sv.ID == id && sv.Voter {
+				voter = "yes"
+			}
+		}
+	}
+	return voter
+}
+
+// raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.
+func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
+	var links []diagnosis.Link
+	n := v.Node(st.Node)
+	for i := range all {
+		peer := &all[i]
+		if peer.Node == st.Node || !peer.Raft {
+			continue
+		}
+		link := diagnosis.Link{Kind: diagnosis.RaftPeer, Peer: peer.Node, Up: "unknown", Why: "not logged"}
+		if isDown(st) {
+			link.Up, link.Why = "no", "the process is not running"
+		} else if n != nil {
+			v.describeRaftLink(n, &link, peer, at)
+		}
+		links = append(links, link)
+	}
+	return links
+}
+
+// describeRaftLink sets the state of n's link to peer at a time.
+func (v *Views) describeRaftLink(n *cluster.Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+	if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
+		link.Why = "not logged since the process started"
+	}
+	for _, s := range v.RaftSpans(n).At(at) {
+		switch {
+		case s.Peer != peer.Node && s.Peer != peer.ID && s.Peer != peer.Address:
+		case s.State == connection.Down:
+			v.describeLoss(link, loss{s, n}, at)
+		case s.Previous == "" && s.Match.Effect != effect.PeerConnected: // the line shows only that it is in use
+			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)+" or earlier"
+		default:
+			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)
+		}
+	}
+}

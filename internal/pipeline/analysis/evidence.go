@@ -1,0 +1,58 @@
+package analysis
+
+import (
+	"bytes"
+	"errors"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/parser"
+)
+
+// addEvidence parses an evidence file (a configuration, certificate or entity list rather than a log) and records it as
+// a source.
+func (sess *Session) addEvidence(file parser.EvidenceFile) {
+	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
+	if file.Err == nil {
+		file.Err = sess.evidence.Add(file.Name, file.Kind, file.Data)
+	}
+	switch {
+	case errors.Is(file.Err, evidence.ErrFull):
+		return
+	case file.Kind == evidence.KindUnknownForm:
+		file.Data = nil
+	case file.Kind == evidence.KindOtherList:
+		source.Notice, file.Data = evidence.OtherListNotice, nil
+	case file.Kind == evidence.KindSecret:
+		source.Notice = evidence.SecretNotice
+	case errors.Is(file.Err, evidence.ErrUnrelated):
+		source.Notice, file.Err, file.Data = "skipped: "+evidence.ErrUnrelated.Error(), nil, nil
+	case evidence.HasPrivateKey(file.Data):
+		source.Notice = "the private key in this file was ignored"
+	}
+	if file.Err != nil {
+		source.Error = file.Err.Error()
+	} else if len(file.Data) > 0 {
+		source.Lines = 1 + bytes.Count(bytes.TrimSuffix(file.Data, []byte("\n")), []byte("\n"))
+		source.Continuation = source.Lines
+		if file.Kind.CanShowHealth() {
+			source.Events, source.Continuation = 1, source.Lines-1
+		}
+	}
+	sess.evidenceSources = append(sess.evidenceSources, source)
+}
+
+// appendEvidenceSources adds the evidence files to a result's sources.
+func (sess *Session) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
+	nodes := map[string]string{} // by source
+	for _, n := range report.Nodes {
+		nodes[n.Source] = n.Name
+	}
+	for _, source := range sess.evidenceSources {
+		if source.Format == string(evidence.KindCertificates) && report.TimeSource == "clock" {
+			result.CheckedAt.Time = report.Time
+		}
+		source.Node = nodes[source.Name]
+		result.Sources = append(result.Sources, source)
+	}
+}

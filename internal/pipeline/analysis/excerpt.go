@@ -1,0 +1,61 @@
+package analysis
+
+import (
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+)
+
+const (
+	// An input is an excerpt if it has no more records than a person pastes, or covers less time than an election.
+	maxExcerptRecords = 60
+	minLogSpan        = 10 * time.Second
+)
+
+// detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
+func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
+	x := &diagnosis.Excerpt{}
+	records, warnings, span := 0, 0, time.Duration(0)
+	sessions := true // commands print little but errors, without any filter
+	for i := range sources {
+		s := &sources[i]
+		x.Lines += s.Lines - s.Blank
+		records += max(s.Events, int(s.Stored))
+		warnings += sess.countWarnings(&sources[i])
+		sessions = sessions && s.Session
+		span = max(span, s.Last.Sub(s.First.Time))
+		if !s.First.IsZero() && (x.From.IsZero() || s.First.Before(x.From.Time)) {
+			x.From = s.First
+		}
+		if s.Last.After(x.To.Time) {
+			x.To = s.Last
+		}
+	}
+	x.Filtered = records > 0 && warnings >= records && !sess.unfiltered && !sessions
+	// A search for "error" also finds a few lines of lower levels.
+	mostlyWarnings := warnings*10 >= records*8
+	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan
+	if x.Lines == 0 || !short && !x.Filtered && (!mostlyWarnings || span >= event.Related) {
+		return nil
+	}
+	return x
+}
+
+// hasOnlyWarnings reports whether every record of some sources is a warning or worse.
+func (sess *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
+	records, warnings := 0, 0
+	for i := range sources {
+		records += sources[i].Events
+		warnings += sess.countWarnings(&sources[i])
+	}
+	return records > 0 && warnings == records
+}
+
+func (sess *Session) countWarnings(src *diagnosis.Source) (n int) {
+	for _, s := range src.Streams {
+		n += sess.warnings[streams.Key{Source: src.Name, Stream: s.ID}]
+	}
+	return n
+}

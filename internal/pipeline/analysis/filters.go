@@ -1,0 +1,141 @@
+package analysis
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
+	"zlog/internal/pipeline/decide/rank"
+	"zlog/rules"
+)
+
+// A filter removes from a result what the user did not ask about or has accepted.
+type filter struct {
+	*Analyzer
+	inventory    *inventory.Inventory
+	since, until time.Time
+	client       *diagnosis.Subject  // Node, if it is a client
+	clientRuns   []diagnosis.DialRun // the dials of Node, if it is a client without a log
+}
+
+func (a *Analyzer) newFilter(inv *inventory.Inventory, since, until time.Time) *filter {
+	return &filter{Analyzer: a, inventory: inv, since: since, until: until}
+}
+
+// selectClient prepares the filter if Node is a client. A trace of dials is reduced to those of that client.
+func (f *filter) selectClient(network *dial.Network) {
+	client := network.Client(cmp.Or(f.inventory.NodeName(f.Node), f.Node))
+	if client == nil {
+		return
+	}
+	f.client = client
+	if f.ClipDials {
+		network.KeepDialsOf(client)
+	}
+	if !client.Logged {
+		f.clientRuns = network.Runs(client)
+	}
+}
+
+// concernsNode reports whether d concerns Node, or a service that Node failed to dial at the time.
+func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {
+	node := &diagnosis.Subject{Name: cmp.Or(f.inventory.NodeName(f.Node), f.Node)}
+	return d.Concerns(node) || slices.ContainsFunc(f.clientRuns, d.Covers)
+}
+
+// selects reports whether a finding passes --only, --skip and --node.
+func (f *filter) selects(d *diagnosis.Diagnosis) bool {
+	wanted := slices.ContainsFunc(d.IDLists(f.Rules.AllIDs), func(ids []string) bool {
+		return (len(f.Only) == 0 || matchesAny(f.Only, ids)) && !matchesAny(f.Skip, ids)
+	})
+	return wanted && (f.Node == "" || f.concernsNode(d))
+}
+
+// applyTimeRange removes the findings that --since and --until exclude.
+func (f *filter) applyTimeRange(r *diagnosis.Result) {
+	var first time.Time
+	for _, s := range r.Sources {
+		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
+			first = s.First.Time
+		}
+	}
+	r.Filters.Since.Time, r.Filters.Until.Time = f.since, f.until
+	r.Filters.Empty = !first.IsZero() && (r.End().Before(f.since) || !f.until.IsZero() && f.until.Before(first))
+	if r.Filters.Empty {
+		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
+	} else if !f.since.IsZero() {
+		r.Diagnoses = dropEarlierFindings(r.Diagnoses, f.since)
+	}
+}
+
+// apply applies --only, --skip, --node, --ongoing and the accepted findings to r.
+func (f *filter) apply(r *diagnosis.Result) {
+	kept := []diagnosis.Diagnosis{}
+	for _, d := range r.Diagnoses {
+		if f.selects(&d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
+			kept = append(kept, d)
+		}
+	}
+	q := &r.Filters
+	q.Node, q.Only, q.Skip, q.Ongoing = f.Node, slices.Clone(f.Only), slices.Clone(f.Skip), f.Ongoing
+	q.LeftOut, r.Diagnoses = len(r.Diagnoses)-len(kept), kept
+	r.Hidden.Files = []string{}
+	if f.Accepted != nil {
+		if f.Accepted.WithAliases(f.inventory.NodeName).Hide(r); r.Hidden.Diagnoses > 0 {
+			rank.Findings(r.Diagnoses)
+		}
+	}
+	r.Signatures = f.Rules.WithAliases(r.Signatures)
+}
+
+// dropEarlierFindings removes the findings that had ended before a time, unless a consequence had not.
+func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis.Diagnosis {
+	type key struct{ cluster, id string }
+	keep := map[key]bool{}
+	for i := range all {
+		if d := &all[i]; d.Reaches(since) {
+			keep[key{d.Cluster, d.ID}] = true
+			keep[key{d.Cluster, d.ExplainedBy}] = true
+		}
+	}
+	all = slices.DeleteFunc(all, func(d diagnosis.Diagnosis) bool { return !keep[key{d.Cluster, d.ID}] })
+	for i := range all {
+		d := &all[i]
+		d.Explains = slices.DeleteFunc(d.Explains, func(id string) bool { return !keep[key{d.Cluster, id}] })
+	}
+	return all
+}
+
+// MatchesDiagnosis reports whether an ID or pattern given to --only or --skip can match a finding.
+func (a *Analyzer) MatchesDiagnosis(pattern string) bool {
+	var ids []string
+	for _, d := range a.Rules.Diagnoses {
+		ids = append(ids, d.ID)
+	}
+	for _, sig := range a.Rules.Signatures {
+		ids = append(ids, a.Rules.AllIDs(sig.ID)...)
+	}
+	for _, fault := range a.Rules.FaultTexts() {
+		ids = append(ids, fault.Label())
+	}
+	defined := a.Rules.Diagnosis(pattern) != nil || a.Rules.Signature(pattern) != nil // it may be disabled
+	return defined || matchesAny([]string{pattern}, ids) ||
+		strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))
+}
+
+// matchesAny reports whether one of the patterns matches one of the IDs.
+func matchesAny(patterns, ids []string) bool {
+	for _, pattern := range patterns {
+		for _, id := range ids {
+			if ok, _ := path.Match(pattern, id); ok {
+				return true
+			}
+		}
+	}
+	return false
+}

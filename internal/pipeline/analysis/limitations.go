@@ -1,0 +1,132 @@
+package analysis
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+	"zlog/parser"
+)
+
+// maxUnfilteredWarnings is the most lines that an input of only warnings and errors may have before it is assumed to
+// have been filtered by level.
+const maxUnfilteredWarnings = 10
+
+// filteredInputCaveats reports input that is missing a whole class of lines and therefore cannot support a healthy
+// verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
+func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches int) []diagnosis.Unassessed {
+	records := 0
+	for i := range sources {
+		records += sources[i].Events
+	}
+	isLog := func(s diagnosis.Source) bool { return s.Format != parser.FormatEvents }
+	switch {
+	case sess.hasOnlyWarnings(sources) && records > maxUnfilteredWarnings:
+		return []diagnosis.Unassessed{{
+			ID:     diagnosis.WarningsOnly,
+			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
+			Need:   "the full logs",
+		}}
+	case records > 0 && matches == 0 && !slices.ContainsFunc(sources, isLog):
+		return []diagnosis.Unassessed{{
+			ID:     diagnosis.EventsOnly,
+			Reason: "the input is a controller's event stream, which records changes rather than errors",
+			Need:   "the controller's log",
+		}}
+	}
+	return nil
+}
+
+// mostlyUnparsedCaveats reports input of which most lines were not parsed, naming the source if only one is affected.
+func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+	var names []string
+	unparsed, lines := 0, 0
+	for _, s := range sources {
+		// A finding can also rest on a line that no format parses, so a long source counts without any records.
+		if s.MostlyUnparsed() || s.Events == 0 && s.Unparsed > max(s.Continuation, maxExcerptRecords) {
+			names = append(names, filepath.Base(s.Name))
+			unparsed, lines = unparsed+s.Unparsed, lines+s.Lines
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	where := textutil.Count(len(names), "log", "logs")
+	if len(names) == 1 {
+		where = sourceLabel(names[0])
+	}
+	return []diagnosis.Unassessed{{
+		ID: diagnosis.MostlyUnparsed,
+		Reason: fmt.Sprintf("%s of %s lines in %s were not parsed",
+			textutil.Thousands(unparsed), textutil.Thousands(lines), where),
+		Need: "the logs as OpenZiti wrote them",
+	}}
+}
+
+// droppedLineCaveats returns a limitation for each notice in which a log collector says that it dropped lines.
+func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+	var limits []diagnosis.Unassessed
+	for i := range sources {
+		for _, what := range sources[i].Lost {
+			limits = append(limits, diagnosis.Unassessed{
+				ID:     diagnosis.LinesLost,
+				Reason: "in " + sourceLabel(filepath.Base(sources[i].Name)) + ", " + what,
+				Need:   "the missing lines",
+			})
+		}
+	}
+	return limits
+}
+
+// unobservedCaveats reports the periods that were given up to stay within the memory budget.
+func (sess *Session) unobservedCaveats(history *cluster.History) []diagnosis.Unassessed {
+	var until time.Time
+	logs := map[string]bool{}
+	for _, l := range sess.History.Record.Logs() {
+		end := l.UnobservedUntil.Add(-history.OffsetOf(l.Source, l.Stream))
+		if l.Truncated && !sess.following && !end.Before(sess.from) {
+			until = event.Later(until, end)
+			logs[sourceLabel(filepath.Base(l.Source))] = true
+		}
+	}
+	if len(logs) == 0 {
+		return nil
+	}
+	period, need := "the first lines", "a shorter part of the logs"
+	if !until.IsZero() {
+		period, need = "the lines up to "+until.Format("2 Jan 15:04"), "a second run with --until"
+	}
+	return []diagnosis.Unassessed{{
+		ID: diagnosis.Unobserved, Need: need,
+		Reason: fmt.Sprintf("%s in %s were not analyzed, because there are too many to keep", period,
+			textutil.AndAtMost(textutil.SortedKeys(logs), 3, "other logs")),
+	}}
+}
+
+func sourceLabel(name string) string {
+	if name == "-" {
+		return "the input"
+	}
+	return name
+}
+
+// collectionFailures returns the hosts and logs that "zlog collect" could not read.
+func (sess *Session) collectionFailures() []diagnosis.Unassessed {
+	var limits []diagnosis.Unassessed
+	for _, collection := range sess.evidence.Collections() {
+		for _, m := range collection.Missed {
+			if m.Required {
+				limits = append(limits, diagnosis.Unassessed{
+					ID: diagnosis.NotCollected, Need: m.What + " from " + m.Target,
+					Reason: fmt.Sprintf("could not collect %s from %s: %s", m.What, m.Target, m.Reason),
+				})
+			}
+		}
+	}
+	return limits
+}

@@ -1,0 +1,157 @@
+package analysis
+
+import (
+	"slices"
+
+	"zlog/internal/base/panics"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/internal/model/views"
+	"zlog/internal/pipeline/decide"
+	"zlog/rules"
+)
+
+// buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
+func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
+	a, history := sess.analyzer, sess.buildHistory()
+	history.Plan.Annotate(all)
+	unknown := sess.unknown.Groups(history.NodeOf)
+	res := &diagnosis.Result{
+		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),
+		Unrecognized: sess.listUnrecognized(unknown),
+		Zlog: diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{
+			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
+		}},
+	}
+	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
+	out.record = sess.History.Record
+	filter := a.newFilter(history.Inventory, sess.from, sess.to)
+	if a.Node != "" {
+		filter.selectClient(sess.network)
+	}
+	clusters, whole := sess.buildScopes(history, all, unknown)
+	res.Excerpt, out.scopes = whole.Excerpt, clusters
+
+	var missingLogs []diagnosis.Unassessed
+	var sections panics.Group // the sections that need only the history are built concurrently with the findings
+	sections.Go(func() {
+		res.Wanted, missingLogs = history.WantedInputs(), history.MissingLogLimitations()
+	})
+	decide.Run(decide.Input{
+		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
+		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
+			sections.Wait()
+			out.Evidence = report
+			found := slices.Clone(res.Diagnoses)
+			filter.applyTimeRange(res)
+			inRange := slices.Clone(res.Diagnoses)
+			filter.apply(res)
+			out.Views = views.New(history, out.incidents(found))
+			res.Timeline = out.Views.Lanes()
+			res.Timeline.StartAt(sess.from)
+			res.Events, res.OmittedEvents = briefTimeline(out.Views, inRange)
+			sess.addSourcesAndLimitations(out, missingLogs)
+		},
+	}, res)
+	if res.Verdict == diagnosis.Healthy && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
+		if filter.client != nil {
+			sess.network.KeepDialsOf(filter.client)
+		}
+		res.Unrecovered = sess.network.Unrecovered(history.End())
+	}
+	res.RestoreLineNumbers()
+	replaceNilSlices(res)
+	return out
+}
+
+// listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is
+// known.
+func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unknown {
+	list := []diagnosis.Unknown{}
+	for _, g := range groups {
+		if !g.Last.IsZero() && g.Last.Before(sess.from) {
+			continue
+		}
+		if why := sess.analyzer.Rules.InnermostReason(g.Text); why != nil {
+			g.Because = why.Summary
+		}
+		list = append(list, g.Unknown)
+	}
+	if n := sess.unknown.Lost(); n > 0 {
+		list = append(list,
+			diagnosis.Unknown{Template: "(more templates than are kept)", Level: "warning", Count: n,
+				Nodes: []string{}})
+	}
+	return list
+}
+
+// addSourcesAndLimitations completes the list of sources, and adds everything that makes the input incomplete.
+func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
+	a, res := sess.analyzer, out.Result
+	filtered := sess.filteredInputCaveats(res.Sources, len(out.History.Matches))
+	sess.appendEvidenceSources(res, out.Evidence)
+	for i := range res.Sources {
+		s := &res.Sources[i]
+		if out.ReadFailed = out.ReadFailed || s.Error != ""; s.Node == "" && !s.Evidence {
+			s.Node = out.History.NodeOf(s.Name, "")
+		}
+	}
+	var stored []diagnosis.Unassessed
+	if a.Store != nil {
+		stored = a.Store.Limits(res.Sources)
+	}
+	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
+		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.InputCaveats(),
+		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History),
+		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
+	sess.reportSkipped(out)
+}
+
+// maxTimelineEvents is the number of timeline events that a report includes.
+const maxTimelineEvents = 12
+
+// briefTimeline returns up to maxTimelineEvents events, preferring those during incidents, and the number of events
+// omitted.
+func briefTimeline(s *views.Views, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
+	var incidents []diagnosis.Occurrence
+	for i := range ds {
+		if ds[i].Role == diagnosis.RootCause || i == 0 {
+			incidents = append(incidents, ds[i].Occurrences...)
+		}
+	}
+	if i := slices.IndexFunc(incidents,
+		func(o diagnosis.Occurrence) bool { return o.From.Equal(ds[0].From.Time) }); i > 0 {
+		incidents[0], incidents[i] = incidents[i], incidents[0] // the reported occurrence matters most
+	}
+	return s.KeyMoments(maxTimelineEvents, incidents)
+}
+
+// replaceNilSlices replaces nil slices in r with empty ones, so that no JSON list is null.
+func replaceNilSlices(r *diagnosis.Result) {
+	for i := range r.Sources {
+		if r.Sources[i].Gaps == nil {
+			r.Sources[i].Gaps = []diagnosis.Gap{}
+		}
+	}
+	if r.Sources == nil {
+		r.Sources = []diagnosis.Source{}
+	}
+	if r.Nodes == nil {
+		r.Nodes = []diagnosis.Node{}
+	}
+	if r.Diagnoses == nil {
+		r.Diagnoses = []diagnosis.Diagnosis{}
+	}
+	if r.Filters.Only == nil {
+		r.Filters.Only = []string{}
+	}
+	if r.Filters.Skip == nil {
+		r.Filters.Skip = []string{}
+	}
+	if r.NotAssessable == nil {
+		r.NotAssessable = []diagnosis.Unassessed{}
+	}
+	if r.Wanted == nil {
+		r.Wanted = []diagnosis.Wanted{}
+	}
+}

@@ -1,0 +1,162 @@
+package analysis
+
+import (
+	"context"
+	"maps"
+	"runtime"
+	"sync"
+
+	"zlog/internal/base/panics"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// Sources are parsed and matched concurrently, each into a fork of the Session, and merged in the order given. The
+// steps are the same for any number of workers, so the result is too.
+
+// readWindow is how many sources may be read before the earliest of them is merged. It bounds memory.
+const readWindow = 8
+
+// readJob is the task of parsing and matching one source.
+type readJob struct {
+	source    *parser.Source
+	share     float64 // its part of the input; 1 if its size is unknown
+	readAhead bool    // the source is a large part of the input, so it is worth several cores
+	done      chan struct{}
+	err       error // set if reading panicked
+
+	forks    []*sessionFork // one for each rule set
+	stats    []diagnosis.Source
+	evidence []parser.EvidenceFile
+	commands map[string][]parser.Command
+	edges    streams.Edges
+	recorder smallInputRecorder
+}
+
+// sessionFork collects the matches of one source until they are merged into the parent Session.
+type sessionFork struct {
+	Session
+	parent *Session
+}
+
+// worker holds the memory that the jobs of one goroutine reuse.
+type worker struct {
+	matchers map[*rules.Set]*rules.Matcher
+}
+
+// readAll reads the sources into sess and returns their statistics, in order. It stops early if ctx is canceled.
+func (sess *Session) readAll(
+	ctx context.Context, sources []*parser.Source, rec *smallInputRecorder,
+) []diagnosis.Source {
+	queue := make(chan *readJob, readWindow)
+	var workers sync.WaitGroup
+	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {
+		workers.Go(func() {
+			w := worker{matchers: map[*rules.Set]*rules.Matcher{}}
+			for j := range queue {
+				j.err = panics.Catch(func() error { w.read(ctx, sess, j); return nil })
+				close(j.done)
+			}
+		})
+	}
+	defer workers.Wait()
+	defer close(queue)
+
+	var total int64
+	for _, s := range sources {
+		total += s.Size()
+	}
+	fairShare := total / int64(runtime.GOMAXPROCS(0))
+
+	var stats []diagnosis.Source
+	var pending []*readJob
+	for {
+		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
+			j := &readJob{source: sources[0], done: make(chan struct{})}
+			j.readAhead = j.source.Size() == 0 || j.source.Size() > fairShare*2/3
+			if j.share = 1; j.source.Size() > 0 {
+				j.share = float64(j.source.Size()) / float64(total)
+			}
+			pending = append(pending, j)
+			queue <- j
+		}
+		if len(pending) == 0 {
+			return stats
+		}
+		j := pending[0]
+		pending[0], pending = nil, pending[1:]
+		<-j.done
+		if j.err != nil {
+			panic(j.err)
+		}
+		sess.merge(j)
+		rec.merge(&j.recorder)
+		stats = append(stats, j.stats...)
+	}
+}
+
+// read parses and matches the source of j.
+func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
+	for parent := r; parent != nil; parent = parent.trusted {
+		j.forks = append(j.forks, w.fork(parent, j))
+	}
+	options := r.Options
+	options.ReadAhead = options.ReadAhead && j.readAhead
+	options.Evidence = func(file parser.EvidenceFile) { j.evidence = append(j.evidence, file) }
+	j.commands = map[string][]parser.Command{}
+	options.Commands = func(source string, commands []parser.Command) { j.commands[source] = commands }
+	if progress := r.analyzer.Progress; progress != nil {
+		options.Progress = func(n int64) { progress(j.source.Name, n) }
+	}
+	j.stats = j.source.Read(ctx, options, func(e *event.Event) {
+		j.recorder.add(e)
+		j.edges.Add(e)
+		for _, f := range j.forks {
+			f.AddEvent(e)
+		}
+	})
+}
+
+func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
+	set := parent.analyzer.Rules
+	if w.matchers[set] == nil {
+		w.matchers[set] = set.Matcher()
+	}
+	f := &sessionFork{parent: parent, Session: Session{
+		analyzer: parent.analyzer, settled: parent.settled,
+		History: parent.History.Fork(j.share),
+		unknown: rules.NewUnknowns(), warnings: map[streams.Key]int{},
+	}}
+	f.AddEvent = f.newEventHandler(w.matchers[set])
+	return f
+}
+
+// merge adds the results of a finished job to sess.
+func (sess *Session) merge(j *readJob) {
+	sess.edges.Merge(&j.edges)
+	for _, f := range j.forks {
+		f.parent.History.Merge(f.History)
+		f.parent.unknown.Merge(f.unknown)
+		for source, n := range f.warnings {
+			f.parent.warnings[source] += n
+		}
+		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
+	}
+	maps.Copy(sess.commands, j.commands)
+	for _, file := range j.evidence {
+		sess.Options.Evidence(file)
+	}
+	for i := range j.stats {
+		stats := &j.stats[i]
+		if sess.analyzer.Store != nil {
+			sess.analyzer.Store.AnnotateSource(stats)
+		}
+		if isCopy := sess.analyzer.IsCopy; isCopy != nil {
+			stats.Copy = stats.Copy || isCopy(stats.Name)
+		}
+		sess.History.AddSource(*stats)
+	}
+}

@@ -1,0 +1,153 @@
+package analysis
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"zlog/internal/base/timespec"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+	"zlog/parser"
+)
+
+// settled is what can be known only after the input has been read, and yet decides which lines count. If it is not
+// what a pass assumed, the input is read again, so that no later stage has to undo anything.
+type settled struct {
+	overlaps streams.Overlaps
+	dumps    streams.SplitDumps
+	from, to time.Time                     // Since and Until; zero means unbounded
+	offsets  map[streams.Key]time.Duration // of the clocks that differ from the one that from and to refer to
+}
+
+// commonTime returns the time of e on the clock that the time range refers to.
+func (s *settled) commonTime(e *event.Event) time.Time {
+	return e.Time.Add(-s.offsets[streams.Key{Source: e.Source, Stream: e.Stream}])
+}
+
+// A pass is one reading of all sources.
+type pass struct {
+	*Session
+	sources  []diagnosis.Source
+	recorder smallInputRecorder
+}
+
+var errReadOnce = errors.New("this time range requires reading the pipe twice, but it is over 1 GiB or TMPDIR is " +
+	"not writable; save the logs to a file first")
+
+// read reads the sources, more than once if their dates, overlaps or time range require it.
+func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, error) {
+	var p *pass
+	run := func(s settled) {
+		p = &pass{Session: a.newSession(s)}
+		p.sources = p.readAll(ctx, sources, &p.recorder)
+		for sess := p.Session; sess != nil; sess = sess.trusted {
+			sess.evidence.AssignDevices(p.sources)
+		}
+	}
+	rewind := func() bool {
+		return ctx.Err() == nil && !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })
+	}
+	run(a.absoluteRange())
+	if completeCalendar(a.Limits.Calendar, p.sources) && rewind() {
+		run(a.absoluteRange())
+	}
+	assumed, s := p.settled, p.settleTimeRange()
+	if a.Store == nil {
+		s.overlaps = streams.FindOverlaps(p.sources, &p.edges)
+		s.dumps = streams.FindSplitDumps(p.sources)
+	}
+	endMoved, startMoved := !s.to.Equal(assumed.to), a.ClipDials && !s.from.Equal(assumed.from)
+	clips := !s.to.IsZero() || a.ClipDials && !s.from.IsZero()
+	rejoins := s.overlaps.Any() || s.dumps.Any()
+	switch again := endMoved || startMoved || rejoins || clips && len(s.offsets) > 0; {
+	case again && rewind():
+		run(s)
+	case ctx.Err() == nil && (endMoved || startMoved):
+		return nil, errReadOnce
+	default:
+		s.overlaps = s.overlaps.Unremoved()
+		p.settle(s)
+	}
+	return p, ctx.Err()
+}
+
+// absoluteRange returns the ends of the time range that do not depend on the logs.
+func (a *Analyzer) absoluteRange() (s settled) {
+	if a.Since.IsAbsolute() {
+		s.from = a.Since.Resolve(time.Time{}, time.Time{})
+	}
+	if a.Until.IsAbsolute() {
+		s.to = a.Until.Resolve(time.Time{}, time.Time{})
+	}
+	return s
+}
+
+// completeCalendar adds to c the dates that some streams show and others lacked, and reports whether there are any.
+func completeCalendar(c *parser.Calendar, sources []diagnosis.Source) bool {
+	if c == nil {
+		return false
+	}
+	year, starts := statedYear(sources), streams.FindStarts(sources)
+	if !year.IsZero() {
+		c.LearnYear(year)
+	}
+	for key, start := range starts {
+		c.LearnStart(key.Source, key.Stream, start)
+	}
+	return !year.IsZero() || len(starts) > 0
+}
+
+// statedYear returns a time from a line that shows its year, if another year was assumed for some stream before that
+// line was read. Otherwise it returns the zero time.
+func statedYear(sources []diagnosis.Source) time.Time {
+	const halfYear = 183 * 24 * time.Hour
+	dated := slices.IndexFunc(sources, func(s diagnosis.Source) bool { return !s.Dated.IsZero() })
+	for i := 0; dated >= 0 && i < len(sources); i++ {
+		for _, s := range sources[i].Streams {
+			if s.YearAssumed && s.Last.Sub(sources[dated].Dated).Abs() > halfYear {
+				return sources[dated].Dated
+			}
+		}
+	}
+	return time.Time{}
+}
+
+// settleTimeRange resolves Since and Until on the common clock of the lines that were added so far.
+func (sess *Session) settleTimeRange() settled {
+	a, s := sess.analyzer, sess.settled
+	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) && (!a.ClipDials || a.Since == timespec.Spec{}) {
+		return s
+	}
+	history := sess.buildHistory()
+	s.offsets = map[streams.Key]time.Duration{}
+	var begin, end time.Time
+	for _, p := range history.Plan.Pieces {
+		offset := history.OffsetOf(p.Source, p.ID)
+		if offset != 0 {
+			s.offsets[p.Key] = offset
+		}
+		if first := p.First.Add(-offset); !p.First.IsZero() && (begin.IsZero() || first.Before(begin)) {
+			begin = first
+		}
+		end = event.Later(end, p.Last.Add(-offset))
+	}
+	end = event.Later(end, history.End()) // a supervisor's lines are no records
+	s.from, s.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
+	return s
+}
+
+// SettleTimeRange resolves a relative Since against the sources of a session that follows logs.
+func (sess *Session) SettleTimeRange(sources []diagnosis.Source) {
+	sess.History.SetSources(sources, true)
+	sess.settle(sess.settleTimeRange())
+}
+
+func (sess *Session) settle(s settled) {
+	for ; sess != nil; sess = sess.trusted {
+		sess.settled = s
+		sess.History.SetTimeRange(s.from, s.to, s.offsets)
+	}
+}

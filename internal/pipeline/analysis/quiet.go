@@ -1,0 +1,36 @@
+package analysis
+
+import (
+	"maps"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+)
+
+// findQuietNodes returns the nodes whose logs have only warnings and errors, as packaged tunnelers before 1.6.0 write
+// them. A missing success proves nothing there.
+func (sess *Session) findQuietNodes(history *cluster.History) map[string]bool {
+	quiet := map[string]bool{}
+	for _, p := range history.Plan.Pieces {
+		node := history.NodeOf(p.Source, p.ID)
+		if soFar, seen := quiet[node]; p.Records > 0 {
+			quiet[node] = (soFar || !seen) && sess.warnings[p.Key] >= p.Records
+		}
+	}
+	maps.DeleteFunc(quiet, func(_ string, is bool) bool { return !is })
+	return quiet
+}
+
+// observedUntil returns a function that tells until when the log of a node would show a failure. A quiet log has no
+// lines while all is well, so it is taken to end with the logs that were collected with it.
+func (sess *Session) observedUntil(history *cluster.History) func(node string) time.Time {
+	from, to := history.Period()
+	return func(node string) time.Time {
+		end := history.EndOf(node)
+		if sess.quiet[node] && end.After(from) && to.Sub(from) > time.Hour {
+			return event.Later(end, to)
+		}
+		return end
+	}
+}

@@ -1,0 +1,72 @@
+package analysis
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/dial"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
+// scope holds what belongs to none or concerns several.
+func (sess *Session) buildScopes(
+	history *cluster.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
+) (scopes []*finding.Scope, whole *finding.Scope) {
+	parts := history.Parts()
+	sess.quiet = sess.findQuietNodes(history)
+	dials := sess.network.Facts(dial.NodeResolver{Node: history.NodeOf, End: sess.observedUntil(history)},
+		sess.analyzer.Service)
+	if len(parts) == 1 {
+		whole = sess.newScope(history, all, history.View(), dials)
+		scopes = []*finding.Scope{whole}
+	} else {
+		whole = sess.newScope(history, all, history.View(), nil)
+		for _, p := range parts {
+			var own []*event.Match
+			dials = slices.DeleteFunc(dials, func(f *event.Match) bool {
+				here := slices.ContainsFunc(p.Nodes, func(n *cluster.Node) bool { return n.Name == f.Node })
+				if here {
+					own = append(own, f)
+				}
+				return here
+			})
+			s := sess.newScope(p.History, p.Sources, p.View(), own)
+			s.Cluster, s.ClusterID = p.Name, p.ID
+			scopes = append(scopes, s)
+		}
+		rest := sess.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
+		rest.History, rest.Blind = nil, history.MixedSources()
+		scopes = append(scopes, rest)
+	}
+	for _, g := range unknown {
+		if !sess.analyzer.Accepted.AcceptsUnknown(g.Unknown) {
+			i := slices.IndexFunc(scopes, func(s *finding.Scope) bool { return s.Node(g.Node).Name != "" })
+			s := scopes[(i+len(scopes))%len(scopes)] // the last scope, if its log belongs to no node
+			s.Unknown = append(s.Unknown, g)
+		}
+	}
+	return scopes, whole
+}
+
+func (sess *Session) newScope(
+	h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match,
+) *finding.Scope {
+	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
+	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
+		return s.Repeats != "" && h.Plan != nil && h.Plan.IsRepeat(s.Name)
+	})
+	return &finding.Scope{
+		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
+			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
+			Missing: h.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
+		}),
+		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
+		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted,
+		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
+	}
+}

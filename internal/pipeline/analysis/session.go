@@ -1,0 +1,182 @@
+package analysis
+
+import (
+	"cmp"
+	"runtime"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/evidence"
+	"zlog/internal/input/record"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/dial"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// LocalRulesFile is the rule file that is loaded from the working directory. It may have arrived together with the
+// logs, so it is not trusted: it can add and override rules, but the analysis also runs without it, and the report
+// lists any finding that it hides.
+const LocalRulesFile = "zlog.rules.yaml"
+
+// Session is an analysis in progress. It accepts events one at a time and can produce a diagnosis at any point.
+type Session struct {
+	History  *cluster.Builder
+	Options  parser.Options     // the options to read sources with
+	AddEvent func(*event.Event) // matches an event against the rules and records the matches
+
+	analyzer *Analyzer
+	settled
+	edges    streams.Edges
+	unknown  *rules.Unknowns
+	network  *dial.Network       // set by buildHistory
+	warnings map[streams.Key]int // number of warning, error and crash records
+	quiet    map[string]bool     // see findQuietNodes
+	// a service manager's routine line shows that the input was not filtered by level
+	unfiltered bool
+	following  bool                    // the lines that were given up had been diagnosed before
+	pasted     map[event.Position]bool // see finding.Scope
+	trusted    *Session                // receives the same events, but uses TrustedRules; nil if those are not set
+
+	commands map[string][]parser.Command // by source
+
+	evidence        *evidence.Set
+	evidenceSources []diagnosis.Source
+}
+
+// NewSession starts an analysis that the caller feeds with events.
+func (a *Analyzer) NewSession() *Session { return a.newSession(a.absoluteRange()) }
+
+func (a *Analyzer) newSession(s settled) *Session {
+	r := a.newSingleSession(s)
+	if a.TrustedRules == nil {
+		return r
+	}
+	other := *a
+	other.Rules, other.TrustedRules = a.TrustedRules, nil
+	r.trusted = other.newSingleSession(s)
+	r.trusted.commands = r.commands
+	// prefilter marks are valid for only one rule set
+	r.Options.Filter, r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = nil, false, false
+	first, second := r.AddEvent, r.trusted.AddEvent
+	r.AddEvent = func(e *event.Event) {
+		first(e)
+		second(e)
+	}
+	r.Options.Evidence = func(file parser.EvidenceFile) {
+		r.addEvidence(file)
+		r.trusted.addEvidence(file)
+	}
+	return r
+}
+
+func (a *Analyzer) newSingleSession(s settled) *Session {
+	r := &Session{
+		analyzer: a,
+		History:  cluster.NewBuilder(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
+		unknown:  rules.NewUnknowns(),
+		warnings: map[streams.Key]int{},
+		commands: map[string][]parser.Command{},
+		evidence: &evidence.Set{},
+	}
+	r.Options = parser.Options{
+		Limits:              a.Limits,
+		IncludeUnstructured: true,
+		ReuseBuffers:        true,
+		ReadAhead:           runtime.GOMAXPROCS(0) > 1,
+	}
+	r.Options.Evidence = r.addEvidence
+	if !a.NoPrefilter {
+		r.Options.Filter = a.Rules.Prefilter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
+		r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = true, true
+	}
+	r.settle(s)
+	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
+	return r
+}
+
+// newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
+func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) {
+	set := sess.analyzer.Rules
+	var traced, others []*event.Match
+	var copies []event.Match
+	// withEffect returns a copy of a match that both findings and dial tracing need. It is valid until the next event.
+	withEffect := func(m *event.Match, e effect.Effect) *event.Match {
+		copies = append(copies, *m)
+		c := &copies[len(copies)-1]
+		c.Effect = e
+		return c
+	}
+	return func(e *event.Event) {
+		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
+			sess.warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
+		}
+		if !sess.to.IsZero() && sess.commonTime(e).After(sess.to) || sess.overlaps.IsRepeat(e) || isProse(e) {
+			return
+		}
+		if sess.dumps.Any() {
+			if sess.dumps.IsRest(e) {
+				return
+			}
+			if text := sess.dumps.Whole(e); text != "" {
+				e = parser.WithDump(e, text)
+			}
+		}
+		explained := false
+		traced, others, copies = traced[:0], others[:0], copies[:0]
+		for _, m := range matcher.Match(e) {
+			if record.IsTraced(m) {
+				if traced = append(traced, m); set.IsSuccess(m.Signature) {
+					others = append(others, withEffect(m, ""))
+				}
+				continue
+			}
+			if m.Capture("connection-type") != "" {
+				traced = append(traced, withEffect(m, effect.DialName))
+			}
+			// The process exits after a fatal line, whatever a rule says about the same text at another level.
+			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
+			sess.unfiltered = sess.unfiltered || m.Effect == effect.ServiceStarted
+			others = append(others, m)
+		}
+		if len(others) > 0 {
+			sess.History.Add(others...)
+		}
+		clipped := sess.analyzer.ClipDials && !e.Time.IsZero() && sess.commonTime(e).Before(sess.from)
+		if len(traced) > 0 && !clipped {
+			sess.History.Record.Add(traced...)
+		}
+		if !explained {
+			sess.unknown.Add(e)
+		}
+	}
+}
+
+// TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.
+func (sess *Session) TrimMatches(hold func(source string, line int) bool) {
+	for ; sess != nil; sess = sess.trusted {
+		sess.following = true
+		sess.History.Trim(hold)
+	}
+}
+
+// Diagnose returns the outcome for the events added so far, and lists in it the findings that LocalRulesFile hides. If
+// there are any and NoIgnore is set, it returns the outcome without that file instead. all holds the statistics of the
+// sources; growing means that they are still being written.
+func (sess *Session) Diagnose(all []diagnosis.Source, growing bool) *Outcome {
+	o := sess.buildOutcome(slices.Clone(all))
+	if sess.trusted == nil {
+		return o
+	}
+	sess.trusted.History.SetSources(all, growing)
+	without := sess.trusted.buildOutcome(all)
+	before := len(o.Result.Hidden.Findings)
+	o.Result.RecordSuppressed(LocalRulesFile, without.Result)
+	if sess.analyzer.NoIgnore && len(o.Result.Hidden.Findings) > before {
+		return without
+	}
+	return o
+}

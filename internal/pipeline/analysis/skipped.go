@@ -1,0 +1,100 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/rules"
+)
+
+// reportSkipped notes on each source what was not read or not checked. If that may hide a problem, it is a limitation
+// of the input.
+func (sess *Session) reportSkipped(out *Outcome) {
+	result, reasons := out.Result, skipReasons(out)
+	files := 0
+	for i := range result.Sources {
+		s := &result.Sources[i]
+		s.Skipped = slices.Concat(s.Skipped, reasons[s.Name])
+		slices.Sort(s.Skipped)
+		s.Skipped = slices.Compact(s.Skipped)
+		for _, reason := range s.Skipped {
+			if s.Notice != "" && !strings.HasSuffix(s.Notice, ".") {
+				s.Notice += "."
+			}
+			s.Notice = strings.TrimSpace(s.Notice + " " + sess.describeSkip(reason))
+		}
+		if slices.ContainsFunc(s.Skipped, evidence.MayHideProblem) {
+			files++
+		}
+	}
+	if files == 0 {
+		return
+	}
+	result.NotAssessable = append(result.NotAssessable, diagnosis.Unassessed{
+		ID:     diagnosis.NotChecked,
+		Reason: textutil.Count(files, "file was", "files were") + " not read or not fully checked",
+		Need:   "the input that the notice of each source asks for",
+	})
+}
+
+// skipReasons returns, by source, why it was not read or a check on it could not run.
+func skipReasons(out *Outcome) map[string][]evidence.Reason {
+	sources := out.Result.Sources
+	reasons, listed, summary := map[string][]evidence.Reason{}, map[string]bool{}, ""
+	for i := range sources {
+		if listed[sources[i].Name] = true; sources[i].Format == string(evidence.KindSummary) {
+			summary = sources[i].Name
+		}
+	}
+	for _, skip := range out.Evidence.Skipped {
+		if !listed[skip.Source] { // a bundle has a summary instead of the files
+			skip.Source = summary
+		}
+		reasons[skip.Source] = append(reasons[skip.Source], skip.Reason)
+	}
+	for _, name := range unrecognizedSources(out) {
+		reasons[name] = append(reasons[name], evidence.NotRecognized)
+	}
+	return reasons
+}
+
+// unrecognizedSources returns the logs in which no format and no rule recognized a line. It returns nil if that is true
+// of the whole input, since the verdict then says so.
+func unrecognizedSources(out *Outcome) []string {
+	var names []string
+	usable := false
+	for i := range out.Result.Sources {
+		switch s := &out.Result.Sources[i]; {
+		case s.UsableEvents() > 0:
+			usable = true
+		case !s.Evidence && s.Error == "" && len(s.Skipped) == 0 && s.Events+s.Unparsed > 0 && s.First.IsZero():
+			names = append(names, s.Name)
+		}
+	}
+	if !usable || len(names) == 0 {
+		return nil
+	}
+	matched := map[string]bool{}
+	for _, m := range out.History.Matches {
+		matched[m.Source] = true
+	}
+	out.Result.VisitCitations(func(source *string, _ *int) { matched[*source] = true })
+	return slices.DeleteFunc(names, func(name string) bool { return matched[name] })
+}
+
+// describeSkip returns the pack's wording for a reason: what was skipped and what to do.
+func (sess *Session) describeSkip(reason evidence.Reason) string {
+	set := sess.analyzer.Rules
+	recipe := set.Recipe(string(reason))
+	if recipe == nil {
+		return string(reason)
+	}
+	text := recipe.Title + "."
+	if steps := set.Steps(recipe.Steps.Get(), func(string) string { return "" }, rules.LineContext{}); len(steps) > 0 {
+		text += " " + steps[0].Do
+	}
+	return text
+}

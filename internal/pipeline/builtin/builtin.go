@@ -1,0 +1,126 @@
+// Package builtin loads the built-in rule pack: rules.yaml and the YAML files under pack/.
+//
+// Parsing and validating the YAML takes about ten times as long as the rest of a small run, so "go generate" also
+// stores the pack in a binary form. That file is only a cache: if it is missing or stale, Load reads the YAML.
+package builtin
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"zlog/internal/input/evidence"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/dial"
+	"zlog/rules"
+)
+
+// CompiledFile is the path of the compiled pack, relative to the repository root.
+const CompiledFile = "pack/compiled"
+
+// Facts lists the derived facts that a diagnosis can refer to.
+var Facts = slices.Concat(cluster.Facts, dial.Facts, evidence.CheckNames)
+
+// Load returns the built-in rules in fsys, extended and overridden by the user's files.
+func Load(fsys fs.FS, user []rules.File) (*rules.Set, error) {
+	if data, err := readString(fsys, CompiledFile); err == nil {
+		sum, err := checksum(fsys)
+		if err != nil {
+			return nil, err
+		}
+		if set, err := rules.LoadCompiled(data, sum, user, Facts); !errors.Is(err, rules.ErrStale) {
+			return set, err
+		}
+	}
+	files, err := Files(fsys)
+	if err != nil {
+		return nil, err
+	}
+	return rules.Load(append(files, user...), Facts)
+}
+
+// Compile validates the pack in fsys and returns the contents of CompiledFile.
+func Compile(fsys fs.FS) ([]byte, error) {
+	sum, err := checksum(fsys)
+	if err != nil {
+		return nil, err
+	}
+	files, err := Files(fsys)
+	if err != nil {
+		return nil, err
+	}
+	set, err := rules.Load(files, Facts)
+	if err != nil {
+		return nil, err
+	}
+	return set.Compile(sum), nil
+}
+
+// Paths returns the paths of the pack's YAML files in load order. The first is rules.yaml.
+func Paths(fsys fs.FS) ([]string, error) {
+	paths, err := fs.Glob(fsys, "pack/*/*.yaml")
+	return append([]string{"rules.yaml"}, paths...), err
+}
+
+// Files reads the pack's YAML files. Each is named by its path below pack/.
+func Files(fsys fs.FS) ([]rules.File, error) {
+	paths, err := Paths(fsys)
+	if err != nil {
+		return nil, err
+	}
+	files := make([]rules.File, len(paths))
+	for i, name := range paths {
+		text, err := readString(fsys, name)
+		if err != nil {
+			return nil, err
+		}
+		files[i] = rules.File{Name: strings.TrimPrefix(name, "pack/"), Text: text, Builtin: true}
+	}
+	return files, nil
+}
+
+// checksum identifies the current contents of the pack's YAML files. It detects edits, not tampering.
+func checksum(fsys fs.FS) (string, error) {
+	paths, err := Paths(fsys)
+	if err != nil {
+		return "", err
+	}
+	sum := crc32.New(crc32.MakeTable(crc32.Castagnoli))
+	buf := make([]byte, 64<<10)
+	var total int64
+	for _, name := range paths {
+		size, err := copyFile(sum, fsys, name, buf)
+		if err != nil {
+			return "", err
+		}
+		total += size
+		fmt.Fprint(sum, name, size)
+	}
+	return fmt.Sprintf("%d bytes, %08x", total, sum.Sum32()), nil
+}
+
+// readString returns the contents of a file with one copy; converting the result of fs.ReadFile would make two.
+func readString(fsys fs.FS, name string) (string, error) {
+	info, err := fs.Stat(fsys, name)
+	if err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	b.Grow(int(info.Size()))
+	_, err = copyFile(&b, fsys, name, nil)
+	return b.String(), err
+}
+
+func copyFile(w io.Writer, fsys fs.FS, name string, buf []byte) (int64, error) {
+	f, err := fsys.Open(name)
+	if err != nil {
+		return 0, err
+	}
+	defer f.Close()
+	// Hide os.File's WriteTo method, which would ignore buf.
+	return io.CopyBuffer(w, struct{ io.Reader }{f}, buf)
+}

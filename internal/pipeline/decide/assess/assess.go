@@ -1,0 +1,156 @@
+// Package assess is the last stage of a decision. It holds the one function that gives a verdict, and the reason for
+// it.
+package assess
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/parser"
+)
+
+// Open is what the logs of one cluster leave open. It is reported only if there is no problem to report.
+type Open struct {
+	Scope  *finding.Scope
+	Doubts []diagnosis.Diagnosis // the warnings and errors that an excerpt does not show to be harmless
+}
+
+// Run sets the verdict of r and of each of its clusters. unknown is the most informative message that no rule matches,
+// or nil.
+func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
+	var weakest diagnosis.Reason
+	for _, c := range clusters {
+		if c.Scope.Cluster == "" {
+			continue
+		}
+		own := restrict(r, c.Scope)
+		addOpenQuestions(own, []Open{c})
+		reason := Reason(own)
+		if reason.Verdict() == diagnosis.NotAssessable {
+			weakest = cmp.Or(weakest, reason)
+		}
+		r.Clusters = append(r.Clusters, diagnosis.Cluster{
+			Name: c.Scope.Cluster, ClusterID: c.Scope.ClusterID, Nodes: nodeNames(c.Scope), Verdict: reason.Verdict(),
+		})
+	}
+	addOpenQuestions(r, clusters)
+	if r.Reason = Reason(r); r.Reason == diagnosis.NothingFound {
+		r.Reason = cmp.Or(weakest, r.Reason)
+	}
+	switch r.Verdict = r.Reason.Verdict(); {
+	case r.Verdict != diagnosis.NotAssessable || unknown == nil:
+	case unknown.Severity == diagnosis.Warning:
+		r.Inconclusive = append(r.Inconclusive, *unknown)
+	default:
+		r.Inconclusive = slices.Insert(r.Inconclusive, 0, *unknown)
+	}
+}
+
+// Reason returns why the verdict of r is what it is. Input that was not read or not understood is never healthy.
+func Reason(r *diagnosis.Result) diagnosis.Reason {
+	if reason := inputReason(r); reason != "" {
+		return reason
+	}
+	isDoubt := func(d diagnosis.Diagnosis) bool { return !d.Unmatched }
+	isLog := func(s diagnosis.Source) bool { return s.Events > 0 && s.Format != diagnosis.FormatPlainText }
+	switch {
+	case slices.ContainsFunc(r.Inconclusive, isDoubt):
+		return diagnosis.TooShort
+	case r.HasLimitation(diagnosis.MemberUnreachable):
+		return diagnosis.MemberLogMissing
+	case r.HasLimitation(diagnosis.EventsOnly):
+		return diagnosis.OnlyEvents
+	case r.HasLimitation(diagnosis.WarningsOnly):
+		return diagnosis.OnlyWarnings
+	case r.HasLimitation(diagnosis.NotCollected), r.HasLimitation(diagnosis.LinesMixed),
+		r.HasLimitation(diagnosis.Unobserved):
+		return diagnosis.Incomplete
+	case r.CountUnexplained() > 0:
+		return diagnosis.UnknownErrors
+	case r.HasLimitation(diagnosis.ShortExcerpt), !slices.ContainsFunc(r.Sources, isLog):
+		return diagnosis.TooShort
+	case r.HasLimitation(diagnosis.NotChecked):
+		return diagnosis.FilesSkipped
+	}
+	return diagnosis.NothingFound
+}
+
+// inputReason returns the reason if there is a problem or the input is unusable, and otherwise "".
+func inputReason(r *diagnosis.Result) diagnosis.Reason {
+	lines, records, failed, unreliable := 0, 0, false, false
+	for i := range r.Sources {
+		s := &r.Sources[i]
+		lines, records, failed = lines+s.Lines, records+s.UsableEvents(), failed || s.Error != ""
+		unreliable = unreliable || s.MostlyUnparsed() || slices.Contains(s.Lost, parser.IncompleteLine)
+	}
+	isProblem := func(d diagnosis.Diagnosis) bool { return d.Severity.Rank() >= diagnosis.Warning.Rank() }
+	switch {
+	case slices.ContainsFunc(r.Diagnoses, isProblem):
+		return diagnosis.ProblemFound
+	case failed:
+		return diagnosis.Unreadable
+	case lines == 0:
+		return diagnosis.EmptyInput
+	case r.Filters.Empty:
+		return diagnosis.EmptyRange
+	case records == 0:
+		return diagnosis.NoRecords
+	case unreliable:
+		return diagnosis.PoorlyParsed
+	}
+	return ""
+}
+
+// addOpenQuestions adds to a result without problems what its logs leave open. Findings that the user has accepted or
+// excluded still account for their lines.
+func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
+	reason := inputReason(r)
+	if reason == diagnosis.ProblemFound {
+		return
+	}
+	if reason != diagnosis.Unreadable && reason != diagnosis.EmptyRange && r.Filters.LeftOut+r.Hidden.Diagnoses == 0 {
+		for _, c := range clusters {
+			r.Inconclusive = append(r.Inconclusive, c.Doubts...)
+		}
+		if x := r.Excerpt; len(r.Inconclusive) > 0 || x != nil && (x.Filtered || len(r.Unrecognized) > 0) {
+			r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{
+				ID:     diagnosis.ShortExcerpt,
+				Reason: "the excerpt does not show whether its warnings and errors are harmless",
+				Need:   "the full logs",
+			})
+		}
+	}
+	for _, c := range clusters {
+		r.NotAssessable = append(r.NotAssessable, c.Scope.Blind...)
+	}
+}
+
+// restrict returns the part of r that concerns one cluster. Limitations of the whole input concern every cluster.
+func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
+	own := &diagnosis.Result{
+		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters, Hidden: r.Hidden,
+		NotAssessable: slices.Clip(r.NotAssessable),
+	}
+	for _, d := range r.Diagnoses {
+		if d.Cluster == s.Cluster || d.Cluster == "" && textutil.Intersect(d.Nodes, nodeNames(s)) {
+			own.Diagnoses = append(own.Diagnoses, d)
+		}
+	}
+	for _, u := range r.Unrecognized {
+		if slices.ContainsFunc(u.Nodes, func(n string) bool { return s.Node(n).Name != "" }) {
+			own.Unrecognized = append(own.Unrecognized, u)
+		}
+	}
+	return own
+}
+
+func nodeNames(s *finding.Scope) []string {
+	names := []string{}
+	for i := range s.Nodes {
+		names = append(names, s.Nodes[i].Name)
+	}
+	return names
+}

@@ -1,0 +1,156 @@
+// Package candidates is the first stage of a decision. It lists everything in the input that could become a finding:
+// diagnosis rules that hold, the lines of each signature, unknown errors and failed evidence checks. It judges nothing.
+package candidates
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/judge"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// FromLogs returns the candidates in the logs of one cluster: rules in the order of the pack, signatures by ID, and
+// unknown messages by relevance. It also returns the rules that could be neither confirmed nor ruled out.
+func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis.Unassessed) {
+	for _, e := range s.Evaluate() {
+		if len(e.Subjects) > 0 {
+			all = append(all, fromRule(s, e))
+		} else if len(e.Missing) > 0 {
+			undecided = append(undecided, diagnosis.Unassessed{ID: e.Rule.ID, Reason: strings.Join(e.Missing, "; ")})
+		}
+	}
+	return slices.Concat(all, fromSignatures(s), fromUnknown(s)), undecided
+}
+
+func newCandidate(s *finding.Scope, kind finding.Kind, id string) *finding.Candidate {
+	return &finding.Candidate{ID: id, Kind: kind, Scope: s}
+}
+
+func fromRule(s *finding.Scope, e solve.Evaluation) *finding.Candidate {
+	c := newCandidate(s, finding.Rule, e.Rule.ID)
+	c.Rule, c.Subjects, c.Symptom, c.DependsOn = e.Rule, e.Subjects, e.Rule.Symptom, e.Rule.DependsOn
+	return c
+}
+
+// fromSignatures returns a candidate for each signature that is the most specific one for some line.
+func fromSignatures(s *finding.Scope) []*finding.Candidate {
+	best := bestSignatures(s)
+	heads := stackHeaders(s, best)
+	var all []*finding.Candidate
+	for _, id := range s.IDs() {
+		sig := s.Signature(id)
+		if sig == nil {
+			continue
+		}
+		c := newCandidate(s, finding.Signature, id)
+		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool { return endsCommand(s, m) })
+		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
+			continue
+		}
+		c.Signature, c.Symptom = sig, sig.Symptom
+		if op := s.Rules.Operation(sig.Operation); op != nil {
+			c.DependsOn = op.DependsOn
+		}
+		for _, m := range s.Of(id) {
+			if best[m.Position()].ID != sig.ID {
+				continue
+			}
+			if head := heads[m.Position()]; head != nil {
+				c.Stack, m = m, head
+			}
+			c.Lines = append(c.Lines, m)
+		}
+		if len(c.Lines) > 0 {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// endsCommand reports whether m is the error with which a command in a terminal session failed.
+func endsCommand(s *finding.Scope, m *event.Match) bool {
+	return len(s.Of(judge.CommandFact)) > 0 && rules.HasErrorPrefix(m.Text) && judge.IsCommandOutput(s, m)
+}
+
+// bestSignatures returns the most specific signature of each line. A bug that its build cannot have comes last.
+func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
+	out := make(map[event.Position]*rules.Signature, len(s.Matches))
+	type key struct {
+		sig  *rules.Signature
+		text *event.Match
+	}
+	ruledOut := map[key]bool{}
+	rank := func(sig *rules.Signature, m *event.Match) int {
+		if sig.Bug == nil || sig.Bug.Unaffected != nil {
+			return sig.Specificity()
+		}
+		k := key{sig, m.Quotable()}
+		if _, known := ruledOut[k]; !known {
+			ruledOut[k] = s.RulesOutBug(sig, m)
+		}
+		if ruledOut[k] {
+			return math.MinInt
+		}
+		return sig.Specificity()
+	}
+	for _, m := range s.Matches {
+		sig := s.Rules.Signature(m.Signature)
+		if best := out[m.Position()]; sig != nil && (best == nil || rank(sig, m) > rank(best, m)) {
+			out[m.Position()] = sig
+		}
+	}
+	return out
+}
+
+// stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it
+// the trace's signature in best. A recovered panic is logged on a line of its own, which is better evidence than
+// "goroutine 7 [running]:".
+func stackHeaders(s *finding.Scope, best map[event.Position]*rules.Signature) map[event.Position]*event.Match {
+	by := map[event.Position]*rules.Signature{}
+	for _, m := range s.Matches {
+		if !rules.IsStackDump(m.Text) {
+			continue
+		}
+		if sig := best[m.Position()]; sig != nil && len(sig.Frames) > 0 {
+			by[event.Position{Source: m.Source, Line: m.Line - 1}] = sig
+		}
+	}
+	if len(by) == 0 {
+		return nil
+	}
+	heads := map[event.Position]*event.Match{}
+	for _, m := range s.Matches {
+		if sig := by[m.Position()]; sig != nil {
+			best[m.Position()] = sig
+			heads[event.Position{Source: m.Source, Line: m.Line + 1}] = m
+		}
+	}
+	return heads
+}
+
+// fromUnknown returns a candidate for each group of unknown messages: the most severe first, then those that recur,
+// then in the order of the log, since the first error of a burst usually causes the others.
+func fromUnknown(s *finding.Scope) []*finding.Candidate {
+	var all []*finding.Candidate
+	for i := range s.Unknown {
+		if g := &s.Unknown[i]; !rules.IsStackDump(g.Text) {
+			c := newCandidate(s, finding.Unknown, g.ID())
+			c.Unknown, c.Lines = g, g.Ends()
+			c.FailedCommand = endsCommand(s, c.LastLine())
+			all = append(all, c)
+		}
+	}
+	slices.SortStableFunc(all, func(x, y *finding.Candidate) int {
+		a, b := x.Unknown, y.Unknown
+		return cmp.Or(cmp.Compare(b.Severity, a.Severity), cmp.Compare(b.Count/10, a.Count/10),
+			a.First.Compare(b.First.Time), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
+	})
+	return all
+}

@@ -1,0 +1,132 @@
+package candidates
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/evidence"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules/solve"
+)
+
+// FromChecks returns a candidate for each evidence check that failed. Its failures for other subjects than the first
+// are in Others. s holds the logs of all clusters.
+func FromChecks(s *finding.Scope, outcomes []evidence.Outcome) []*finding.Candidate {
+	var all []*finding.Candidate
+	for _, name := range evidence.CheckNames {
+		var first *finding.Candidate
+		for i := range outcomes {
+			o := &outcomes[i]
+			switch {
+			case !o.Failed || string(o.Check) != name:
+			case first != nil && len(first.Others) >= maxSolvedFailures-1:
+				first.Others = append(first.Others, &finding.Candidate{Outcome: o})
+			case first != nil:
+				first.Others = append(first.Others, cmp.Or(fromOutcome(s, o), &finding.Candidate{Outcome: o}))
+			default:
+				first = fromOutcome(s, o)
+			}
+		}
+		if first != nil {
+			first.Lines = explainedLines(s, first)
+			all = append(all, first)
+		}
+	}
+	return all
+}
+
+// maxSolvedFailures is how many failures of one check get a sentence of their own.
+const maxSolvedFailures = 3
+
+// fromOutcome returns the candidate for one failure, or nil if the rule for its check is disabled.
+func fromOutcome(s *finding.Scope, o *evidence.Outcome) *finding.Candidate {
+	rule := s.Rules.Diagnosis(string(o.Check))
+	if rule == nil {
+		return nil
+	}
+	own := &finding.Scope{Inventory: inventory.New(), Logs: solve.NewLogs(s.Rules, solve.Input{
+		Facts: []*event.Match{o.Fact()}, Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
+	})}
+	e := own.EvaluateRule(rule)
+	if len(e.Subjects) == 0 {
+		return nil
+	}
+	c := fromRule(own, e)
+	c.Kind, c.Outcome = finding.Check, o
+	return c
+}
+
+// explainedLines returns the log lines that the rule of a check lists as evidence, and that concern what it examined.
+func explainedLines(s *finding.Scope, c *finding.Candidate) []*event.Match {
+	var lines []*event.Match
+	for _, id := range c.Rule.Evidence {
+		for _, m := range s.Of(id) {
+			if c.Examined(m) {
+				lines = append(lines, m)
+			}
+		}
+	}
+	return event.Logged(lines...)
+}
+
+// LogsForChecks returns what the evidence checks need to know about the logs, given the candidates in them.
+func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
+	logs := evidence.Logs{Nodes: s.Nodes, Inventory: s.Inventory, Joining: joiningControllers(s, all)}
+	if end := (&diagnosis.Result{Sources: s.Sources}).End(); end.Year() > 1970 { // relative times count from the epoch
+		logs.End = end
+	}
+	for _, m := range s.Matches {
+		switch m.Effect {
+		case effect.BecameLeader, effect.SeesLeader, effect.Leads:
+			logs.HasLeader = true
+		case effect.BecameFollower:
+			logs.HasLeader = m.Capture("leader") != ""
+		case effect.BecameCandidate, effect.LostLeader, effect.Leaderless, effect.SteppedDown:
+			logs.HasLeader = false
+		case effect.ReadOnly, effect.ReadWrite:
+			logs.Writable = m.Effect == effect.ReadWrite
+		}
+	}
+	return logs
+}
+
+// joiningControllers returns the controllers that had their own cluster when they were added, or that were never added.
+// It reads them from the lines of the unresolved problems that a controller which bootstraps itself can cause.
+func joiningControllers(s *finding.Scope, all []*finding.Candidate) []string {
+	check := s.Rules.Diagnosis(string(evidence.SelfBootstrap))
+	var lines []*event.Match
+	for _, c := range all {
+		for _, p := range c.Subjects {
+			if check == nil || !slices.Contains(check.Explains, c.ID) || p.Recovered() {
+				continue
+			}
+			for _, a := range p.Solutions {
+				lines = append(lines, a.Evidence...)
+			}
+		}
+	}
+	var dialed, refusing, added, bootstrapped []string
+	for _, m := range event.Logged(lines...) {
+		switch address := m.Capture("address"); {
+		case m.Effect == effect.RefusedCluster && address != "": // a member dials the controller that it adds
+			dialed = append(dialed, address)
+		case m.Effect == effect.RefusedCluster:
+			refusing = append(refusing, m.Node)
+		case m.Effect == effect.MembersChanged && address != "":
+			added = []string{m.Capture("member"), address}
+		case !slices.Contains(bootstrapped, m.Node) && slices.Contains(s.History.Bootstraps(), m):
+			bootstrapped = append(bootstrapped, m.Node)
+		}
+	}
+	if len(dialed) == 0 { // the member's log is missing
+		dialed = refusing
+	}
+	if len(dialed)+len(added) == 0 {
+		return bootstrapped[min(1, len(bootstrapped)):]
+	}
+	return slices.Concat(dialed, added)
+}

@@ -1,0 +1,138 @@
+// Package decide turns matches and facts into findings and a verdict, in one pass through six stages:
+//
+//	candidates ─► judge ─► link ─► rank ─► describe ─► assess
+//
+// Each stage is a package in this directory, and returns a type of its own; see package finding.
+package decide
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/internal/pipeline/decide/assess"
+	"zlog/internal/pipeline/decide/candidates"
+	"zlog/internal/pipeline/decide/describe"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/judge"
+	"zlog/internal/pipeline/decide/link"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// Input is what a decision is based on.
+type Input struct {
+	Clusters []*finding.Scope
+	Whole    *finding.Scope // the logs of all clusters together
+	Evidence *evidence.Set
+
+	// Complete applies the user's filters to the described findings, and adds the limitations of the input.
+	Complete func(*diagnosis.Result, *evidence.Report)
+	// Selected reports whether those filters would keep a finding.
+	Selected func(*diagnosis.Diagnosis) bool
+}
+
+// Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages.
+func Run(in Input, r *diagnosis.Result) {
+	var all, doubts []*finding.Judged
+	var undecided []diagnosis.Unassessed
+	listed := make([][]*finding.Candidate, len(in.Clusters))
+	for i, s := range in.Clusters {
+		found, open := candidates.FromLogs(s)
+		listed[i], undecided = append(found, candidates.Doubts(s)...), append(undecided, open...)
+	}
+	report := in.Evidence.Check(candidates.LogsForChecks(in.Whole, slices.Concat(listed...)), time.Now)
+	checks := candidates.FromChecks(in.Whole, report.Outcomes)
+
+	brief := make([]link.BriefFailures, len(in.Clusters))
+	for i, s := range in.Clusters {
+		var judged []*finding.Judged
+		judged, brief[i] = judge.Run(s, listed[i])
+		doubts = append(doubts, finding.OfKind(judged, finding.Doubt)...)
+		all = append(all,
+			slices.DeleteFunc(judged, func(c *finding.Judged) bool { return c.Kind == finding.Doubt })...)
+	}
+
+	linked := link.Run(append(all, judge.Checks(checks)...))
+	found := linked.Found
+	r.Interruptions = linked.Interruptions
+	for _, failures := range brief {
+		r.Interruptions = r.Interruptions.Merge(failures.Summarize(found))
+	}
+
+	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
+	r.Signatures, r.NotAssessable = describe.Signatures(r, in.Clusters, found), mergeUndecided(undecided)
+	in.Complete(r, report)
+
+	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, linked.All))
+}
+
+// openQuestions describes the doubts of each cluster, except those that the user has accepted or excluded.
+func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Judged) []assess.Open {
+	open := make([]assess.Open, len(in.Clusters))
+	for i, s := range in.Clusters {
+		open[i].Scope = s
+		for _, doubt := range doubts {
+			c := finding.NewLinked(doubt)
+			listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
+			if c.Scope == s && in.Selected(c.Outline()) && slices.ContainsFunc(r.Signatures, listed) {
+				open[i].Doubts = append(open[i].Doubts, describe.Alone(c, r.Nodes))
+			}
+		}
+	}
+	return open
+}
+
+// firstUnknown describes the unknown message that a reader should see first, or returns nil if there is none.
+func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked) *diagnosis.Diagnosis {
+	unknown := slices.DeleteFunc(finding.OfKind(all, finding.Unknown), func(c *finding.Linked) bool {
+		return !c.Outline().Reaches(r.Filters.Since.Time)
+	})
+	if len(unknown) == 0 {
+		return nil
+	}
+	c := slices.MaxFunc(unknown, func(a, b *finding.Linked) int { return a.Severity.Rank() - b.Severity.Rank() })
+	if !in.Selected(c.Outline()) {
+		return nil
+	}
+	d := describe.Alone(c, r.Nodes)
+	d.Role = diagnosis.RootCause
+	return &d
+}
+
+// maxUndecidedReasons limits the reasons that are listed when a rule could not be assessed in several clusters.
+const maxUndecidedReasons = 3
+
+// mergeUndecided returns one entry for each rule that could not be assessed, in order of ID.
+func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
+	reasons := map[string][]string{}
+	for _, u := range all {
+		if !slices.Contains(reasons[u.ID], u.Reason) {
+			reasons[u.ID] = append(reasons[u.ID], u.Reason)
+		}
+	}
+	var out []diagnosis.Unassessed
+	for _, id := range textutil.SortedKeys(reasons) {
+		why := reasons[id]
+		if more := len(why) - maxUndecidedReasons; more > 0 {
+			why = append(why[:maxUndecidedReasons], fmt.Sprintf("and %d more", more))
+		}
+		out = append(out, diagnosis.Unassessed{ID: id, Reason: strings.Join(why, "; ")})
+	}
+	return out
+}
+
+// FailedCheck returns the finding for one failed evidence check, or nil if its rule is disabled.
+func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
+	checks := candidates.FromChecks(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{})}, []evidence.Outcome{*o})
+	found := link.Run(judge.Checks(checks)).Found
+	if len(found) == 0 {
+		return nil
+	}
+	d := describe.One(found[0], nil)
+	return &d
+}

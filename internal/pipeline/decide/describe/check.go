@@ -1,0 +1,86 @@
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// maxQuotedLogLines limits the log lines in the evidence of a failed check.
+const maxQuotedLogLines = 3
+
+// describeCheck describes the failures of one evidence check. The steps address the first of them.
+func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+	logged := buildEvidence(c.Scope, c.Supporting)
+	logged = logged[:min(len(logged), maxQuotedLogLines)]
+	if len(logged) == 0 {
+		logged = buildEvidence(c.Scope, c.Lines[max(0, len(c.Lines)-maxQuotedLogLines):])
+	}
+	d.Evidence = buildEvidence(c.Scope, event.Logged(c.Best.Evidence...)) // the values, for conditional steps
+	first := *c
+	first.Nodes = c.Outcome.Nodes[:1]
+	describeRule(d, &first, nodes)
+	d.Evidence = d.Evidence[:0]
+	sentences, described := []string{d.Summary}, 1
+	for _, other := range c.JudgedOthers {
+		if other.Rule != nil {
+			var next diagnosis.Diagnosis
+			if describeRule(&next, finding.NewLinked(other), nodes); !slices.Contains(sentences, next.Summary) {
+				sentences = append(sentences, next.Summary)
+			}
+			described++
+		}
+	}
+	if total := 1 + len(c.Others); total > described {
+		sentences = append(sentences, fmt.Sprintf("The same check failed in %d cases in total.", total))
+	}
+	d.Summary = strings.Join(sentences, " ")
+	for _, o := range c.Outcomes() {
+		for _, x := range o.Cited {
+			cited := diagnosis.Evidence{
+				Source: x.Source, Line: x.Line, Node: x.Node, Text: x.Text, Count: 1,
+				Signature: "evidence:" + string(x.Kind),
+			}
+			if len(d.Evidence) < maxEvidence && !slices.Contains(d.Evidence, cited) {
+				d.Evidence = append(d.Evidence, cited)
+			}
+		}
+	}
+	d.Evidence = append(d.Evidence, logged...)
+}
+
+// ruledOut returns the checks that would have explained an unresolved finding, but passed for all of its nodes and
+// failed for no other.
+func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledOut {
+	if len(outcomes) == 0 || c.Status == diagnosis.Resolved || c.Kind == finding.Check || len(c.Nodes) == 0 {
+		return nil
+	}
+	var out []diagnosis.RuledOut
+	for _, name := range evidence.CheckNames {
+		rule := c.Scope.Rules.Diagnosis(name)
+		if rule == nil || !slices.Contains(rule.Explains, c.ID) && !slices.Contains(rule.Evidence, c.ID) {
+			continue
+		}
+		excluded, failed, nodes := diagnosis.RuledOut{ID: rule.ID, Title: rule.Title}, false, map[string]bool{}
+		for _, o := range outcomes {
+			if string(o.Check) != name {
+				continue
+			}
+			if failed = failed || o.Failed; !o.Failed && slices.Contains(c.Nodes, o.Nodes[0]) {
+				if nodes[o.Nodes[0]] = true; excluded.Source == "" {
+					excluded.Source, excluded.Line = o.Cited[0].Source, o.Cited[0].Line
+				}
+			}
+		}
+		if excluded.Nodes = textutil.SortedKeys(nodes); !failed && len(nodes) == len(c.Nodes) {
+			out = append(out, excluded)
+		}
+	}
+	return out
+}

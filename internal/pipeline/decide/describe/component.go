@@ -1,0 +1,46 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/rules"
+)
+
+// component identifies the controller, router or other program that logged a line, for naming it in a finding.
+type component struct {
+	noun string // such as "controller"; "" if unknown
+	node string // "" unless the logs identify the node
+}
+
+// identifyComponent identifies who logged a line, from the node's kind, the line's program and finally the line's text.
+func identifyComponent(set *rules.Set, nodes []diagnosis.Node, node, program, text string) component {
+	var who component
+	var kind diagnosis.Kind
+	if i := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == node }); i >= 0 {
+		kind = nodes[i].Kind
+		if nodes[i].ID != "" || len(nodes) > 1 {
+			who.node = node
+		}
+	}
+	who.noun = set.ComponentNoun(kind, program, text)
+	if who.node == who.noun {
+		who.node = ""
+	}
+	return who
+}
+
+// headlineSubject names the component at the start of a headline: "Router er1", "Router".
+func (c component) headlineSubject() string {
+	return strings.TrimSpace(rules.Capitalize(cmp.Or(c.noun, "process")) + " " + c.node)
+}
+
+// sentenceSubject names the component at the start of a sentence: "Router er1", "The router".
+func (c component) sentenceSubject() string {
+	if c.node != "" {
+		return c.headlineSubject()
+	}
+	return "The " + cmp.Or(c.noun, "process")
+}

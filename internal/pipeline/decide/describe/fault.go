@@ -1,0 +1,153 @@
+package describe
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
+// replaces that of the lead, which is about one of the connections.
+func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) bool {
+	headline, value := faultHeadline(c)
+	if headline == "" {
+		return false
+	}
+	fault := c.Incident.Fault
+	text := c.Scope.Rules.FaultText(fault.ID)
+	summary, steps := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary), text.Steps.Get()
+	if after := text.ResolvedSteps.Get(); c.Status == diagnosis.Resolved && len(after) > 0 {
+		steps = after
+	}
+	if d.Headline = headline; fault.Reason != nil && summary == "" {
+		if summary, steps = fault.Reason.Meaning.Get(), fault.Reason.Steps.Get(); c.Kind == finding.Signature {
+			summary = d.Summary
+		}
+	}
+	if d.Place = fault.Place.Names(); d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
+		d.Dial = failingAt(d.Dial, d.Place)
+	}
+	if d.Cause = ""; summary != d.Summary {
+		d.Summary = upperKind(rules.Fill(summary, value))
+	}
+	d.Alternatives, d.Confirm, d.AfterRecovery = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}, false
+	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, d.Place...)}
+	if len(fault.Edges) > 0 {
+		at.Text = fault.Edges[0].Line.Text
+	}
+	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
+	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
+		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
+	})
+	if d.Fault = text.Label(); fault.Observation {
+		d.Place = nil
+	}
+	return true
+}
+
+// faultHeadline returns the headline of the fault behind the incident of c, or "" if there is none, and the values for
+// the rest of its text.
+func faultHeadline(c *finding.Linked) (string, rules.ValueFunc) {
+	fault := c.Incident.Fault
+	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
+		return "", nil
+	}
+	text, values := c.Scope.Rules.FaultText(fault.ID), faultValues(c)
+	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
+	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value), value
+}
+
+// failingAt returns some dials with their path ending at the first of the nodes that are at fault. A host that has run
+// out of descriptors reports that it cannot reach its server, although the server is fine.
+func failingAt(dials *diagnosis.DialIncident, place []string) *diagnosis.DialIncident {
+	i := slices.IndexFunc(dials.Path, func(hop diagnosis.Hop) bool { return slices.Contains(place, hop.Node) })
+	if i < 0 {
+		return dials
+	}
+	cut := *dials
+	cut.Path = slices.Clone(dials.Path[:i+1])
+	cut.Path[i].State = diagnosis.StepFailed
+	return &cut
+}
+
+// faultValues returns the placeholders of the text of a fault.
+func faultValues(c *finding.Linked) map[string]string {
+	fault := c.Incident.Fault
+	ports, errors := map[string]bool{}, map[string]int{}
+	values := map[string]string{
+		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
+		"subject": withKinds(c.Scope.Rules, fault.Place), "other-nodes": withKinds(c.Scope.Rules, fault.Others),
+	}
+	if len(c.Scope.Nodes) == 1 && (fault.Reason == nil || fault.Reason.Owner == "self") { // its name is that of a file
+		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))
+		if c.Scope.Nodes[0].Kind == diagnosis.Client { // the inventory counts it as a tunneler
+			values["subject"] = "the client"
+		}
+		values["place"] = values["subject"]
+	}
+	if place := fault.Place.Sorted(); len(place) == 1 && place[0].Host != "" && !place[0].Logged &&
+		place[0].Host != place[0].Name { // without its log, the reader may not know where it runs
+		values["subject"] += " (" + place[0].Host + ")"
+	}
+	if fault.Trigger != nil {
+		values["time"] = fault.Trigger.At.UTC().Format("15:04")
+	}
+	values[".at"] = values["place"]
+	for _, e := range fault.Edges {
+		if e.Class != "" || len(ports) == 0 {
+			ports[c.Scope.Rules.PortOf(e.Layer)] = true
+		}
+		if e.Reason != nil && e.Class != "" {
+			errors[e.Reason.Summary] += e.Line.Count
+			if e.Class == rules.Trust { // it says why the handshakes fail
+				errors[e.Reason.Summary] += math.MaxInt32
+			}
+		}
+	}
+	values["host"], values["port"] = failingAddress(c.Scope.Rules, fault.Edges)
+	for _, summary := range textutil.SortedKeys(errors) {
+		if errors[summary] > errors[values["error"]] {
+			values["error"] = summary
+		}
+	}
+	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
+		values["error"] = lead.Reason.Summary
+	}
+	if values["port"] != "" {
+		values["address"] = values["host"] + ":" + values["port"]
+	}
+	values["error"] = cmp.Or(values["error"], "no response")
+	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
+	if values["numbered-ports"] = values["ports"]; values["port"] != "" {
+		values["numbered-ports"] += " (" + values["port"] + ")"
+	}
+	for _, e := range fault.Place.Sorted() {
+		values["host"] = cmp.Or(values["host"], e.Host)
+		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), ""))
+	}
+	values[".unit"] = values["unit"]
+	return values
+}
+
+// failingAddress returns the address that most of some failing connections have. It may have changed as they began.
+func failingAddress(set *rules.Set, edges []finding.Edge) (host, port string) {
+	const maxRead = 100
+	counts := map[[2]string]int{}
+	for i := 0; i < len(edges); i += 1 + len(edges)/maxRead {
+		e := edges[i]
+		if e.Port == "" && e.Class != "" {
+			e.Host, e.Port = set.AddressIn(e.Line.Text)
+		}
+		address := [2]string{e.Host, e.Port}
+		counts[address] += e.Line.Count
+		if e.Host != "" && (host == "" || counts[address] > 2*counts[[2]string{host, port}]) {
+			host, port = e.Host, e.Port
+		}
+	}
+	return host, port
+}

@@ -1,0 +1,159 @@
+package describe
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// impactStatement says which services and clients an incident affects, or what kept working.
+func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
+	inc := c.Incident
+	var sentences []string
+	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand })
+	switch services := withKinds(c.Scope.Rules, inc.Services); {
+	case services != "" && dialed:
+		sentences = append(sentences,
+			"Dials to "+services+pick(c, " fail", " failed")+dialCounts(impact)+dialingClients(c)+".")
+	case services != "":
+		sentences = append(sentences, "Access to "+services+pick(c, " is affected.", " was affected."))
+	}
+	api := failingAPIClients(c)
+	switch {
+	case len(inc.Services) > 0:
+		sentences = append(sentences, api)
+	case len(inc.Stranded) > 0:
+		sentences = append(sentences, strandedClients(c))
+	case len(inc.Connected) > 0:
+		sentences = append(sentences, api, connectedClients(c, impact, api != ""))
+	case impact.Redundant:
+		sentences = append(sentences, api, "Every dial in the logs succeeded in the meantime.")
+	default:
+		sentences = append(sentences, api)
+	}
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// dialCounts returns how many dials failed, as " (42 of 50 traced)", or "" if that is not known for every service.
+func dialCounts(impact *diagnosis.Impact) string {
+	failed, all, complete := 0, 0, true
+	for _, tally := range impact.Dials {
+		failed += tally.Failed
+		all += tally.Dials
+		complete = complete && tally.Dials > 0
+	}
+	switch {
+	case failed < 2 || len(impact.Dials) < len(impact.Services):
+		return ""
+	case !complete:
+		return " (" + textutil.Thousands(failed) + " traced)"
+	}
+	return " (" + textutil.Thousands(failed) + " of " + textutil.Thousands(all) + " traced)"
+}
+
+// dialingClients returns a clause that names the clients whose dials fail, or "". There may be others without a log.
+func dialingClients(c *finding.Linked) string {
+	names := slices.DeleteFunc(c.Incident.Dialers.Names(), c.Scope.Rules.IsGenericName)
+	if len(names) == 0 || len(c.Scope.Nodes) < 2 {
+		return ""
+	}
+	return ", including those from " + listNames(names)
+}
+
+// failingAPIClients says which clients cannot use the API as a result of an incident, or returns "".
+func failingAPIClients(c *finding.Linked) string {
+	clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)
+	for _, f := range c.Incident.Members[1:] {
+		op := c.Scope.Rules.Operation(f.Of.Operation())
+		if op == nil || !f.Observers.Meets(clients) || f.Layer != rules.APILayer || len(c.Scope.Nodes) < 2 || f.Vague {
+			continue
+		}
+		if len(clients) == 1 || !strings.Contains(op.Failure, " its ") {
+			failure := pick(c, op.Failure, textutil.PastTense(op.Failure))
+			return listNames(clients.Names()) + " " + failure + "."
+		}
+	}
+	return ""
+}
+
+// affectedHosts names the hosting tunnelers that the map of d marks as affected and that its text leaves out, or
+// returns "".
+func affectedHosts(d *diagnosis.Diagnosis, c *finding.Linked) string {
+	if d.Map == nil || len(c.Incident.Services) == 0 || len(c.Scope.Nodes) < 2 {
+		return ""
+	}
+	var names []string
+	text := d.Headline + " " + d.Summary + " " + d.Impact.Statement
+	for _, e := range d.Map.Elements {
+		if e.Role == diagnosis.MapHost && e.State == diagnosis.MapAffected && !evidence.ContainsWord(text, e.Name) &&
+			!c.Scope.Rules.IsGenericName(e.Name) {
+			names = append(names, e.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return "Affected hosting " + textutil.Plural(len(names), "tunneler", "tunnelers") + ": " + listNames(names) + "."
+}
+
+// strandedClients says which tunnelers lost all of their edge routers.
+func strandedClients(c *finding.Linked) string {
+	n, names := len(c.Incident.Stranded), clientNames(c, c.Incident.Stranded)
+	return names + pick(c, textutil.Plural(n, " has", " have"), " had") + " no edge router, so " +
+		textutil.Plural(n, "it", "they") + pick(c, " cannot", " could not") + " dial or host services."
+}
+
+// connectedClients says which edge routers the affected tunnelers kept, and whether their dials succeeded. afterAPI is
+// set if the previous sentence names the clients of the API.
+func connectedClients(c *finding.Linked, impact *diagnosis.Impact, afterAPI bool) string {
+	n, subject := len(c.Incident.Connected), clientNames(c, c.Incident.Connected)
+	if afterAPI && maps.Equal(c.Incident.Connected, c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)) {
+		subject = textutil.Plural(n, "It", "They")
+	}
+	routers := cmp.Or(listNames(impact.Routers), textutil.Plural(n, "an edge router", "edge routers"))
+	if len(impact.Routers) == 1 && c.Incident.Lead().Targets.OfKind(inventory.Router).Names() != nil {
+		routers += pick(c, ", now ", ", then ") + textutil.Plural(n, "its", "their") + " only router"
+	}
+	sentence := subject + pick(c, textutil.Plural(n, " is", " are")+" still", " stayed") + " connected to " + routers
+	if impact.Redundant {
+		sentence += ", and every dial in the logs succeeded"
+	}
+	return sentence + "."
+}
+
+// clientNames names some tunnelers at the start of a sentence. The name of a single log is that of a file.
+func clientNames(c *finding.Linked, clients inventory.Set) string {
+	if names := clients.Names(); len(c.Scope.Nodes) > 1 && !slices.ContainsFunc(names, c.Scope.Rules.IsGenericName) {
+		return listNames(names)
+	}
+	return textutil.Plural(len(clients), "The tunneler", "The tunnelers")
+}
+
+// addCriticalConsequences puts the critical consequences of a finding on the first screen, as part of its impact.
+func addCriticalConsequences(
+	d *diagnosis.Diagnosis, c *finding.Linked, found []*finding.Linked, all []diagnosis.Diagnosis,
+) {
+	for i, effect := range found {
+		origin := effect.Origin
+		for depth := 0; origin != nil && origin != c && depth < len(found); depth++ {
+			origin = origin.Origin
+		}
+		e := &all[i]
+		if origin != c || effect.Kind != finding.Rule || !effect.IsProblem() ||
+			effect.Rule.Severity != diagnosis.Critical ||
+			e.Status == diagnosis.Resolved && d.Status != diagnosis.Resolved || e.Headline == "" ||
+			c.Rule != nil && slices.Contains(c.Rule.Implies, effect.ID) {
+			continue
+		}
+		impact := *cmp.Or(d.Impact, &diagnosis.Impact{})
+		impact.Statement, d.Impact = strings.TrimSpace(e.Headline+". "+impact.Statement), &impact
+	}
+}

@@ -1,0 +1,222 @@
+package describe
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// maxNamed is how many entities a sentence names before it counts the rest.
+const maxNamed = 4
+
+// listNames joins the names of some entities, counting those beyond maxNamed.
+func listNames(names []string) string { return textutil.AndAtMost(names, maxNamed-1, "others") }
+
+// withKinds lists entities together with their kinds: "routers er1 and er2".
+func withKinds(set *rules.Set, s inventory.Set) string {
+	var parts []string
+	for _, kind := range inventory.ZitiKinds {
+		if names := s.OfKind(kind).Names(); len(names) == 1 && set.IsGenericName(names[0]) {
+			parts = append(parts, "the "+string(kind))
+		} else if len(names) > 0 {
+			parts = append(parts, textutil.Plural(len(names), string(kind), string(kind)+"s")+" "+listNames(names))
+		}
+	}
+	return textutil.And(append(parts, s.OfKind("").Names()...))
+}
+
+// describeIncident names the place and the cause of the incident that a finding leads, and says what it affects.
+func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+	inc := c.Incident
+	d.Layer = string(inc.Lead().Layer)
+	if !describeFault(d, c, nodes) && c.Kind != finding.Unknown {
+		namePlace(d, c)
+	}
+	if r := inc.Lead().Reason; c.Kind == finding.Rule && inc.Fault == nil && r != nil && r.Owner == "operator" {
+		addConfigurationError(d, c, r)
+	}
+	titleOccurrencesByIncident(d, c)
+	addIncidentEvidence(d, c)
+	describeShape(d, c)
+	describeChanges(d, c)
+	describeReasoning(d, c)
+	narrowFault(d, c)
+	if d.Impact != nil {
+		impact := *d.Impact
+		impact.Statement, d.Impact = impactStatement(c, &impact), &impact
+		impact.Statement = strings.TrimSpace(impact.Statement + " " + affectedHosts(d, c))
+	}
+}
+
+// addConfigurationError makes a mistake in the configuration, which the lines of a diagnosis report, its cause.
+func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Linked, r *rules.Reason) {
+	set, lines := c.Scope.Rules, c.Incident.Lead().Lines
+	i := slices.IndexFunc(lines, func(m *event.Match) bool { return set.InnermostReason(m.Text) == r })
+	if i < 0 || c.Rule.Layer != "" { // a diagnosis with a layer of its own is about one cause already
+		return
+	}
+	m := set.Describe(nil, r, rules.LineContext{Text: lines[i].Text}, lines[i].Capture)
+	if cause, _ := rules.SplitCauses(m); len(m.Causes) > 0 && m.Causes[0].Confirmed {
+		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + r.Summary
+		first, then := m.Steps, d.Remediation
+		if hasStepFor(c.Rule, lines[i].Text) { // the rule knows what must happen before the mistake can be corrected
+			first, then = then, first
+		}
+		d.Cause, d.Remediation = m.Summary+" "+cause, slices.Concat(first, then)
+		line := buildEvidence(c.Scope, lines[i:i+1])[0]
+		line.Key = true
+		d.Evidence = append(slices.DeleteFunc(d.Evidence, func(e diagnosis.Evidence) bool {
+			return e.Source == line.Source && e.Line == line.Line
+		}), line)
+	}
+}
+
+// hasStepFor reports whether a rule has a step that applies only to some words of a line.
+func hasStepFor(rule *rules.Diagnosis, line string) bool {
+	return slices.ContainsFunc(rule.Remedy.Get(), func(s rules.RemediationStep) bool {
+		return s.If != nil &&
+			slices.ContainsFunc(s.If.Text, func(words string) bool { return strings.Contains(line, words) })
+	})
+}
+
+// incidentValues returns the placeholders of a headline that are about an incident.
+func incidentValues(c *finding.Linked) rules.ValueFunc {
+	inc, lead := c.Incident, c.Incident.Lead()
+	named := func(s inventory.Set) string { return listNames(s.Names()) }
+	return func(name string) string {
+		switch name {
+		case "nodes":
+			if len(c.Scope.Nodes) > 1 { // the name of a single log is that of a file
+				return named(lead.Observers)
+			}
+		case "subject":
+			if len(c.Scope.Nodes) > 1 {
+				return withKinds(c.Scope.Rules, lead.Observers)
+			}
+		case "peers":
+			return named(lead.Targets.OfKind(inventory.Controller, inventory.Router))
+		case "services":
+			return named(lead.Targets.OfKind(inventory.Service))
+		case "servers":
+			return named(lead.Targets.OfKind(inventory.Backend, inventory.IdentityProvider))
+		case "error":
+			return cmp.Or(lead.Reason, &rules.Reason{}).Summary
+		case "duration":
+			if inc.Until.After(inc.From.Time) {
+				return textutil.Duration(inc.Until.Sub(inc.From.Time))
+			}
+		}
+		return ""
+	}
+}
+
+// namePlace makes the headline of a finding name the entities that it is about.
+func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
+	lead, value := c.Incident.Lead(), incidentValues(c)
+	if sig := c.Signature; sig != nil {
+		orCapture := func(name string) string { return cmp.Or(value(name), c.LastLine().Capture(name)) }
+		d.Headline = cmp.Or(fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), orCapture), d.Headline)
+		if d.Headline != "" {
+			return
+		}
+	}
+	if d.Defect != nil {
+		return
+	}
+	if lead.Class == rules.Resource && lead.Reason != nil && c.Reason == nil && c.Kind == finding.Signature &&
+		c.Signature.Class == "" {
+		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + lead.Reason.Summary
+	}
+	if d.Headline != "" && c.Kind == finding.Rule {
+		d.Headline += unreachablePeers(c, d.Headline)
+		return
+	}
+	if len(c.Scope.Nodes) < 2 {
+		return
+	}
+	place := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend)).Names()
+	if lead.Own || len(place) == 0 || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
+		place = lead.Observers.Names()
+	}
+	if routers := lead.Targets.OfKind(inventory.Router); !lead.Own && len(routers) > 0 &&
+		len(lead.Observers.OfKind(inventory.Controller)) > 0 {
+		place = routers.Names()
+	}
+	if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); lead.Layer == rules.APILayer &&
+		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client
+		place = clients.Names()
+	}
+	if place = slices.DeleteFunc(place, c.Scope.Rules.IsGenericName); len(place) > 0 {
+		d.Headline = cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"
+		if c.Status == diagnosis.Resolved {
+			d.Headline = "Resolved: " + d.Headline
+		}
+	}
+}
+
+// unreachablePeers returns a clause that names the controllers that the others could not reach during a critical Raft
+// incident, or "" if its headline names one already.
+func unreachablePeers(c *finding.Linked, headline string) string {
+	peers := inventory.Set{}
+	for _, f := range c.Incident.Members {
+		for _, e := range f.Edges {
+			if e.Target.Kind == inventory.Controller && (e.Class == rules.Refused || e.Class == rules.Silence) {
+				peers.Add(e.Target)
+			}
+		}
+	}
+	names := peers.Names()
+	if c.Incident.Lead().Layer != rules.RaftLayer || c.Rule.Severity != diagnosis.Critical || len(names) == 0 ||
+		slices.ContainsFunc(slices.Concat(names, c.Nodes),
+			func(name string) bool { return strings.Contains(headline, name) }) {
+		return ""
+	}
+	return " (" + listNames(names) + " unreachable)"
+}
+
+// pick returns the text that suits the status of c.
+func pick(c *finding.Linked, current, resolved string) string {
+	if c.Status == diagnosis.Resolved {
+		return resolved
+	}
+	return current
+}
+
+// requiredValue matches a placeholder without a default.
+var requiredValue = regexp.MustCompile(`\{([\w.,-]+)\}`)
+
+// fillComplete fills in a headline. It returns "" if a value is unknown, so that the title is shown instead.
+func fillComplete(template string, value rules.ValueFunc) string {
+	headline := rules.Fill(template, func(name string) string {
+		if v := value(name); v != diagnosis.ThisNode {
+			return v
+		}
+		return ""
+	})
+	for _, name := range requiredValue.FindAllStringSubmatch(template, -1) {
+		if v := value.First(name[1]); v == "" || v == diagnosis.ThisNode {
+			return ""
+		}
+	}
+	if strings.HasPrefix(template, "{subject") {
+		return upperKind(headline)
+	}
+	return headline
+}
+
+// upperKind capitalizes a sentence that starts with a kind of entity. Names keep their case.
+func upperKind(s string) string {
+	if word, _, _ := strings.Cut(s, " "); word == "the" ||
+		slices.Contains(inventory.ZitiKinds, inventory.Kind(strings.TrimSuffix(word, "s"))) {
+		return strings.ToUpper(s[:1]) + s[1:]
+	}
+	return s
+}

@@ -1,0 +1,182 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/cluster"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// stepAdapter gives the commands in remediation steps the form for the way each node is installed (package, Docker,
+// Kubernetes), as far as the logs reveal it.
+type stepAdapter struct {
+	set           *rules.Set
+	detector      *rules.InstallationDetector
+	installations map[string]rules.DetectedInstallation // by node name
+	nodes         []diagnosis.Node
+}
+
+// detectInstallations records in r how each node is installed, if there are findings that it could matter for.
+func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
+	a := &stepAdapter{whole.Rules, whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
+	if whole.History == nil || len(found) == 0 {
+		return a
+	}
+	a.detectFromWrappers(whole.History)
+	a.detectFromMessages(found, whole.History)
+	a.markClustered(whole.Rules, whole.History)
+	for i := range r.Nodes {
+		r.Nodes[i].Installation = a.installations[r.Nodes[i].Name].ID()
+	}
+	return a
+}
+
+// commonInstallation returns the installation type of the named nodes, or "" unless it is the same for all.
+func commonInstallation(nodes []diagnosis.Node, names ...string) string {
+	var types []string
+	for i := range nodes {
+		if slices.Contains(names, nodes[i].Name) {
+			types = append(types, nodes[i].Installation)
+		}
+	}
+	if types = slices.Compact(types); len(types) != 1 {
+		return ""
+	}
+	return types[0]
+}
+
+// adapt adapts the steps and the confirmation commands of a finding.
+func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
+	d.Remediation = a.adaptSteps(d.Remediation, d.Nodes)
+	for i := range d.Confirm {
+		c := &d.Confirm[i]
+		home, version := a.targetInstallation(c.Command, "", d.Nodes)
+		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
+		c.Command, c.Script = st.Command, ""
+	}
+	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
+}
+
+// adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
+// whose adapted command duplicates another step's. A procedure that cannot be given in full is withheld.
+func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
+	out := all[:0:0]
+	for i, original := range all {
+		home, version := a.targetInstallation(commandsOnHost(original, all), original.Machine, about)
+		st, needed := home.WithToolFor(all, version).AdaptStep(original, version)
+		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
+			return withhold(out, st, home)
+		}
+		duplicate := original.Command != st.Command && st.Command != "" &&
+			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
+		if needed && !duplicate {
+			out = append(out, a.addContextToPointers(st, about))
+		}
+	}
+	return out
+}
+
+// commandsOnHost returns the command of a step, and the others that its recipe runs on the same host. One command alone
+// may not show which component runs there.
+func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
+	host, _, _ := strings.Cut(st.Machine, ", ")
+	if st.Recipe == nil || host == "" {
+		return st.Command
+	}
+	var commands []string
+	for _, other := range all {
+		if other.Recipe != nil && *other.Recipe == *st.Recipe && strings.HasPrefix(other.Machine+", ", host+", ") {
+			commands = append(commands, other.Command)
+		}
+	}
+	return strings.Join(commands, "\n")
+}
+
+// markClustered records which nodes have logged Raft messages.
+func (a *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
+	for _, m := range history.Matches {
+		if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
+			sig := set.Signature(m.Signature)
+			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
+			a.installations[m.Node] = home
+		}
+	}
+}
+
+func (a *stepAdapter) detectFromWrappers(history *cluster.History) {
+	for _, p := range history.Plan.Pieces {
+		node := history.NodeOf(p.Source, p.ID)
+		if _, known := a.installations[node]; node != "" && (p.Kind != "" || !known) {
+			a.installations[node] = a.detector.ByWrapper(p.Wrapper, p.Host)
+		}
+	}
+}
+
+// maxDetectionLines is how many of a node's lines are searched for signs of its installation. Startup lines, which show
+// it best, come first.
+const maxDetectionLines = 200
+
+// maxEvidenceRead is how many lines of each finding are searched before those.
+const maxEvidenceRead = 20
+
+func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *cluster.History) {
+	read := map[string]int{}
+	look := func(node, text string) {
+		if read[node]++; read[node] <= maxDetectionLines && a.installations[node].ID() == "" {
+			a.installations[node] = a.detector.ByText(text)
+		}
+	}
+	for _, c := range found {
+		for _, m := range c.AllLines()[:min(len(c.AllLines()), maxEvidenceRead)] {
+			look(m.Node, m.Text)
+		}
+	}
+	for _, m := range history.Matches {
+		look(m.Node, m.Text)
+	}
+}
+
+// targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
+// host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
+// assumed to be installed like the others, provided that the others all agree.
+func (a *stepAdapter) targetInstallation(command, machine string, about []string) (rules.DetectedInstallation, string) {
+	kind, one := a.detector.StepTargetKind(command, machine)
+	var same, meant []diagnosis.Node
+	for _, n := range a.nodes {
+		if hostStartsWithNode(machine, n.Name) {
+			return a.installations[n.Name], n.Version
+		}
+		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
+			same = append(same, n)
+		}
+		if one && (n.Kind == kind || kind == "") && slices.Contains(about, n.Name) {
+			meant = append(meant, n)
+		}
+	}
+	switch {
+	case len(meant) == 1:
+		return a.installations[meant[0].Name], meant[0].Version
+	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
+		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
+	}
+	return rules.DetectedInstallation{}, ""
+}
+
+func (a *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
+	for i := range a.nodes {
+		if a.nodes[i].Kind == kind {
+			n++
+		}
+	}
+	return n
+}
+
+// hostStartsWithNode reports whether a step's host description, such as "on ctrl1, as root", starts with the node's
+// name.
+func hostStartsWithNode(machine, node string) bool {
+	rest, begins := strings.CutPrefix(strings.TrimPrefix(machine, "on "), node)
+	return begins && (rest == "" || strings.IndexByte(" ,", rest[0]) >= 0)
+}

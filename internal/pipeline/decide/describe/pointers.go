@@ -1,0 +1,58 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/rules"
+)
+
+// recipePointer matches a reference to a recipe, and whether it has flags already.
+var recipePointer = textutil.LazyRegexp(`zlog rules show (recipe-[\w-]+)( --)?`)
+
+// addContextToPointers passes what the logs show to the recipes that a step refers to. about are the finding's nodes.
+func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) diagnosis.Step {
+	for _, text := range []*string{&st.Do, &st.Command} {
+		if strings.Contains(*text, "zlog rules show") {
+			*text = recipePointer().ReplaceAllStringFunc(*text, func(pointer string) string {
+				m := recipePointer().FindStringSubmatch(pointer)
+				if m[2] != "" || a.set.Recipe(m[1]) == nil {
+					return pointer
+				}
+				if member, ok := a.affectedMember(st, about); ok && text == &st.Command {
+					return pointer + " --node " + member.Name + diagnosis.RecipeFlags([]diagnosis.Node{member})
+				}
+				return pointer + diagnosis.RecipeFlags(a.possibleTargets(m[1]))
+			})
+		}
+	}
+	return st
+}
+
+// affectedMember returns the controller on which a step declares an impact. A step without one may be about a peer, and
+// a procedure that resets a controller must not guess which. A controller without an ID is only named after its file.
+func (a *stepAdapter) affectedMember(st diagnosis.Step, about []string) (diagnosis.Node, bool) {
+	if st.Member == "" && len(about) == 1 {
+		st.Member = about[0]
+	}
+	i := slices.IndexFunc(a.nodes, func(n diagnosis.Node) bool { return n.Name == st.Member })
+	if st.Impact == "" || i < 0 {
+		return diagnosis.Node{}, false
+	}
+	n := a.nodes[i]
+	return n, n.Kind == diagnosis.Controller && (n.ID != "" || len(a.nodes) > 1) && rules.IsPlainName(n.Name)
+}
+
+// possibleTargets returns the nodes of the kind that a recipe acts on.
+func (a *stepAdapter) possibleTargets(id string) []diagnosis.Node {
+	var kind diagnosis.Kind
+	for _, st := range a.set.ExpandSteps([]rules.RemediationStep{{Recipe: id}}) {
+		target, _ := a.detector.StepTargetKind(st.Command, st.Machine)
+		byCommand, _ := a.detector.StepTargetKind(st.Command, "")
+		kind = cmp.Or(kind, target, byCommand)
+	}
+	return slices.DeleteFunc(slices.Clone(a.nodes), func(n diagnosis.Node) bool { return kind == "" || n.Kind != kind })
+}

@@ -1,0 +1,116 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// withClusterState adds to value what the cluster's history shows about the controllers that it names, such as
+// {joiner.datadir}.
+func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc {
+	h := c.Scope.History
+	if h == nil {
+		return value
+	}
+	return func(name string) string {
+		if name == "stopped-voters" {
+			stopped := h.StoppedVoters(c.Nodes)
+			if len(stopped) > 1 {
+				return "each of " + textutil.And(stopped)
+			}
+			return strings.Join(stopped, "")
+		}
+		dot := strings.LastIndexByte(name, '.')
+		if v := value(name); v != "" || dot <= 0 {
+			return v
+		}
+		switch controller, property := value(name[:dot]), name[dot+1:]; {
+		case controller == "":
+			return ""
+		case property == "earlier-writes":
+			return h.WritesBefore(controller, cmp.Or(h.JoinedAt(c.Nodes), c.From.Time))
+		default:
+			return h.Property(controller, property)
+		}
+	}
+}
+
+// procedure returns the steps of a diagnosis rule for the versions and the installation of the nodes of c.
+func procedure(
+	c *finding.Linked, list []rules.RemediationStep, value rules.ValueFunc, at rules.LineContext,
+	nodes []diagnosis.Node,
+) []diagnosis.Step {
+	assumed := assumedInstallation(c, nodes)
+	if assumed.ID() != "" {
+		at.Installation = assumed.ID()
+	}
+	out := []diagnosis.Step{}
+	for _, st := range fitVersions(c.Scope.Rules.Steps(list, withClusterState(c, value), at), possibleVersions(c)) {
+		needed := true
+		if assumed.ID() != "" {
+			st, needed = assumed.AdaptStep(st, c.Scope.Node(c.Nodes[0]).Version)
+		}
+		if needed {
+			out = append(out, st)
+		}
+	}
+	return out
+}
+
+// fitNodeVersion returns the steps that apply to a node. The versions in recipes are those of controllers.
+func fitNodeVersion(steps []diagnosis.Step, s *finding.Scope, node string) []diagnosis.Step {
+	if s.Node(node).Kind != diagnosis.Controller {
+		return steps
+	}
+	return fitVersions(steps, []rules.VersionRange{s.PossibleVersions(node)})
+}
+
+// fitVersions returns the steps that apply to any of the possible versions.
+func fitVersions(steps []diagnosis.Step, possible []rules.VersionRange) []diagnosis.Step {
+	out := steps[:0:0]
+	for _, st := range steps {
+		versions, _ := rules.ParseVersionRange(st.Versions)
+		if !slices.ContainsFunc(possible, versions.Overlaps) {
+			continue
+		}
+		uncertain := func(r rules.VersionRange) bool { return !versions.Covers(r) }
+		if st.Recipe != nil && !slices.ContainsFunc(possible, uncertain) {
+			st.Versions = "" // the reader of a procedure need not check them at each step
+		}
+		out = append(out, st)
+	}
+	return out
+}
+
+// possibleVersions returns the versions that each node of c can have.
+func possibleVersions(c *finding.Linked) []rules.VersionRange {
+	if len(c.Nodes) == 0 {
+		return []rules.VersionRange{{}}
+	}
+	var out []rules.VersionRange
+	for _, name := range c.Nodes {
+		out = append(out, c.Scope.PossibleVersions(name))
+	}
+	return out
+}
+
+// assumedInstallation returns the rule's default installation if no log shows one, and a log names a data directory.
+// That directory would have revealed the image or the chart.
+func assumedInstallation(c *finding.Linked, nodes []diagnosis.Node) (in rules.DetectedInstallation) {
+	h := c.Scope.History
+	if c.Rule.DefaultInstallation == "" || h == nil ||
+		!slices.ContainsFunc(c.Nodes, func(name string) bool { return h.Property(name, "datadir") != "" }) ||
+		slices.ContainsFunc(nodes, func(n diagnosis.Node) bool {
+			return n.Kind == diagnosis.Controller && n.Installation != ""
+		}) {
+		return in
+	}
+	in, _ = c.Scope.Rules.InstallationDetector().ByID(c.Rule.DefaultInstallation)
+	return in
+}

@@ -1,0 +1,149 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// describeReasoning lists what was observed about the incident of c, and how each explanation fared.
+func describeReasoning(d *diagnosis.Diagnosis, c *finding.Linked) {
+	const maxObservations = 3
+	add := func(kind diagnosis.ArgumentKind, text string, line *event.Match) {
+		a := diagnosis.Argument{Kind: kind, Text: text}
+		if line != nil {
+			a.Source, a.Line = line.Source, line.Quotable().Line
+		}
+		if !slices.Contains(d.Reasoning, a) {
+			d.Reasoning = append(d.Reasoning, a)
+		}
+	}
+	shown := map[rules.Layer]bool{}
+	for _, f := range c.Incident.Members {
+		if !shown[f.Layer] && len(shown) < maxObservations && (!f.Vague || len(shown) == 0) {
+			shown[f.Layer] = true
+			if text := observation(c, f); text != "" {
+				add(diagnosis.Observed, text, f.Lines[0])
+			}
+		}
+	}
+	for _, a := range c.Incident.Arguments {
+		claim := rules.Fill(c.Scope.Rules.FaultText(a.Fault.ID).Claim,
+			func(string) string { return listNames(a.Fault.Place.Names()) })
+		var facts []string
+		var line *event.Match
+		for _, f := range a.Facts {
+			facts, line = append(facts, f.Text), cmp.Or(line, f.Line)
+		}
+		switch because := strings.Join(facts, ", and "); {
+		case claim == "" || because == "" && a.Result != diagnosis.Supported:
+		case because == "":
+			add(a.Result, claim+".", a.Fault.Edges[0].Line)
+		case a.Result == diagnosis.Unchecked:
+			add(a.Result, "whether "+claim+", because "+because+".", line)
+		case a.Result == diagnosis.Refuted:
+			add(a.Result, "that "+claim+", because "+because+".", line)
+		default:
+			add(a.Result, claim+", because "+because+".", line)
+		}
+		for _, f := range a.Unchecked {
+			add(diagnosis.Unchecked, "whether its own log agrees, because "+f.Text+".", nil)
+		}
+	}
+}
+
+// observation says who logged the first message of a failure, how often and about whom. It is "" without a rule.
+func observation(c *finding.Linked, f *finding.Failure) string {
+	first := f.Lines[0]
+	sig := c.Scope.Rules.Signature(first.Signature)
+	if sig == nil {
+		return ""
+	}
+	nodes, count := map[string]bool{}, 0
+	for _, m := range f.Lines {
+		if m.Signature == first.Signature {
+			nodes[m.Node] = true
+			count += m.Count
+		}
+	}
+	text := sig.Title + " (" + textutil.Count(count, "line", "lines")
+	if len(c.Scope.Nodes) > 1 {
+		text += " from " + listNames(textutil.SortedKeys(nodes))
+	}
+	return text + ")."
+}
+
+// describeChanges lists the changes before the incident of c. The last related one is quoted as evidence, and its steps
+// come first.
+func describeChanges(d *diagnosis.Diagnosis, c *finding.Linked) {
+	const maxChanges = 20
+	all := c.Incident.Changes
+	trigger := relatedChange(c)
+	for i := max(0, len(all)-maxChanges); i < len(all); i++ {
+		e := newEvidence(c.Scope, all[i].Line)
+		e.Label, e.Key = all[i].Description, all[i].Related
+		d.Changes = append(d.Changes, e)
+	}
+	if fault := c.Incident.Fault; fault != nil && fault.Trigger != nil {
+		quoteTrigger(d, c, fault.Trigger, "the shutdown")
+	}
+	if trigger == nil || slices.ContainsFunc(c.Lines, trigger.Line.Coincides) && d.Dial != nil {
+		return
+	}
+	before := "as the failures began"
+	if delay := c.Incident.From.Sub(trigger.Line.At); delay >= time.Second {
+		before = textutil.Duration(delay) + " before the first failure"
+	}
+	quoteTrigger(d, c, trigger.Line, "the change")
+	if !strings.Contains(d.Summary, trigger.Description[1:]) {
+		d.Summary = appendSentence(d.Summary, trigger.Description+" "+before+".")
+	}
+	if sig := c.Scope.Rules.Signature(trigger.Line.Signature); sig != nil && c.Status != diagnosis.Resolved {
+		steps := c.Scope.Rules.Steps(sig.Steps.Get(), trigger.Line.Capture, rules.LineContext{})
+		d.Remediation = slices.Concat(steps, d.Remediation)
+	}
+}
+
+// relatedChange returns the last change that is related to the incident of c, or nil.
+func relatedChange(c *finding.Linked) (last *finding.Change) {
+	for i := 0; c.Incident != nil && i < len(c.Incident.Changes); i++ {
+		if change := &c.Incident.Changes[i]; change.Related {
+			last = change
+		}
+	}
+	return last
+}
+
+func quoteTrigger(d *diagnosis.Diagnosis, c *finding.Linked, line *event.Match, note string) {
+	e := newEvidence(c.Scope, line)
+	e.Key, e.Note = true, note
+	d.Evidence = append(slices.DeleteFunc(d.Evidence,
+		func(o diagnosis.Evidence) bool { return o.Source == e.Source && o.Line == e.Line }), e)
+}
+
+// describeShape adds the schedule of an incident, and what its failed dials have in common.
+func describeShape(d *diagnosis.Diagnosis, c *finding.Linked) {
+	inc := c.Incident
+	if s := inc.Schedule; s != nil {
+		every := textutil.Duration(s.Every.Round(5 * time.Minute))
+		d.Summary = appendSentence(d.Summary, fmt.Sprintf("It happened %d times on a schedule: every %s, for about %s.",
+			s.Count, every, textutil.Duration(max(s.Lasts, time.Minute).Round(time.Minute))))
+		d.Remediation = slices.Insert(d.Remediation, 0, diagnosis.Step{
+			Do: "Find the scheduled job that runs every " + every + ", last at " + inc.From.Format("15:04") + ".",
+		})
+	}
+	if c.Scope.Dials == nil || len(d.Place) > 0 {
+		return
+	}
+	if common := c.Scope.Dials.CommonFactor(inc.Services.Names(), inc.From.Time, inc.End()); common != "" {
+		d.Summary = appendSentence(d.Summary, common)
+	}
+}

@@ -1,0 +1,118 @@
+package describe
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// describeRule fills in the headline, summary, cause and steps of a diagnosis rule.
+func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+	rule, value := c.Rule, placeholderValues(c)
+	d.Title, d.Prevention = rule.Title, strings.TrimSpace(rule.Prevention)
+	d.Alternatives = append(d.Alternatives, rule.Alternatives.Get()...)
+	d.References = append(d.References, rule.References...)
+	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
+	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
+	if rule.ResolvedSummary != "" && d.Status == diagnosis.Resolved {
+		d.Summary, d.Cause = rules.Fill(rule.ResolvedSummary, value), ""
+		d.Alternatives = []diagnosis.AlternativeCause{} // without a cause, they would read as open questions
+	}
+	labelEvidence(d, rule.Labels, value)
+	d.Headline = fillComplete(cmp.Or(c.Best.Variant.Headline, pick(c, rule.Headline, rule.ResolvedHeadline)), value)
+	if c.Origin != nil && len(affectedServices(c)) > 1 { // the headline would name only one of them
+		d.Headline = ""
+	}
+	steps := rule.Remedy.Get()
+	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
+		steps, d.AfterRecovery = after, true
+	}
+	d.Remediation = procedure(c, steps, value, evidenceContext(d, c, nodes), nodes)
+	for _, check := range rule.Confirm.Get() {
+		var ok bool
+		if check.Script, ok = rules.FillCommand(check.Command, value); ok {
+			check.Command, check.Expect = c.Scope.Rules.DefaultCommand(check.Script), rules.Fill(check.Expect, value)
+			d.Confirm = append(d.Confirm, check)
+		}
+	}
+	for i := 0; c.Scope.Dials != nil && i < len(c.Best.Evidence); i++ {
+		d.Dial = cmp.Or(d.Dial, c.Scope.Dials.Incident(c.Best.Evidence[i]))
+	}
+	if d.Dial != nil {
+		d.Nodes = withControllersThatReport(c)
+	}
+}
+
+// withControllersThatReport returns the nodes of failing dials. Their fact is placed at whichever node logged first. If
+// that is a controller, it is no more affected than the others that rejected such dials.
+func withControllersThatReport(c *finding.Linked) []string {
+	isController := func(name string) bool { return c.Scope.Node(name).Kind == diagnosis.Controller }
+	if !slices.ContainsFunc(c.Nodes, isController) {
+		return c.Nodes
+	}
+	reporting := map[string]bool{}
+	for _, m := range c.Lines {
+		reporting[m.Node] = true
+	}
+	maps.DeleteFunc(reporting, func(name string, _ bool) bool { return !isController(name) })
+	for _, name := range c.Nodes {
+		reporting[name] = true
+	}
+	return textutil.SortedKeys(reporting)
+}
+
+// placeholderValues returns the values that the text of a rule may refer to.
+func placeholderValues(c *finding.Linked) rules.ValueFunc {
+	return func(name string) string {
+		switch name {
+		case "nodes":
+			return strings.Join(c.Nodes, ", ")
+		case "incident-start":
+			return journalTime(c.From.Add(-time.Minute))
+		case "incident-end":
+			return journalTime(c.Until.Add(time.Minute))
+		case "duration":
+			if c.Until.After(c.From.Time) {
+				return textutil.Duration(c.Until.Sub(c.From.Time))
+			}
+		case "versions", "newest-version", "behind":
+			return cmp.Or(c.Scope.Value(name, c.Best), versionValues(c)[name])
+		case "dial.services":
+			if all := affectedServices(c); c.Origin != nil && len(all) > 1 { // they fail for one reason
+				return listNames(all)
+			}
+		case "count":
+			return strconv.Itoa(c.Count)
+		}
+		return c.Scope.Value(name, c.Best)
+	}
+}
+
+// affectedServices returns the services whose dials fail, over all solutions of a rule.
+func affectedServices(c *finding.Linked) []string {
+	services := map[string]bool{}
+	for _, m := range c.Facts() {
+		if dials := c.Scope.Dials; dials != nil && dials.Incident(m) != nil {
+			for _, name := range dials.Incident(m).Services {
+				services[name] = true
+			}
+		}
+	}
+	return textutil.SortedKeys(services)
+}
+
+// journalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
+func journalTime(t time.Time) string {
+	if t.Year() <= 1970 {
+		return ""
+	}
+	return t.UTC().Format("2006-01-02 15:04 UTC")
+}

@@ -1,0 +1,163 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// describeSignature fills in the title, summary, causes and steps of a finding that rests on one signature.
+func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+	set, last, bug := c.Scope.Rules, c.LastLine(), c.Signature.Bug
+	value := last.Capture
+	if c.Stack != nil {
+		value = func(name string) string { return cmp.Or(last.Capture(name), c.Stack.Capture(name)) }
+	}
+	node := c.Scope.Node(last.Node)
+	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version, Inferred: inferredValues(c),
+		Installation: commonInstallation(nodes, last.Node), Resolved: c.Status == diagnosis.Resolved,
+		Answered: answeredQuestions(c)}
+	if trigger := relatedChange(c); trigger != nil {
+		at.Change = trigger.Line.Signature
+	}
+	reason, captured := c.Reason, value
+	if c.Preceding != nil { // it is about the same failure, and may be the only line that gives the reason
+		at.Text, reason = c.Preceding.Text+"\n"+at.Text, set.InnermostReason(c.Preceding.Text)
+	}
+	value = func(name string) string {
+		switch peer := peerOf(c); name {
+		case ".unit":
+			if set.LayerOf(c.Signature) != rules.DialLayer { // the error of a dial may come from any hop
+				return set.UnitOf(node.Kind, c.Signature.Program)
+			}
+		case ".peer":
+			return peer.Name
+		case ".peer-unit":
+			return set.UnitOf(diagnosis.Kind(peer.Kind), "")
+		}
+		return captured(name)
+	}
+	m := set.Describe(c.Signature, reason, at, value)
+	m.Steps = fitNodeVersion(m.Steps, c.Scope, last.Node)
+	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
+	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
+	d.Cause, d.Alternatives = rules.SplitCauses(m)
+	if len(m.Causes) > 0 && m.Causes[0].Confirmed && c.Status != diagnosis.Resolved {
+		if d.Headline = fillComplete(m.Causes[0].Headline, value); d.Headline != "" {
+			d.Cause = "" // the headline states it
+			d.Alternatives = []diagnosis.AlternativeCause{}
+		}
+	}
+	noteFrame(d, c.Signature)
+	if c.Preceding != nil && c.Preceding.Signature != "" { // addPrecedingUnknown quotes an unknown one
+		line := buildEvidence(c.Scope, []*event.Match{c.Preceding})[0]
+		line.Key, d.Evidence[0].Key = true, true
+		d.Evidence = append(d.Evidence, line)
+	}
+	if len(m.Steps) == 0 && m.Remedy != "" {
+		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
+	}
+	switch {
+	case c.Bugs.RuledOut:
+		rewriteAsUnaffected(d, bug, node.Version)
+	case bug != nil:
+		addBugAndFix(d, bug, node.Version)
+	case c.Bugs.Confirmed != nil:
+		attributeToBug(d, set.Describe(c.Bugs.Confirmed, nil, at, value), node.Version)
+	default:
+		listPossibleBugs(d, c.Bugs)
+	}
+	describeRepetition(d, c)
+}
+
+// describeRepetition adds to the summary how often the failure came, and what is unknown about its end.
+func describeRepetition(d *diagnosis.Diagnosis, c *finding.Linked) {
+	set := c.Scope.Rules
+	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
+	// Neither does it if they are only a part of the occurrence that is reported.
+	if p := c.Recurrence; p != nil && (c.Pattern == diagnosis.Periodic ||
+		!set.IsOnDemand(c.Signature.Operation) && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related) {
+		d.Summary = describeRecurrence(c) + " " + d.Summary
+	}
+	if p := c.Recurrence; p != nil && !p.NextSuccess.IsZero() && p.Last.Equal(c.Until.Time) {
+		d.Summary += " The outage may have lasted until the next request, which succeeded at " +
+			p.NextSuccess.UTC().Format(time.RFC3339) + "."
+	}
+	// Nothing fails while nobody makes a request, so a silence is weak evidence of a recovery.
+	if o := c.Occurrences; len(o) > 1 && o[0].Until.Equal(o[0].Last.Time) && !c.Periodic &&
+		set.IsOnDemand(c.Signature.Operation) {
+		d.Summary += " No success was logged right after the first occurrence, so it may have lasted longer."
+	}
+	if c.AlsoFollows {
+		d.Summary += " It also occurred as part of another incident."
+	}
+}
+
+// peerOf returns the controller or router that c fails to connect to. Its name and its kind are empty unless they are
+// the same for all lines.
+func peerOf(c *finding.Linked) (peer inventory.Entity) {
+	if c.Incident == nil {
+		return peer
+	}
+	peers := inventory.Set{}
+	for _, e := range c.Incident.Lead().Edges {
+		peers.Add(e.Target)
+	}
+	if all := peers.Sorted(); len(all) == 1 {
+		return *all[0]
+	} else if len(all) > 1 && len(peers.OfKind(all[0].Kind)) == len(all) {
+		peer.Kind = all[0].Kind
+	}
+	return peer
+}
+
+// describeRecurrence describes how brief failures add up to a problem.
+func describeRecurrence(c *finding.Linked) string {
+	pattern, p, failure := c.Pattern, c.Recurrence, "The failure"
+	if n := len(c.Occurrences); n > 1 && !p.From.Before(c.Occurrences[n-1].From.Time) {
+		failure = "The last occurrence" // the status line counts the occurrences, and this their episodes
+	}
+	span := textutil.Duration(p.Last.Sub(p.From))
+	verb := "came in"
+	if c.Status == diagnosis.Resolved && c.Until.Sub(c.From.Time) > p.Last.Sub(p.From) {
+		verb = "included" // the period in the status line also covers the recovery and other messages
+	}
+	subject := ""
+	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
+	if names := strings.ToLower(strings.Join(p.Captures, " ")); p.Subject != "" &&
+		!strings.Contains(names, "token") && !strings.Contains(names, "session") {
+		subject = textutil.Clip(p.Subject, 100)
+		if len(p.Captures) == 1 && p.Captures[0] != "error" {
+			subject = p.Captures[0] + " " + subject
+		}
+		subject = " (" + subject + ")"
+	}
+	switch pattern {
+	case diagnosis.Frequent:
+		return fmt.Sprintf("%s %s %d episodes over %s%s.", failure, verb, p.Count, span, subject)
+	case diagnosis.Persistent:
+		return fmt.Sprintf("%s %s %d episodes over %s with no success in between%s.",
+			failure, verb, p.Count, span, subject)
+	case diagnosis.Widespread:
+		return fmt.Sprintf("There were %d separate failures in %s, far more than usual.", p.Count, span)
+	case diagnosis.Rising:
+		return fmt.Sprintf("%s %s %d episodes over %s, far more often than before%s.",
+			failure, verb, p.Count, span, subject)
+	case diagnosis.Periodic:
+		when := "every " + textutil.Duration(p.Period)
+		if (p.Period - 24*time.Hour).Abs() <= 10*time.Minute {
+			when = "daily at " + p.From.UTC().Format("15:04") + " UTC"
+		}
+		return fmt.Sprintf("The failure recurred %s, %d times, which suggests a scheduled job%s.",
+			when, p.Count, subject)
+	}
+	return ""
+}

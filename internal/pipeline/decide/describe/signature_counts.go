@@ -1,0 +1,107 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
+// them. A signature counts as explained only if it is in every cluster. r has the described findings.
+func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.Linked) []diagnosis.Signature {
+	by, during, quoted := map[string]*diagnosis.Signature{}, map[string]int{}, r.QuotedSignatures()
+	incidents := slices.Concat(r.Incidents())
+	for _, s := range scopes {
+		explainedBy := explainers(s, found)
+		for at, m := range s.Matches {
+			t := by[m.Signature]
+			// Few of the applied Raft entries are kept as matches, so their count would be wrong.
+			if !m.At.IsZero() && m.LastAt.Before(s.Since) || m.Effect == effect.Applied {
+				continue
+			}
+			if t == nil {
+				sig := s.Signature(m.Signature)
+				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity,
+					FromScript: sig.Category == "scripts", Normal: sig.HarmlessNote,
+					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
+				if sig.Bug != nil && !isReportedBug(sig, found) {
+					t.Title = "Resembles a known bug: " + t.Title
+				}
+				by[sig.ID] = t
+			}
+			t.Count, t.Last.Time = t.Count+m.Count, event.Later(t.Last.Time, m.LastAt)
+			t.Covered = t.Covered && isCovered(s, at, quoted)
+			if diagnosis.IncidentAt(incidents, m.At) != nil {
+				during[t.ID] += m.Count
+			}
+			if m.At.Before(t.First.Time) {
+				t.First.Time = m.At
+			}
+			if i, known := slices.BinarySearch(t.Nodes, m.Node); !known {
+				t.Nodes = slices.Insert(t.Nodes, i, m.Node)
+				if explainedBy[t.ID] == "" {
+					t.ExplainedBy = ""
+				}
+			}
+		}
+	}
+	out := []diagnosis.Signature{}
+	for _, t := range by {
+		t.InIncident = 2*during[t.ID] > t.Count
+		out = append(out, *t)
+	}
+	slices.SortFunc(out, func(a, b diagnosis.Signature) int {
+		return cmp.Or(cmp.Compare(b.Severity.Rank(), a.Severity.Rank()), cmp.Compare(a.ID, b.ID))
+	})
+	return out
+}
+
+// isCovered reports whether the line of s.Matches[i] also matches a signature that says more; see Signature.Covered.
+// The matches of one line are adjacent.
+func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
+	m := s.Matches[i]
+	isBug := s.Rules.Signature(m.Signature).Bug != nil
+	for _, step := range []int{-1, 1} {
+		for k := i + step; k >= 0 && k < len(s.Matches) && s.Matches[k].Position() == m.Position(); k += step {
+			other := s.Rules.Signature(s.Matches[k].Signature)
+			if quoted[other.ID] || isBug && other.Bug == nil && other.Severity != diagnosis.Info {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isReportedBug reports whether a known bug is a finding or the cause of one. Otherwise its title would state as a fact
+// what its lines only suggest.
+func isReportedBug(bug *rules.Signature, found []*finding.Linked) bool {
+	return slices.ContainsFunc(found,
+		func(c *finding.Linked) bool { return c.Signature == bug || c.Bugs.Confirmed == bug })
+}
+
+// explainers returns, for each signature in a cluster's logs, the rule or else the check that accounts for it.
+func explainers(s *finding.Scope, found []*finding.Linked) map[string]string {
+	by := map[string]string{}
+	for _, c := range slices.SortedStableFunc(slices.Values(found), func(a, b *finding.Linked) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.ID, b.ID))
+	}) {
+		lines, listed := c.Lines, []string(nil)
+		if c.Kind == finding.Rule && c.Scope == s {
+			lines, listed = c.AllLines(), c.Rule.Evidence
+		} else if c.Kind != finding.Check {
+			continue
+		}
+		for _, m := range lines {
+			by[m.Signature] = cmp.Or(by[m.Signature], c.ID)
+		}
+		for _, id := range listed {
+			by[id] = cmp.Or(by[id], c.ID)
+		}
+	}
+	return by
+}

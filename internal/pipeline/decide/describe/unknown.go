@@ -1,0 +1,97 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// describeUnknown describes a message that no rule matches, in the log's own words.
+func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+	set, g := c.Scope.Rules, c.Unknown
+	e := finding.Parse(g.Text)
+	f, program := rules.ParseFailure(e), cmp.Or(g.Program, e.Program)
+	who := identifyComponent(set, nodes, g.Node, program, g.Text)
+	if len(g.Nodes) > 1 {
+		who.node = ""
+	}
+	verb := "logged an error"
+	switch {
+	case c.Exits:
+		verb = "exited with an error"
+	case c.Status == diagnosis.Ongoing:
+		verb = "keeps logging an error"
+	case c.Severity == diagnosis.Warning:
+		verb = "logged a warning"
+	}
+	d.Title = fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, rules.Shorten(f.Error, maxHeadlineErrorLen))
+	d.Error, d.Role = f.Error, cmp.Or(c.Role, diagnosis.RootCause)
+	d.Evidence = []diagnosis.Evidence{{
+		Source: g.Source, Line: g.Line, Time: g.First, Node: g.Node, Text: g.Text, Count: g.Count, Last: g.Last,
+		Untimed: g.Untimed,
+	}}
+	var sentences []string
+	if operation := strings.TrimSuffix(f.Operation, "."); operation != "" && operation != "An error occurred" {
+		sentences = append(sentences, fmt.Sprintf(`The failed operation was logged as "%s".`, operation))
+	}
+	if len(f.Error) > maxHeadlineErrorLen {
+		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(f.Error, ".")))
+	}
+	if m := set.DescribeUnknown(e, g.Text, program); m != nil {
+		sentences, d.Remediation = append(sentences, m.Summary), append(d.Remediation, m.Steps...)
+		d.Cause, d.Alternatives = rules.SplitCauses(m)
+	} else if sig := set.SimilarSignature(g.Text, program); sig != nil {
+		sentences = append(sentences,
+			fmt.Sprintf(`No rule matches it, but it is similar to "%s" (%s).`, sig.Title, sig.ID))
+		d.Remediation = append(d.Remediation, stepsOfSimilar(set, sig, g.Text)...)
+	} else {
+		sentences = append(sentences, "This error does not match a known problem.")
+	}
+	d.Summary = strings.Join(sentences, " ")
+	if len(d.Remediation) == 0 || len(d.Alternatives) > 1 { // otherwise the error has one remedy
+		d.Remediation = append(d.Remediation, set.UnknownErrorSteps(program)...)
+	}
+}
+
+// stepsOfSimilar returns the first steps of a rule that may not apply, up to one that has a risk, and then a pointer.
+func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []diagnosis.Step) {
+	const maxSteps = 3
+	for _, st := range set.Describe(sig, nil, rules.LineContext{Text: text}, func(string) string { return "" }).Steps {
+		if st.Danger != "" || st.Recipe != nil || st.Impact != "" || len(steps) == maxSteps {
+			break
+		}
+		steps = append(steps, st)
+	}
+	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: "zlog rules show " + sig.ID})
+}
+
+// addPrecedingUnknown quotes the unknown warning or error that was first logged just before a signature's finding
+// began, on any node. Such a message often names the cause that the finding's own lines lack.
+func addPrecedingUnknown(
+	d *diagnosis.Diagnosis, c *finding.Linked, dropped []*finding.Linked, nodes []diagnosis.Node,
+) {
+	if c.Kind != finding.Signature || !c.IsProblem() || d.Defect != nil || rules.HasAPIError(c.Lines[0].Text) ||
+		c.Incident != nil && c.Incident.Fault != nil {
+		return
+	}
+	first := c.Lines[0]
+	for _, u := range finding.OfKind(dropped, finding.Unknown) {
+		m := u.Lines[0]
+		elsewhere := m.Source != first.Source && !m.Time.IsZero() && m.Time.Sub(first.Time).Abs() <= event.Simultaneous
+		if u.Scope != c.Scope || !elsewhere && !first.Follows(m) {
+			continue
+		}
+		lead, who := One(u, nodes), identifyComponent(c.Scope.Rules, nodes, m.Node, u.Unknown.Program, m.Text)
+		if lead.Evidence[0].Key = m == c.Preceding; !lead.Evidence[0].Key {
+			d.Summary += fmt.Sprintf(` %s also logged "%s" as this began.`, who.sentenceSubject(),
+				strings.TrimRight(lead.Error, ". "))
+		}
+		d.Evidence = append(d.Evidence, lead.Evidence[0])
+		return
+	}
+}

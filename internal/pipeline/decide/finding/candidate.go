@@ -1,0 +1,114 @@
+// Package finding defines what the stages of a decision exchange: the logs of one cluster, and the result of each
+// stage. A stage builds its result from a copy of the previous one, which it leaves as it is:
+//
+//	Candidate ─► Judged ─► Linked ─► diagnosis.Diagnosis
+package finding
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// Kind is the origin of a candidate.
+type Kind int
+
+// The kinds.
+const (
+	Rule      Kind = iota // a diagnosis rule holds; failed dials arrive this way, as facts
+	Signature             // lines match one signature
+	Unknown               // a warning or error matches no rule
+	Check                 // a check on a configuration, certificate or list failed
+	Doubt                 // lines of an excerpt that are no finding, but may be symptoms of one
+)
+
+// A Candidate is something that may become a finding. It is what package candidates returns.
+type Candidate struct {
+	ID        string
+	Kind      Kind
+	Scope     *Scope
+	Rule      *rules.Diagnosis    // for a Rule or a Check; for a Doubt, the fault that requires its lines, if any
+	Subjects  []*solve.Subject    // the solutions of Rule
+	Signature *rules.Signature    // for a Signature or a Doubt
+	Stack     *event.Match        // the stack trace that follows the last line, if any
+	Unknown   *rules.UnknownGroup // for an Unknown
+	Outcome   *evidence.Outcome   // for a Check
+	Others    []*Candidate        // for a Check, its failures for other subjects
+	Symptom   bool                // its rule says that something failed, but not why
+	DependsOn []string            // the operations whose failure can cause it
+	// Lines are the log lines that show it, in order.
+	Lines []*event.Match
+
+	// it ended a command in a terminal session, which makes it a problem whatever its severity
+	FailedCommand bool
+}
+
+// LastLine returns the last of the candidate's lines, of which there must be one.
+func (c *Candidate) LastLine() *event.Match { return c.Lines[len(c.Lines)-1] }
+
+// Facts returns the facts on which any solution of a Rule rests.
+func (c *Candidate) Facts() []*event.Match {
+	var facts []*event.Match
+	for _, subject := range c.Subjects {
+		for _, solution := range subject.Solutions {
+			for _, m := range solution.Evidence {
+				if _, isFact := m.Fact(); isFact {
+					facts = append(facts, m)
+				}
+			}
+		}
+	}
+	return facts
+}
+
+// Operation returns the operation that fails, or "" if it is unknown.
+func (c *Candidate) Operation() string {
+	if c.Signature == nil {
+		return ""
+	}
+	return c.Signature.Operation
+}
+
+// IsControllerSideOf reports whether c is a controller's message about the operation that fails in another program's
+// candidate, or about a more general or more specific form of that operation.
+func (c *Candidate) IsControllerSideOf(o *Candidate) bool {
+	ours, theirs := c.Operation(), o.Operation()
+	return ours != "" && theirs != "" && c.Signature.Program == string(diagnosis.Controller) &&
+		o.Signature.Program != c.Signature.Program &&
+		(strings.HasPrefix(ours, theirs) || strings.HasPrefix(theirs, ours))
+}
+
+func (c *Candidate) kind() Kind { return c.Kind }
+
+// OfKind returns the results of any stage that have one kind.
+func OfKind[T interface{ kind() Kind }](all []T, kind Kind) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(c T) bool { return c.kind() != kind })
+}
+
+// Outcomes returns every failure of a Check.
+func (c *Candidate) Outcomes() []*evidence.Outcome {
+	all := []*evidence.Outcome{c.Outcome}
+	for _, o := range c.Others {
+		all = append(all, o.Outcome)
+	}
+	return all
+}
+
+// Examined reports whether a line was logged by, or mentions, something for which a Check failed.
+func (c *Candidate) Examined(m *event.Match) bool {
+	return slices.ContainsFunc(c.Outcomes(), func(o *evidence.Outcome) bool {
+		return slices.Contains(o.Nodes, m.Node) ||
+			slices.ContainsFunc(o.Mentions, func(word string) bool { return evidence.ContainsWord(m.Text, word) })
+	})
+}
+
+// ReasonIn returns the known error that a line of c's signature reports, or nil.
+func (c *Candidate) ReasonIn(m *event.Match) *rules.Reason {
+	return c.Scope.Rules.ReasonFor(c.Signature, cmp.Or(m.Capture("error"), m.Text))
+}

@@ -1,0 +1,118 @@
+package finding
+
+import (
+	"maps"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/rules"
+)
+
+// An Edge is a connection that fails: one line of an observer about a target.
+type Edge struct {
+	Observer, Target *inventory.Entity
+	Layer            rules.Layer
+	Class            rules.Class
+	Reason           *rules.Reason // may be nil
+	Host, Port       string        // the address that the line names, if any
+	Line             *event.Match
+}
+
+// A Failure is one run of a candidate: its observers fail at one layer toward its targets, for one reason.
+type Failure struct {
+	Of          *Linked
+	Lines       []*event.Match
+	Occurrences []diagnosis.Occurrence
+	Start, Last time.Time
+
+	Layer              rules.Layer
+	Class              rules.Class
+	Reason             *rules.Reason // the most frequent known error; may be nil
+	Observers, Targets inventory.Set
+	Edges              []Edge
+
+	Own       bool // the observers report something about themselves
+	Vague     bool // it names neither an error nor a target
+	OnDemand  bool // it shows only when a client makes a request, so it may start late and pause
+	Displaced bool // its timestamps are far outside the period of the other logs
+}
+
+// An Incident is a set of failures with one cause.
+type Incident struct {
+	Members []*Failure // the most fundamental first; the first is the lead
+	diagnosis.Occurrence
+
+	Fault     *Fault        // set if the cause follows from the failing connections
+	Changes   []Change      // shortly before it, in order
+	Schedule  *Schedule     // set if it is one of several at a steady interval
+	Arguments []Argument    // the explanations that were tested
+	Services  inventory.Set // the services whose dials or binds fail
+	Dialers   inventory.Set // the clients that are known to fail to dial them
+	// Working means that dials succeeded during the incident, and none failed.
+	Working bool
+	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.
+	Stranded, Connected inventory.Set
+	Routers             []string // those that Connected kept, if all had the same ones and no others
+}
+
+// Lead returns the failure that is closest to the cause.
+func (inc *Incident) Lead() *Failure { return inc.Members[0] }
+
+// A Fault is the cause of an incident and its place, where they are more than its lead says.
+type Fault struct {
+	ID            string        // names its text in the pack
+	Reason        *rules.Reason // the error that states it; nil if it follows from the edges
+	Place, Others inventory.Set // the nodes at fault, and their peers
+	Edges         []Edge        // the connections that show it, the most telling first
+	Trigger       *event.Match  // the node's own line about it, if any
+	Observation   bool          // it says only what failed, and Place is not known to be at fault
+}
+
+// An Argument is the result of testing one explanation against the logs.
+type Argument struct {
+	Fault     *Fault
+	Result    diagnosis.ArgumentKind
+	Facts     []Fact // that decide it
+	Unchecked []Fact // what could have ruled it out
+}
+
+// A Fact is a clause about the logs, and the line that shows it, if one does.
+type Fact struct {
+	Text string
+	Line *event.Match
+}
+
+// Equal reports whether two faults are of one kind and in one place. Either may be nil.
+func (f *Fault) Equal(other *Fault) bool {
+	if f == nil || other == nil {
+		return f == other
+	}
+	return f.ID == other.ID && maps.Equal(f.Place, other.Place)
+}
+
+// Observers returns the nodes that log a failure of the incident at a layer.
+func (inc *Incident) Observers(layer rules.Layer) inventory.Set {
+	all := inventory.Set{}
+	for _, f := range inc.Members {
+		if f.Layer == layer {
+			all = inventory.Union(all, f.Observers)
+		}
+	}
+	return all
+}
+
+// A Change is a restart or an edit.
+type Change struct {
+	Line        *event.Match
+	Description string // a sentence without its period
+	Related     bool   // it is on the node at fault, or of a kind that can cause the failure
+}
+
+// A Schedule is the rhythm of an incident that returns.
+type Schedule struct {
+	Since        time.Time
+	Count        int
+	Every, Lasts time.Duration
+}

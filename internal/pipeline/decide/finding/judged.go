@@ -1,0 +1,104 @@
+package finding
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// Judged is a candidate that stands, with what its own lines show. It is what package judge returns. Its Lines are only
+// those that are a problem.
+type Judged struct {
+	Candidate
+	health.Course
+
+	Severity      diagnosis.Severity
+	Confidence    diagnosis.Confidence
+	Nodes         []string
+	First, Last   diagnosis.Time // of its lines
+	Count         int
+	Lasting       bool       // see diagnosis.Diagnosis
+	ProvisionalAt time.Time  // likewise
+	LineIDs       [][]string // likewise
+
+	Best         *solve.Solution // the solution that the finding describes
+	Recoveries   []*event.Match  // the lines that ended its occurrences
+	Supporting   []*event.Match  // the lines that its rule lists as evidence
+	Reason       *rules.Reason   // the known error, such as "connection refused", in its last line
+	Transient    bool            // it is a routine event, not a problem
+	Retried      bool            // its lines were judged by episode
+	Recurrence   *Recurrence     // set if it consists of many brief failures
+	Periodic     bool            // on some node, it is a chain of brief failures on a schedule
+	Exits        bool            // for an Unknown: the process exited with this error
+	Conditional  bool            // it is a finding only if it explains another one
+	Unconfirmed  bool            // the input is too short to tell it from a brief disruption
+	Bugs         Bugs
+	JudgedOthers []*Judged // Others, judged
+}
+
+// NewJudged returns an empty judgment of each candidate.
+func NewJudged(all []*Candidate) []*Judged {
+	out := make([]*Judged, len(all))
+	for i, c := range all {
+		out[i] = &Judged{Candidate: *c, JudgedOthers: NewJudged(c.Others)}
+		out[i].Lines = slices.Clone(c.Lines)
+		out[i].Subjects = slices.Clone(c.Subjects)
+	}
+	return out
+}
+
+// Recurrence describes how brief failures add up to a problem.
+type Recurrence struct {
+	Count    int // of episodes
+	From     time.Time
+	Last     time.Time
+	Period   time.Duration // of a periodic failure
+	Subject  string        // the values of Captures
+	Captures []string
+	// NextSuccess is set if it came so long after Last that the time of the recovery is unknown.
+	NextSuccess time.Time
+}
+
+// Bugs relates a candidate's lines to the known bugs that log the same.
+type Bugs struct {
+	Confirmed *rules.Signature   // the logged version has this bug
+	Possible  []*rules.Signature // the version is unknown
+	Likely    *rules.Signature   // the one of Possible whose text is the innermost error; may be nil
+	RuledOut  bool               // only a bug's rule matches the lines, and the version does not have that bug
+}
+
+// AllLines returns every line that the candidate accounts for.
+func (c *Judged) AllLines() []*event.Match {
+	return slices.Concat(c.Lines, c.Recoveries, c.Supporting)
+}
+
+// IsConclusiveBug reports whether c is a known bug whose lines have no other cause, whatever else is found.
+func (c *Judged) IsConclusiveBug() bool {
+	return c.Signature != nil && c.Signature.Bug != nil && c.Signature.Bug.IsConclusive() && !c.Bugs.RuledOut
+}
+
+// IsProblem reports whether c is a problem, as opposed to information or a routine event.
+func (c *Judged) IsProblem() bool {
+	return !c.Transient && c.Severity.Rank() >= diagnosis.Warning.Rank()
+}
+
+// SummarizeLines sets the count and the first and last times of c, and returns the nodes that logged its lines.
+func (c *Judged) SummarizeLines() []string {
+	c.First, c.Last, c.Count = diagnosis.Time{}, diagnosis.Time{}, 0
+	nodes := map[string]bool{}
+	for _, m := range c.Lines {
+		if !m.At.IsZero() && c.First.IsZero() {
+			c.First.Time = m.At
+		}
+		c.Last.Time = event.Later(c.Last.Time, m.LastAt)
+		c.Count += m.Count
+		nodes[m.Node] = true
+	}
+	return textutil.SortedKeys(nodes)
+}

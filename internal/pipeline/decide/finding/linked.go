@@ -1,0 +1,48 @@
+package finding
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// Linked is a finding in its relation to the others. It is what package link returns. If it leads an incident, it has
+// the times, status and severity of the whole incident.
+type Linked struct {
+	Judged
+
+	Role     diagnosis.Role
+	Explains []string    // the IDs of its consequences
+	Origin   *Linked     // the finding that explains it
+	Incident *Incident   // the incident that it leads and is reported with; nil if it leads none
+	Led      []*Incident // all that it leads, in order
+	// AlsoFollows is set if it leads some incidents and is a consequence in others, which its occurrences leave out.
+	AlsoFollows bool
+	Preceding   *event.Match // an unknown line with a known error, directly before its first line; may be nil
+	Impact      *diagnosis.Impact
+	Map         *diagnosis.IncidentMap
+}
+
+// NewLinked returns a finding that is related to no other yet.
+func NewLinked(j *Judged) *Linked {
+	c := &Linked{Judged: *j}
+	c.Lines = slices.Clone(j.Lines)
+	c.Occurrences = slices.Clone(j.Occurrences)
+	return c
+}
+
+// Outline returns everything that has been decided about c, as a Diagnosis without text, evidence or steps.
+func (c *Linked) Outline() *diagnosis.Diagnosis {
+	d := &diagnosis.Diagnosis{
+		ID: c.ID, Cluster: c.Scope.Cluster, Unmatched: c.Kind == Unknown, LineIDs: c.LineIDs,
+		Severity: c.Severity, Confidence: c.Confidence, Nodes: c.Nodes, First: c.First, Last: c.Last, Count: c.Count,
+		Status: c.Status, From: c.From, Until: c.Until, Occurrences: c.Occurrences, Stale: c.Stale, Pattern: c.Pattern,
+		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt,
+		Role: c.Role, Explains: c.Explains, Impact: c.Impact, Map: c.Map,
+	}
+	if c.Origin != nil && c.Role != "" {
+		d.ExplainedBy = c.Origin.ID
+	}
+	return d
+}

@@ -1,0 +1,88 @@
+package finding
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/dial"
+	"zlog/parser"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// A Scope is the input of one cluster, which is decided as if it were the only one.
+type Scope struct {
+	*solve.Logs
+	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
+	ClusterID string
+	History   *cluster.History
+	Inventory *inventory.Inventory
+	Sources   []diagnosis.Source
+	Unknown   []rules.UnknownGroup
+	Dials     *dial.Network // of all clusters; may be nil
+	Since     time.Time     // the start of the requested time range
+
+	// The quality of the input, which limits what can be concluded from it.
+	Excerpt *diagnosis.Excerpt // set if it is only a fragment of a log
+	Quiet   map[string]bool    // the nodes whose logs have only warnings and errors
+	// limitations that could hide a problem, such as the missing log of an unreachable member
+	Blind  []diagnosis.Unassessed
+	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
+
+	versions map[string]rules.VersionRange // by node; see PossibleVersions
+	readings map[readingKey]*rules.Reading
+}
+
+// maxVersionLines is how many of a node's first lines are searched for signs of its version.
+const maxVersionLines = 200
+
+// PossibleVersions returns the versions that a node can have.
+func (s *Scope) PossibleVersions(node string) rules.VersionRange {
+	if r, known := s.versions[node]; known {
+		return r
+	}
+	var lines []string
+	if s.History != nil {
+		lines = s.History.Texts(node, maxVersionLines)
+	}
+	if s.versions == nil {
+		s.versions = map[string]rules.VersionRange{}
+	}
+	s.versions[node] = s.Rules.PossibleVersions(s.Node(node).Version, lines)
+	return s.versions[node]
+}
+
+// Signature returns a signature as it applies to its lines in these logs, or nil if there is none with that ID.
+func (s *Scope) Signature(id string) *rules.Signature { return s.Rules.SignatureFor(id, s.Of(id)) }
+
+// Source returns the statistics of a source, or zero values if it is unknown.
+func (s *Scope) Source(name string) *diagnosis.Source {
+	if i := slices.IndexFunc(s.Sources, func(x diagnosis.Source) bool { return x.Name == name }); i >= 0 {
+		return &s.Sources[i]
+	}
+	return &diagnosis.Source{}
+}
+
+// Parse parses a record again, since a match keeps only its text.
+func Parse(text string) *event.Event {
+	return rules.ParseRecord(text, func(text string, emit func(*event.Event)) {
+		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
+		for _, s := range sources {
+			s.Read(context.Background(), parser.Options{}, emit)
+		}
+	})
+}
+
+// HidesSuccesses reports whether the log of a node would not show a recovery.
+func (s *Scope) HidesSuccesses(node string) bool { return s.Quiet[node] }
+
+// RulesOutBug reports whether a line matches the signature of a bug that its build cannot have.
+func (s *Scope) RulesOutBug(sig *rules.Signature, m *event.Match) bool {
+	return sig.Bug != nil && s.Rules.RulesOut(sig.Bug, s.Node(m.Node).Version, m.Text)
+}

@@ -1,0 +1,82 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// maxPossibleBugs limits the bugs that are suggested when the version is unknown.
+const maxPossibleBugs = 3
+
+// A bugMatch is a match of a known bug's signature on a line that may also have an ordinary cause.
+type bugMatch struct {
+	*event.Match
+	sig *rules.Signature
+}
+
+// bugMatches returns the matches of known bugs by line.
+func (j *judge) bugMatches() map[event.Position][]bugMatch {
+	if j.bugs == nil {
+		j.bugs = map[event.Position][]bugMatch{}
+		for _, m := range j.Matches {
+			if sig := j.Rules.Signature(m.Signature); sig != nil && sig.Bug != nil {
+				j.bugs[m.Position()] = append(j.bugs[m.Position()], bugMatch{m, sig})
+			}
+		}
+	}
+	return j.bugs
+}
+
+// judgeBugs compares the logged version with the known bugs that can cause the lines of c. An inconclusive bug is only
+// a possible explanation unless the version is known to have it.
+func (j *judge) judgeBugs(c *finding.Judged) {
+	version, bug := j.Node(c.LastLine().Node).Version, c.Signature.Bug
+	if bug == nil {
+		if j.findBugs(c); c.Bugs.Confirmed == nil {
+			return
+		}
+		bug = c.Bugs.Confirmed.Bug
+	} else if c.Bugs.RuledOut = j.RulesOutBug(c.Signature, cmp.Or(c.Stack, c.LastLine())); c.Bugs.RuledOut {
+		c.Severity = diagnosis.Warning
+	}
+	if c.Bugs.RuledOut || !bug.Explains(version) {
+		c.Confidence = diagnosis.Possible
+	}
+}
+
+// findBugs finds the known bugs that log the same lines as an ordinary signature. The version alone never proves a
+// bug: it must be conclusive, or its text must be the innermost recognized error.
+func (j *judge) findBugs(c *finding.Judged) {
+	var all []bugMatch
+	for _, m := range c.Lines {
+		all = append(all, j.bugMatches()[m.Position()]...)
+	}
+	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
+	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
+		if len(x.sig.Frames) == 0 && !strings.Contains(x.Text, x.sig.Panic) {
+			continue // text outside a record matches without the words that tell the bug from the ordinary error
+		}
+		if j.RulesOutBug(x.sig, x.Match) {
+			continue
+		}
+		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
+		r, innermost := j.Rules.InnermostReason(x.Text), x.Capture(rules.InnermostCapture) != ""
+		sufficient := r != nil && r.Class.Layer() != "" // an expired certificate or an exhausted resource
+		if has && known && (x.sig.Bug.IsConclusive() || innermost && !sufficient) {
+			c.Bugs.Confirmed = x.sig
+			return
+		}
+		if len(c.Bugs.Possible) < maxPossibleBugs {
+			if !known && c.Reason == nil && innermost {
+				c.Bugs.Likely = cmp.Or(c.Bugs.Likely, x.sig)
+			}
+			c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
+		}
+	}
+}

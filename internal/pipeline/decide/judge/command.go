@@ -1,0 +1,67 @@
+package judge
+
+import (
+	"slices"
+	"strconv"
+
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// A CommandFact is one run of a command in a terminal session. Its text is the same for all runs of that command.
+const (
+	CommandFact = "fact:command"
+
+	CommandEnd     = "end"     // captures the last line of its output
+	CommandOutcome = "outcome" // captures one of the following, or "" if the session ends before the command does
+
+	CommandFailed   = "failed"
+	CommandReturned = "returned"
+)
+
+// IsCommandOutput reports whether a command in a terminal session printed m.
+func IsCommandOutput(s *finding.Scope, m *event.Match) bool {
+	return slices.ContainsFunc(s.Of(CommandFact), func(run *event.Match) bool { return printed(run, m) })
+}
+
+// resolveByLaterRun marks c as resolved if all its lines are output of commands that later ran without them.
+func (j *judge) resolveByLaterRun(c *finding.Judged) {
+	runs := j.Of(CommandFact)
+	if len(runs) == 0 || len(c.Lines) == 0 ||
+		slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return !isSuperseded(m, c, runs) }) {
+		return
+	}
+	c.EndOccurrences()
+}
+
+// isSuperseded reports whether the command that printed m, a line of c, last ran without a line of c.
+func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
+	i := slices.IndexFunc(runs, func(run *event.Match) bool { return printed(run, m) })
+	if i < 0 {
+		return false
+	}
+	last := lastRun(runs[i], runs)
+	if slices.ContainsFunc(c.Lines, func(l *event.Match) bool { return printed(last, l) }) {
+		return false
+	}
+	// Repetitions are kept without their line numbers, so any later failure may be one.
+	return c.Count <= len(c.Lines) || !slices.ContainsFunc(runs[i:], func(run *event.Match) bool {
+		return run.Source == m.Source && lastRun(run, runs).Capture(CommandOutcome) == CommandFailed
+	})
+}
+
+// lastRun returns the last run of the same command that has an outcome.
+func lastRun(run *event.Match, runs []*event.Match) *event.Match {
+	for _, r := range runs {
+		if r.Source == run.Source && r.Text == run.Text && r.Line > run.Line && r.Capture(CommandOutcome) != "" {
+			run = r
+		}
+	}
+	return run
+}
+
+// printed reports whether m is output of a run.
+func printed(run, m *event.Match) bool {
+	end, _ := strconv.Atoi(run.Capture(CommandEnd))
+	return run.Source == m.Source && run.Line < m.Line && m.Line <= end
+}

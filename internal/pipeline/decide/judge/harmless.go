@@ -1,0 +1,106 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// splitRetriedAndFatal drops the matches of one signature on one node that are harmless in their circumstances. It
+// splits the rest into failures that are judged by episode and failures that are a problem on their own. Both are in
+// order.
+func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (retried, fatal []*event.Match) {
+	all := j.Rules.HarmlessConditions(sig)
+	holds := make([]func(*event.Match) bool, len(all))
+	for i := range all {
+		holds[i] = j.harmlessPredicate(&all[i], i)
+	}
+	allRetried := j.Rules.RetrySettings(sig) != nil &&
+		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
+	for _, m := range ms {
+		harmless, timed := false, allRetried
+		for i := range all {
+			if holds[i](m) {
+				timed, harmless = timed || all[i].DependsOnEpisode(), harmless || !all[i].DependsOnEpisode()
+			}
+		}
+		switch {
+		case harmless:
+		case timed:
+			retried = append(retried, m)
+		default:
+			fatal = append(fatal, m)
+		}
+	}
+	return retried, fatal
+}
+
+// The effects of the lines that the start, stop and restart conditions refer to.
+var (
+	startEffects = []string{"effect:started", "effect:starting"}
+	stopEffects  = []string{"effect:stopping", "effect:stopped"}
+)
+
+// harmlessPredicate returns a function that reports whether c, the nth harmless condition of its signature, holds for a
+// match. It ignores the fields of c that depend on episodes.
+func (j *judge) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event.Match) bool {
+	var all []func(*event.Match) bool
+	near := func(want bool, ids, same []string, from, to time.Duration) {
+		when := j.Times(ids, same)
+		all = append(all, func(m *event.Match) bool {
+			return anyBetween(when[solve.SubjectKey(m, same)], m.At.Add(from), m.LastAt.Add(to)) == want
+		})
+	}
+	within := cmp.Or(c.Within.Duration, 1<<62)
+	if mark := " " + strconv.Itoa(n) + " "; c.When != nil {
+		all = append(all, func(m *event.Match) bool {
+			return strings.Contains(" "+m.Capture(rules.HarmlessCapture), mark)
+		})
+	}
+	if len(c.Then) > 0 {
+		near(true, c.Then, c.Same, 0, within)
+	}
+	if len(c.After) > 0 {
+		near(true, c.After, c.Same, -within, 0)
+	}
+	if len(c.Without) > 0 {
+		near(false, c.Without, c.Same, 0, within)
+	}
+	if c.Start.Duration > 0 {
+		near(true, startEffects, nil, -c.Start.Duration, 0)
+	}
+	if c.Stop.Duration > 0 {
+		near(true, stopEffects, nil, -c.Stop.Duration, c.Stop.Duration)
+	}
+	if d := c.Restart.Duration; d > 0 {
+		all = append(all, func(m *event.Match) bool {
+			return anyBetween(j.restartTimes(), m.At.Add(-d), m.LastAt.Add(d))
+		})
+	}
+	return func(m *event.Match) bool {
+		return !slices.ContainsFunc(all, func(holds func(*event.Match) bool) bool { return !holds(m) })
+	}
+}
+
+// restartTimes returns the times, in order, at which any program started or stopped.
+func (j *judge) restartTimes() []time.Time {
+	if j.restarts == nil {
+		for _, node := range j.Times(slices.Concat(startEffects, stopEffects), nil) {
+			j.restarts = append(j.restarts, node...)
+		}
+		slices.SortFunc(j.restarts, time.Time.Compare)
+	}
+	return j.restarts
+}
+
+// anyBetween reports whether one of the sorted times is in [from, to].
+func anyBetween(when []time.Time, from, to time.Time) bool {
+	i, _ := slices.BinarySearchFunc(when, from, time.Time.Compare)
+	return i < len(when) && !when[i].After(to)
+}

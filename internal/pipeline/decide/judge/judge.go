@@ -1,0 +1,84 @@
+// Package judge is the second stage of a decision. It decides which lines of each candidate are a problem, and sets the
+// status, times, severity and confidence that follow from them. A line counts for one candidate: rules are judged
+// first, and the lines that they account for are not judged again. docs/design/episodes.md describes the model.
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// A judge holds what is known about the logs of one cluster while its candidates are judged.
+type judge struct {
+	*finding.Scope
+	expected *expectedEventWindows
+	brief    []health.Outage // failures that recovered, and are not part of any finding
+
+	lifecycles map[string]*lifecycle         // cache for lifecycle
+	restarts   []time.Time                   // cache for restartTimes
+	bugs       map[event.Position][]bugMatch // cache for bugMatches
+
+	networkEnd time.Time // when most logs end; zero if there are too few
+	sustained  []health.Outage
+}
+
+// Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
+// failures that ended.
+func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, []health.Outage) {
+	all := finding.NewJudged(candidates)
+	j := &judge{Scope: s}
+	if s.History != nil && s.Excerpt == nil {
+		_, j.networkEnd = s.History.Period()
+	}
+	if s.Dials != nil {
+		j.sustained = s.Dials.SustainedOutages()
+	}
+	found := j.judgeRules(finding.OfKind(all, finding.Rule))
+	j.expected = newExpectedEventWindows(j, found)
+	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))
+	for _, c := range out {
+		j.limitToInput(c)
+	}
+	for _, c := range all {
+		switch {
+		case c.Kind == finding.Unknown:
+			j.judgeUnknown(c)
+		case c.Kind != finding.Doubt || !j.judgeDoubt(c, out):
+			continue
+		}
+		out = append(out, c)
+	}
+	for _, c := range out {
+		j.resolveByLaterRun(c)
+		c.LineIDs = s.Rules.LineIDs(c.ID, c.Lines)
+	}
+	j.brief = slices.DeleteFunc(j.brief,
+		func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
+	return out, j.brief
+}
+
+// Checks judges failed evidence checks. They describe the present state, so they have no times of their own.
+func Checks(candidates []*finding.Candidate) []*finding.Judged {
+	all := finding.NewJudged(candidates)
+	for _, c := range all {
+		nodes := map[string]bool{}
+		for _, one := range append([]*finding.Judged{c}, c.JudgedOthers...) {
+			if one.Rule != nil {
+				one.Best, one.Nodes = solutions(one)[0], one.Outcome.Nodes[:1]
+				one.Severity = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity)
+				one.Confidence = one.Best.Variant.Confidence
+			}
+			for _, n := range one.Outcome.Nodes {
+				nodes[n] = true
+			}
+		}
+		c.Nodes = textutil.SortedKeys(nodes)
+	}
+	return all
+}

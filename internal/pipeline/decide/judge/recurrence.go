@@ -1,0 +1,240 @@
+package judge
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+)
+
+// Thresholds at which brief episodes add up to a problem.
+const (
+	flapsPerHour      = 8 // episodes of one subject
+	unprovenPerHour   = 4 // episodes of one subject that no success line ended
+	requestsPerWindow = 5 // episodes of one subject of an on-demand operation within requestWindow
+	requestWindow     = 3 * time.Hour
+	// maxChance is the probability below which a cluster of episodes is not attributed to the background rate.
+	maxChance = 0.02
+
+	minWidespreadLines    = 10
+	minPeriodicRuns       = 5
+	minPersistentEpisodes = 3
+	minRisingEpisodes     = 20
+	minRisingPerDay       = 8
+	// rateFactor is how many times higher than elsewhere in the log a rate must be to count as a change.
+	rateFactor = 8
+	// demandBaseline is long enough to include a working day, so that a Monday is not compared with a weekend.
+	demandBaseline = 3 * day
+
+	day = 24 * time.Hour
+)
+
+// isFrequent reports whether a series has too many episodes in a short time. total is the number of the subject's
+// episodes in the whole log; those outside the series set the background rate.
+func (j *retryJudge) isFrequent(series []health.Outage, total int) bool {
+	span := series[len(series)-1].Last.Sub(series[0].From)
+	if span <= j.limit {
+		return false
+	}
+	others := float64(total - len(series))
+	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
+	exceeds := func(episodes []health.Outage, limit int, window time.Duration) bool {
+		n := maxEpisodesPerWindow(episodes, window)
+		// Any of the other episodes could have been the first of such a cluster by chance.
+		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
+	}
+	switch {
+	case maxEpisodesPerWindow(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
+		return true
+	case j.onDemand: // only the outages that a request runs into are logged, so each stands for several
+		return exceeds(series, unprovenPerHour, time.Hour) || exceeds(series, requestsPerWindow, requestWindow)
+	}
+	return exceeds(series, flapsPerHour, time.Hour) || exceeds(withoutSuccess(series), unprovenPerHour, time.Hour)
+}
+
+// withoutSuccess returns the episodes that no success line ended.
+func withoutSuccess(episodes []health.Outage) []health.Outage {
+	return slices.DeleteFunc(slices.Clone(episodes), func(e health.Outage) bool { return e.End == health.Success })
+}
+
+// maxEpisodesPerWindow returns the largest number of episodes that start within one window.
+func maxEpisodesPerWindow(episodes []health.Outage, window time.Duration) int {
+	largest, first := 0, 0
+	for i, e := range episodes {
+		for e.From.Sub(episodes[first].From) > window {
+			first++
+		}
+		largest = max(largest, i-first+1)
+	}
+	return largest
+}
+
+// poissonTail returns the probability of at least n events when mean are expected.
+func poissonTail(mean float64, n int) float64 {
+	below, term := 0.0, math.Exp(-mean)
+	for k := range n {
+		below += term
+		term *= mean / float64(k+1)
+	}
+	return 1 - below
+}
+
+// requestSuccesses returns when the requests of one subject succeeded, given its success lines. logged is false if the
+// log would not show that.
+func (j *retryJudge) requestSuccesses(ms []*event.Match, lines []time.Time) (times []time.Time, logged bool) {
+	if j.provable && len(j.sv.Times(j.success, nil)[j.node]) > 0 {
+		return lines, true
+	}
+	service := ms[0].Capture("service")
+	isOther := func(m *event.Match) bool { return m.Capture("service") != service }
+	if !j.atHost || j.sv.Dials == nil || slices.ContainsFunc(ms, isOther) {
+		return nil, false
+	}
+	return j.sv.Dials.HostSuccesses(j.node, service, j.end)
+}
+
+// findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
+// the log would show one. It returns those problems and the remaining episodes.
+func (j *retryJudge) findPersistent(
+	episodes []health.Outage, successes []time.Time,
+) (problems []problem, rest []health.Outage) {
+	track := health.Track{Successes: successes}
+	for _, o := range track.Outages(episodes) {
+		n, _ := slices.BinarySearchFunc(episodes, health.Outage{From: o.Last.Add(1)}, health.ByStart)
+		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > j.limit {
+			p := problem{Outage: o, pattern: diagnosis.Persistent, count: n}
+			if j.atHost && o.Until.Sub(o.Last) > event.Settled {
+				p.Until, p.nextSuccess = o.Last, o.Until
+			}
+			problems = append(problems, p)
+		} else {
+			rest = append(rest, episodes[:n]...)
+		}
+		episodes = episodes[n:]
+	}
+	return problems, rest
+}
+
+// findWidespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the
+// rest of the log. It returns those and the remaining episodes.
+func (j *retryJudge) findWidespread(episodes []health.Outage) (problems []problem, brief []health.Outage) {
+	for _, run := range health.SplitAtGaps(episodes, health.RetryGap) {
+		all := health.Merge(run)
+		span := all.Last.Sub(all.From)
+		rest := j.end.Sub(j.begin) - span
+		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.exceedsBackgroundNoise(&all) ||
+			float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours() {
+			brief = append(brief, run...)
+			continue
+		}
+		p := problem{Outage: all, pattern: diagnosis.Widespread, count: len(run)}
+		j.track().Conclude(&p.Outage, p.pattern)
+		problems = append(problems, p)
+	}
+	return problems, brief
+}
+
+// findLongTerm finds a problem among the brief episodes of one subject that shows only over hours or days. It returns
+// that problem, if any, and the remaining episodes.
+func (j *retryJudge) findLongTerm(episodes []health.Outage) ([]problem, []health.Outage) {
+	if chain, period := j.findPeriodic(episodes); chain != nil {
+		rest := slices.DeleteFunc(slices.Clone(episodes), func(e health.Outage) bool {
+			_, found := slices.BinarySearchFunc(chain, e, health.ByStart)
+			return found
+		})
+		return []problem{
+			{Outage: health.Merge(chain), pattern: diagnosis.Periodic, count: len(chain), period: period},
+		}, rest
+	}
+	if i := j.findRateIncrease(episodes); i >= 0 {
+		rise := problem{Outage: health.Merge(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
+		return []problem{rise}, episodes[:i]
+	}
+	return nil, episodes
+}
+
+// findPeriodic returns the episodes of a scheduled request that fails every time, and their period.
+//
+// Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that it
+// has always been there and hits a varying number of requests.
+func (j *retryJudge) findPeriodic(episodes []health.Outage) ([]health.Outage, time.Duration) {
+	episodes = withoutSuccess(episodes)
+	if !j.onDemand || len(episodes) < minPeriodicRuns {
+		return nil, 0
+	}
+	var intervals []time.Duration
+	for i := 1; i < len(episodes); i++ {
+		intervals = append(intervals, episodes[i].From.Sub(episodes[i-1].From))
+	}
+	slices.Sort(intervals)
+	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
+		chain, among := longestPeriodicRun(episodes, period)
+		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
+			continue
+		}
+		isNew := chain[0].From.Sub(j.begin) > 2*period
+		identical := !slices.ContainsFunc(chain,
+			func(e health.Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
+		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
+		if isNew || identical && j.noise == nil {
+			return chain, period
+		}
+	}
+	return nil, 0
+}
+
+// longestPeriodicRun returns the longest sequence of episodes that start one period apart, and the number of all
+// episodes from its first to its last.
+func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain []health.Outage, among int) {
+	if period < event.Settled {
+		return nil, 0
+	}
+	tolerance := min(max(period/50, time.Minute), 10*time.Minute)
+	length, previous := make([]int, len(episodes)), make([]int, len(episodes))
+	best := 0
+	for i, e := range episodes {
+		length[i], previous[i] = 1, -1
+		want := e.From.Add(-period)
+		k, _ := slices.BinarySearchFunc(episodes, health.Outage{From: want.Add(-tolerance)}, health.ByStart)
+		if k < i && episodes[k].From.Sub(want) <= tolerance {
+			length[i], previous[i] = length[k]+1, k
+		}
+		if length[i] >= length[best] {
+			best = i
+		}
+	}
+	for i := best; i >= 0; i = previous[i] {
+		chain, among = append(chain, episodes[i]), best-i+1
+	}
+	slices.Reverse(chain)
+	return chain, among
+}
+
+// findRateIncrease returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
+func (j *retryJudge) findRateIncrease(episodes []health.Outage) int {
+	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
+	if j.onDemand { // each episode is a failed request, and there may be few requests
+		minEpisodes, minPerDay = minEpisodes*3/5, minPerDay/2
+	}
+	best, bestScore := -1, 0.0
+	for i := 0; i+minEpisodes <= len(episodes); i++ {
+		before := episodes[i].From.Sub(j.begin)
+		after := episodes[len(episodes)-1].Last.Sub(episodes[i].From)
+		if before <= 0 || after <= time.Hour || j.onDemand && before < demandBaseline {
+			continue
+		}
+		n := float64(len(episodes) - i)
+		rate, earlier := n/after.Hours(), float64(i+1)/before.Hours()
+		if rate < rateFactor*earlier || rate*day.Hours() < minPerDay {
+			continue
+		}
+		// The change point with the highest likelihood.
+		if score := n*math.Log(rate) + float64(i)*math.Log(earlier); best < 0 || score > bestScore {
+			best, bestScore = i, score
+		}
+	}
+	return best
+}

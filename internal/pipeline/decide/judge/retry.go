@@ -1,0 +1,383 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+const (
+	defaultLimit = 5 * time.Minute
+	// seriesGap is the longest pause between episodes that belong to the same trouble.
+	seriesGap = 30 * time.Minute
+	// familiarAfter is how many times a failure must have recovered before a brief open episode is expected to.
+	familiarAfter = 2
+)
+
+// retryPolicy is the complete retry behavior of one signature.
+type retryPolicy struct {
+	limit    time.Duration
+	subject  []string
+	success  []string
+	once     bool
+	onDemand bool
+	outages  []health.Outage          // those of the whole network in which it keeps failing dials
+	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
+	provable bool                     // every recovery of an on-demand failure logs a success line
+	atHost   bool                     // it is a host's failure to reach a backend server
+	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
+	common   func() bool              // many tunnelers have it briefly, as laptops do when they wake up
+	rateOnly bool                     // a brief episode is not harmless, only a rare one
+}
+
+// newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and
+// "times" keys in the rule's "harmless" section take precedence over its "retried" section.
+func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
+	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
+	if a := s.Operation(sig.Operation); a != nil {
+		p.success, p.atHost = a.Success, p.onDemand && a.Layer == rules.BackendLayer
+	}
+	if p.applyHarmless(s.HarmlessConditions(sig)) {
+		return p
+	}
+	r := s.RetrySettings(sig)
+	if r == nil {
+		return nil
+	}
+	p.limit, p.subject, p.once = cmp.Or(r.Limit.Duration, defaultLimit), r.Subject, r.Once
+	p.success = slices.Concat(p.success, r.Success)
+	p.provable = p.onDemand && len(r.Success) > 0
+	if r.Noise > 0 {
+		p.noise = &rules.HarmlessCondition{Times: r.Noise, In: rules.Span{Duration: time.Hour}}
+	}
+	return p
+}
+
+// applyHarmless configures p from the conditions in cs that depend on episodes, and reports whether there are any.
+func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
+	found := false
+	p.once = true
+	for i := range cs {
+		c := &cs[i]
+		if !c.DependsOnEpisode() {
+			continue
+		}
+		found = true
+		p.limit = max(p.limit, c.Lasts.Duration, c.Recovers.Duration)
+		p.once = p.once && (c.Recovers.Duration > 0 || c.Lasts.Duration == 0)
+		if len(c.Same) > 0 {
+			p.subject = c.Same
+		}
+		if c.Times > 0 && c.Recovers.Duration == 0 {
+			p.noise = c
+		}
+	}
+	if found && p.limit == 0 {
+		p.limit, p.once, p.rateOnly = defaultLimit, false, true
+	}
+	return found
+}
+
+// harmlessUntimed reports whether m, one of n matches without a time, is harmless. Its duration is unknown, so only a
+// later success line or a limit on the total count can show that.
+func (p *retryPolicy) harmlessUntimed(sv *judge, m *event.Match, n int) bool {
+	if p.rateOnly && p.noise.In.Duration == 0 {
+		return n <= p.noise.Times
+	}
+	return slices.ContainsFunc(p.success, func(id string) bool {
+		all := sv.Of(id)
+		i, _ := slices.BinarySearchFunc(all, &event.Match{Seq: m.Seq}, event.ByTime)
+		return i < len(all) && all[i].At.IsZero() && all[i].Node == m.Node
+	})
+}
+
+// A problem is a run of episodes that deserves an alarm.
+type problem struct {
+	health.Outage
+	pattern diagnosis.Pattern
+	count   int           // number of episodes
+	period  time.Duration // of a periodic problem
+	subject string
+	// provisional means that it alarms only because the log ends too soon to show that it is brief or rare.
+	provisional bool
+	nextSuccess time.Time // see finding.Recurrence
+}
+
+// A retryJudge decides which failures of one signature on one node are problems.
+type retryJudge struct {
+	*retryPolicy
+	sv         *judge
+	node       string
+	begin, end time.Time // of the node's log
+	expected   func(*health.Outage) bool
+	excess     map[*event.Match]bool // lines above the noise rate, or in too short a log to tell
+	proven     map[*event.Match]bool // lines above the noise rate
+	familiar   bool                  // the failure has recovered several times before
+	minSilence time.Duration         // the silence after which a brief final episode has ended
+}
+
+// judge splits the matches of one signature on one node, which must be in order, into episodes. It returns the problems
+// of each subject and the brief episodes that recovered. It omits the episodes for which expected returns true.
+func (p retryPolicy) judge(
+	sv *judge, ms []*event.Match, expected func(*health.Outage) bool,
+) ([][]problem, []health.Outage) {
+	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
+	j.begin, j.end = sv.Span(j.node)
+	// A log reduced to warnings and errors has no success lines, so silence has to do.
+	j.minSilence = p.limit
+	if p.once && sv.HidesSuccesses(j.node) {
+		p.once, j.minSilence = false, event.Settled
+	}
+	if sv.HidesSuccesses(j.node) && !sv.networkEnd.IsZero() && !p.onDemand { // it would have retried by then
+		j.minSilence = event.Nearby
+	}
+	j.familiar = len(health.SplitAtGaps(health.Failures(ms), seriesGap)) > familiarAfter
+	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
+
+	var problems [][]problem
+	var brief []health.Outage
+	bySubject := groupBy(ms, p.subject)
+	for _, subject := range textutil.SortedKeys(bySubject) {
+		found, rest := j.judgeSubject(subject, bySubject[subject])
+		if brief = append(brief, rest...); len(found) > 0 {
+			problems = append(problems, found)
+		}
+	}
+	slices.SortStableFunc(brief, health.ByStart)
+	if len(bySubject) > 1 && !p.once {
+		var found []problem
+		if found, brief = j.findWidespread(brief); len(found) > 0 {
+			problems = append(problems, found)
+		}
+	}
+	return problems, brief
+}
+
+// judgeSubject returns the problems of one subject, in order, and its remaining episodes.
+func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []health.Outage) {
+	tl := j.track()
+	tl.Successes = j.sv.successTimes(j.success, j.subject, ms[0])
+	parts := make([]*event.Match, 0, len(ms))
+	for _, m := range ms {
+		parts = m.AppendSplit(parts, tl.Successes)
+	}
+	episodes := slices.DeleteFunc(tl.Outages(health.Failures(parts)),
+		func(e health.Outage) bool { return j.expected(&e) })
+	total := len(episodes)
+	if total >= minPersistentEpisodes {
+		if successes, logged := j.requestSuccesses(ms, tl.Successes); logged {
+			problems, episodes = j.findPersistent(episodes, successes)
+		}
+	}
+	gap := seriesGap
+	if j.onDemand {
+		gap = health.DemandPatience
+	}
+	for _, series := range health.SplitAtGaps(episodes, gap) {
+		found, rest := j.judgeSeries(series, total)
+		problems, brief = append(problems, found...), append(brief, rest...)
+	}
+	slow, brief := j.findLongTerm(brief)
+	problems = append(problems, slow...)
+	slices.SortStableFunc(problems, func(a, b problem) int { return health.ByStart(a.Outage, b.Outage) })
+	for i := range problems {
+		problems[i].subject = subject
+		tl.Conclude(&problems[i].Outage, problems[i].pattern)
+	}
+	return problems, brief
+}
+
+// judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
+func (j *retryJudge) judgeSeries(series []health.Outage, total int) (problems []problem, brief []health.Outage) {
+	if all := health.Merge(series); j.exceedsBackgroundNoise(&all) && j.isFrequent(series, total) {
+		return []problem{{Outage: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
+	}
+	// Without a success line between them, the neighbors of an alarming episode are part of the same outage.
+	for len(series) > 0 {
+		n := 1
+		for n < len(series) && series[n-1].End == health.Silence {
+			n++
+		}
+		if slices.ContainsFunc(series[:n], j.alarming) {
+			problems = append(problems, problem{
+				Outage:      health.Merge(series[:n]),
+				count:       n,
+				provisional: !slices.ContainsFunc(series[:n], j.isConfirmedProblem),
+			})
+		} else {
+			brief = append(brief, series[:n]...)
+		}
+		series = series[n:]
+	}
+	return problems, brief
+}
+
+// alarming reports whether e is a problem on its own, because it is too long or has not ended.
+func (j *retryJudge) alarming(e health.Outage) bool {
+	if !j.exceedsBackgroundNoise(&e) {
+		return false
+	}
+	if j.rateOnly || j.isLasting(&e) {
+		return true
+	}
+	if e.End != health.Open || j.familiar {
+		return false
+	}
+	isTunneler := j.sv.Node(j.node).Kind == diagnosis.Tunneler
+	if isTunneler && j.end.Sub(e.From) <= event.Nearby && j.common() {
+		return false
+	}
+	end := j.end
+	if j.onDemand || isTunneler { // it logs nothing while all is well
+		end = event.Later(end, j.sv.networkEnd)
+	}
+	return j.once || end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
+}
+
+// isCommon reports whether several tunnelers logged a failure only for a moment, at unrelated times, and ran on.
+func (j *judge) isCommon(byNode map[string][]*event.Match) bool {
+	var brief []health.Outage
+	for node, lines := range byNode {
+		runs := health.SplitAtGaps(health.Failures(lines), seriesGap)
+		if len(runs) == 0 || j.Node(node).Kind != diagnosis.Tunneler {
+			continue
+		}
+		_, end := j.Span(node)
+		first := health.Merge(runs[0])
+		if first.Last.Sub(first.From) <= event.Nearby && end.Sub(first.Last) > seriesGap {
+			brief = append(brief, first)
+		}
+	}
+	slices.SortFunc(brief, health.ByStart)
+	return len(health.SplitAtGaps(brief, event.Related)) > familiarAfter
+}
+
+// isConfirmedProblem reports whether e is a problem regardless of how the log continues.
+func (j *retryJudge) isConfirmedProblem(e health.Outage) bool {
+	proven := j.noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return j.proven[m] })
+	return proven && (j.rateOnly || j.isLasting(&e))
+}
+
+// isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
+func (j *retryJudge) isLasting(e *health.Outage) bool {
+	return j.runningTime(e) > j.limit || slices.ContainsFunc(j.outages, func(o health.Outage) bool {
+		if !j.onDemand { // a connection that was down throughout
+			return e.From.Sub(o.From) < event.Nearby && o.Last.Sub(event.Later(e.Last, e.Until)) < event.Nearby &&
+				j.runningTime(e) > o.Last.Sub(o.From)/2
+		}
+		return !e.Last.Before(o.From) && !e.From.After(o.Last)
+	})
+}
+
+// sustainedOutagesOf returns the sustained outages in which dials keep failing with sig, on any nodes. A single failure
+// may only coincide with the outage of another service.
+func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
+	if !j.Rules.IsOnDemand(sig.Operation) && j.Rules.LayerOf(sig).IsConnection() {
+		return j.sustained
+	}
+	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig) != rules.DialLayer {
+		return nil
+	}
+	lines := j.Of(sig.ID)
+	index := func(t time.Time) int {
+		i, _ := slices.BinarySearchFunc(lines, t, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
+		return i
+	}
+	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
+		during := lines[index(o.From.Add(-event.Simultaneous)):index(o.Last.Add(event.Simultaneous))]
+		return !slices.ContainsFunc(health.SplitAtGaps(health.Failures(during), defaultLimit),
+			func(s []health.Outage) bool { return s[len(s)-1].Last.Sub(s[0].From) > health.RetryGap })
+	})
+}
+
+// exceedsBackgroundNoise reports whether e exceeds the signature's background noise.
+func (j *retryJudge) exceedsBackgroundNoise(e *health.Outage) bool {
+	return j.noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return j.excess[m] })
+}
+
+// runningTime returns how long e lasted while the program was running.
+func (j *retryJudge) runningTime(e *health.Outage) time.Duration {
+	to := e.Last
+	if j.once {
+		to = cmp.Or(e.Until, j.end)
+	}
+	if j.once && j.granted && e.End == health.Success { // a host that nobody can dial logs nothing either
+		return to.Sub(e.From)
+	}
+	return to.Sub(e.From) - j.sv.lifecycle(j.node).idleBetween(e.From, to)
+}
+
+// track returns what can end the failures of any subject.
+func (j *retryJudge) track() *health.Track {
+	t := &health.Track{
+		End: j.end, Limit: j.limit, OnDemand: j.onDemand, NeverSucceeds: len(j.sv.Times(j.success, nil)[j.node]) == 0,
+	}
+	if j.once {
+		t.Restarts = j.sv.lifecycle(j.node).starts
+	} else {
+		t.Gap = health.RetryGap
+	}
+	if !j.onDemand {
+		t.Asleep = j.sv.lifecycle(j.node).idleBetween
+	}
+	return t
+}
+
+// aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that the
+// lines are rare, they all count as too frequent, unless assumeRare is set.
+func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.Match]bool {
+	if j.noise == nil {
+		return nil
+	}
+	out := map[*event.Match]bool{}
+	window := j.noise.In.Duration
+	for _, group := range groupBy(ms, j.noise.Same) {
+		quiet := j.end.Sub(group[len(group)-1].LastAt)
+		tooShort := !assumeRare && (j.end.Sub(j.begin) < window || quiet < window/10)
+		first, marked, count := 0, 0, 0
+		for i, m := range group {
+			count += m.CountWithin(window)
+			for ; window > 0 && first < i && m.LastAt.Sub(group[first].At) > window; first++ {
+				count -= group[first].CountWithin(window)
+			}
+			if count > j.noise.Times || tooShort {
+				for marked = max(marked, first); marked <= i; marked++ {
+					out[group[marked]] = true
+				}
+			}
+		}
+	}
+	return out
+}
+
+// groupBy groups matches by the values of some captures.
+func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
+	out := map[string][]*event.Match{}
+	for _, m := range ms {
+		key := strings.TrimSpace(strings.ReplaceAll(solve.SubjectKey(m, captures)[len(m.Node):], "\x00", " "))
+		out[key] = append(out[key], m)
+	}
+	return out
+}
+
+// successTimes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
+// subject. A line that names no subject is about all of them.
+func (j *judge) successTimes(ids, subject []string, m *event.Match) []time.Time {
+	own, anonymous := solve.SubjectKey(m, subject), solve.SubjectKey(&event.Match{Node: m.Node}, subject)
+	if own == anonymous {
+		return j.Times(ids, nil)[m.Node]
+	}
+	all := j.Times(ids, subject)
+	if len(all[own]) == 0 {
+		return all[anonymous]
+	}
+	return slices.SortedFunc(slices.Values(slices.Concat(all[own], all[anonymous])), time.Time.Compare)
+}

@@ -1,0 +1,305 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// judgeRules judges the diagnosis rules that hold, and returns those that stand.
+func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
+	j.suppress(all)
+	return slices.DeleteFunc(all, func(c *finding.Judged) bool {
+		if len(c.Subjects) == 0 {
+			return true
+		}
+		j.judgeRule(c)
+		return j.isMisapplied(c)
+	})
+}
+
+func (j *judge) judgeRule(c *finding.Judged) {
+	c.SetOccurrences(ruleOccurrences(c)...)
+	c.Status = cmp.Or(c.Status, diagnosis.UnknownStatus) // no line has a time
+	sols := solutions(c)
+	c.Best = bestSolution(sols, c)
+	variant := c.Best.Variant
+	c.Severity, c.Confidence = cmp.Or(variant.Severity, c.Rule.Severity), variant.Confidence
+	if c.Transient = cmp.Or(variant.Kind, c.Rule.Kind) == "transient"; !c.Transient && j.isBrief(c) {
+		c.Transient, c.Severity = true, diagnosis.Info
+	}
+	if c.Transient {
+		c.EndOccurrences()
+	}
+	j.assignNodes(c, sols)
+	var required, previous []*event.Match
+	for _, a := range sols {
+		required, previous = append(required, withoutPrefix(a.Evidence, previous)...), a.Evidence
+	}
+	c.Lines = event.Logged(required...)
+	c.SummarizeLines()
+	if j.collectSupport(c); c.Transient && c.Rule.Layer != "" && (j.keptFailing(c.Supporting) || j.leftNoPath(c)) {
+		c.Transient, c.Severity = false, diagnosis.Error
+	}
+}
+
+// withoutPrefix returns the lines of a solution that follow those it shares with the previous one. Thousands of
+// solutions may differ only in their last step.
+func withoutPrefix(lines, previous []*event.Match) []*event.Match {
+	n := 0
+	for n < min(len(lines), len(previous)) && lines[n] == previous[n] {
+		n++
+	}
+	return lines[n:]
+}
+
+// keptFailing reports whether the lines during a planned event show errors for longer than a retry takes, as when a
+// slow upgrade keeps hosts from registering their services.
+func (j *judge) keptFailing(lines []*event.Match) bool {
+	const minErrors = 10
+	var first, last time.Time
+	errors := 0
+	for _, m := range lines {
+		if sig := j.Rules.Signature(m.Signature); sig != nil && sig.Severity.Rank() >= diagnosis.Error.Rank() {
+			first, last, errors = cmp.Or(first, m.At), event.Later(last, m.LastAt), errors+m.Count
+		}
+	}
+	return errors >= minErrors && last.Sub(first) > 2*event.Related
+}
+
+// leftNoPath reports whether dials kept failing for want of a path while the links of c were down.
+func (j *judge) leftNoPath(c *finding.Judged) bool {
+	return c.Rule.Layer == rules.LinkLayer && slices.ContainsFunc(c.Occurrences, func(o diagnosis.Occurrence) bool {
+		return !j.isTolerable(o.From.Time, o.End()) && j.Dials.FailureReasons(o.From.Time, o.End())["no-path"]
+	})
+}
+
+// solutions returns the solutions of all subjects, ordered by variant.
+func solutions(c *finding.Judged) []*solve.Solution {
+	var out []*solve.Solution
+	for i := range c.Rule.When {
+		for _, p := range c.Subjects {
+			for _, a := range p.Solutions {
+				if a.Variant == &c.Rule.When[i] {
+					out = append(out, a)
+				}
+			}
+		}
+	}
+	return out
+}
+
+// ruleOccurrences returns the occurrences of each subject of a rule.
+func ruleOccurrences(c *finding.Judged) [][]diagnosis.Occurrence {
+	var out [][]diagnosis.Occurrence
+	for _, p := range c.Subjects {
+		failures := make([]health.Outage, 0, len(p.Solutions))
+		var previous []*event.Match
+		for _, a := range p.Solutions {
+			var e health.Outage
+			if e.From, e.Last = a.Span(); c.Rule.Retried != nil {
+				e.Lines, previous = withoutPrefix(a.Required, previous), a.Required
+			}
+			if !e.From.IsZero() {
+				failures = append(failures, e)
+			}
+		}
+		slices.SortStableFunc(failures, health.ByStart)
+		successes := make([]time.Time, len(p.Recoveries))
+		for i, m := range p.Recoveries {
+			successes[i] = m.At
+		}
+		if c.Rule.Retried != nil && !c.Rule.Retried.Once {
+			out = append(out, health.RecurringOccurrences(failures, successes, p.End))
+		} else {
+			out = append(out, health.PersistentOccurrences(failures, successes, p.Observable, p.End))
+		}
+	}
+	return out
+}
+
+// suppress removes the solutions that another rule suppresses at the same time on the same nodes.
+func (j *judge) suppress(all []*finding.Judged) {
+	when := map[*finding.Judged][]diagnosis.Occurrence{}
+	for _, c := range all {
+		if len(c.Rule.Suppresses) > 0 {
+			var d health.Course
+			d.SetOccurrences(ruleOccurrences(c)...)
+			when[c] = d.Occurrences
+		}
+	}
+	for _, c := range all {
+		for _, other := range all {
+			if len(c.Subjects) > 0 && slices.Contains(c.Rule.Suppresses, other.ID) {
+				removeSolutions(other, when[c], j.involvedNodes(c))
+			}
+		}
+	}
+}
+
+// involvedNodes returns the nodes that logged, or are named in, the lines of a rule.
+func (j *judge) involvedNodes(c *finding.Judged) map[string]bool {
+	out := map[string]bool{}
+	for _, a := range solutions(c) {
+		for _, n := range a.Nodes() {
+			out[n] = true
+		}
+		for _, m := range a.Evidence {
+			out[m.Node] = true
+			for _, k := range []string{"peer", "address", "member", "leader"} {
+				if v := m.Capture(k); v != "" {
+					out[j.NodeName(v)] = true
+				}
+			}
+		}
+	}
+	ids := map[string]bool{}
+	for name := range out {
+		ids[j.Node(name).ID] = true
+	}
+	for i := range j.Nodes { // two processes with the same ID are one controller
+		if n := &j.Nodes[i]; n.ID != "" && ids[n.ID] {
+			out[n.Name] = true
+		}
+	}
+	return out
+}
+
+// removeSolutions removes the solutions of c at the given times on the given nodes.
+func removeSolutions(c *finding.Judged, times []diagnosis.Occurrence, nodes map[string]bool) {
+	for _, p := range c.Subjects {
+		p.Solutions = slices.DeleteFunc(p.Solutions, func(a *solve.Solution) bool {
+			from, to := a.Span()
+			there := func(m *event.Match) bool { return nodes[m.Node] }
+			return (len(a.Evidence) == 0 || slices.ContainsFunc(a.Evidence, there)) &&
+				(from.IsZero() || diagnosis.AnyOverlaps(times, from.Add(-event.Related), to.Add(event.Related)))
+		})
+	}
+	c.Subjects = slices.DeleteFunc(c.Subjects, func(p *solve.Subject) bool { return len(p.Solutions) == 0 })
+}
+
+// isMisapplied reports whether a rule is meant for controllers, but the affected nodes are all routers or clients.
+func (j *judge) isMisapplied(c *finding.Judged) bool {
+	return c.Rule.Program != "any" && len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, func(n string) bool {
+		kind := j.Node(n).Kind
+		return kind == "" || kind == diagnosis.Controller || kind == diagnosis.UnknownKind
+	})
+}
+
+// maxBriefPerDay is how many brief occurrences of a rule in a day are not yet a problem.
+const maxBriefPerDay = 4
+
+// isBrief reports whether every occurrence of c recovered within its rule's limit, no day had more than maxBriefPerDay
+// of them, and the logs continue long enough to show that. If the logs end too soon to tell, it marks c as provisional.
+func (j *judge) isBrief(c *finding.Judged) bool {
+	if c.Rule.Retried == nil || c.Rule.Retried.Limit.Duration == 0 || len(c.Occurrences) == 0 || j.End == nil {
+		return false
+	}
+	end := j.End("")
+	for i, o := range c.Occurrences {
+		until := o.End()
+		if o.Status != diagnosis.Resolved {
+			until = end
+		}
+		if until.Sub(o.From.Time) > c.Rule.Retried.Limit.Duration ||
+			i >= maxBriefPerDay && o.From.Sub(c.Occurrences[i-maxBriefPerDay].From.Time) < day {
+			return false
+		}
+	}
+	if c.Status != diagnosis.Resolved || end.Sub(c.Until.Time) < event.Settled {
+		c.ProvisionalAt = end
+		return false
+	}
+	return true
+}
+
+// bestSolution returns the most confident solution, preferring those in the occurrence that c reports.
+func bestSolution(sols []*solve.Solution, c *finding.Judged) *solve.Solution {
+	best, now := sols[0], false
+	reported := slices.IndexFunc(c.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == c.From })
+	for _, a := range sols {
+		here := reported >= 0 && c.Occurrences[reported].Overlaps(a.Span())
+		if here && !now || here == now && a.Variant.Confidence.Rank() > best.Variant.Confidence.Rank() {
+			best, now = a, here
+		}
+	}
+	return best
+}
+
+// assignNodes sets the affected nodes of c and of each of its occurrences.
+func (j *judge) assignNodes(c *finding.Judged, sols []*solve.Solution) {
+	during := map[*diagnosis.Occurrence][]*solve.Solution{}
+	for _, a := range sols {
+		from, to := a.Span()
+		overlapping := diagnosis.Overlapping(c.Occurrences, from, to)
+		for i := range overlapping {
+			during[&overlapping[i]] = append(during[&overlapping[i]], a)
+		}
+	}
+	for i := range c.Occurrences {
+		o := &c.Occurrences[i]
+		o.Nodes = j.blamedNodes(during[o])
+		c.Nodes = append(c.Nodes, o.Nodes...)
+	}
+	slices.Sort(c.Nodes)
+	if c.Nodes = slices.Compact(c.Nodes); len(c.Nodes) == 0 { // no line has a time
+		c.Nodes = j.blamedNodes(sols)
+	}
+}
+
+// blamedNodes returns the nodes that the solutions' variants blame or, if none is known, all nodes that they involve.
+func (j *judge) blamedNodes(sols []*solve.Solution) []string {
+	blamed, others := map[string]bool{}, map[string]bool{}
+	for _, a := range sols {
+		to, nodes := blamed, a.Nodes()
+		if len(a.Variant.Blame) > 0 {
+			to = others
+		}
+		for i := 0; len(nodes) == 0 && i < len(a.Evidence); i++ {
+			to[a.Evidence[i].Node] = true
+		}
+		for _, n := range nodes {
+			to[n] = true
+		}
+		for _, n := range j.Blamed(a) {
+			blamed[n] = true
+		}
+	}
+	if len(blamed) == 0 {
+		return textutil.SortedKeys(others)
+	}
+	return textutil.SortedKeys(blamed)
+}
+
+// collectSupport finds the lines that ended the occurrences of c, and those during them that its rule lists as
+// evidence. Lines that another node logged about an unaffected peer are left out.
+func (j *judge) collectSupport(c *finding.Judged) {
+	for _, o := range c.Occurrences {
+		for _, p := range c.Subjects {
+			ended := func(m *event.Match) bool { return !o.Until.IsZero() && m.At.Equal(o.Until.Time) }
+			if i := slices.IndexFunc(p.Recoveries, ended); i >= 0 {
+				c.Recoveries = append(c.Recoveries, p.Recoveries[i])
+				break
+			}
+		}
+	}
+	for _, id := range c.Rule.Evidence {
+		for _, m := range j.Of(id) {
+			if len(diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))) == 0 {
+				continue
+			}
+			if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
+				c.Supporting = append(c.Supporting, m)
+			}
+		}
+	}
+	c.Recoveries, c.Supporting = event.Logged(c.Recoveries...), event.Logged(c.Supporting...)
+}

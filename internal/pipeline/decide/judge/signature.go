@@ -1,0 +1,191 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// staleAfter is how long a log must continue without a message before that message is no longer a current problem.
+const staleAfter = day
+
+// judgeSignatures returns the signatures that have lines which no rule in found accounts for and which are not harmless
+// in their context.
+func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
+	known := j.newAttribution(found)
+	var out, dismissed []*finding.Judged
+	for _, c := range all {
+		lines := c.Lines
+		if !c.IsConclusiveBug() {
+			depth := j.depthOfOwnError(c)
+			lines = slices.DeleteFunc(slices.Clone(lines),
+				func(m *event.Match) bool { return known.explains(m, depth) })
+		}
+		hasRule := slices.ContainsFunc(found, func(f *finding.Judged) bool { return f.ID == c.ID })
+		if !hasRule && (c.Signature.IsFinding() || c.FailedCommand) && j.judgeSignature(c, lines, true) {
+			if c.FailedCommand && c.Severity == diagnosis.Info {
+				c.Severity = diagnosis.Warning
+			}
+			out = append(out, c)
+		} else if !hasRule {
+			dismissed = append(dismissed, c)
+		}
+	}
+	return append(out, j.judgeControllerSide(dismissed, out)...)
+}
+
+// depthOfOwnError returns the depth of the layer whose failure the lines of c name, as "too many open files" names the
+// host and an expired certificate names trust. For other lines it returns the depth of the last layer.
+func (j *judge) depthOfOwnError(c *finding.Judged) int {
+	class := c.Signature.Class
+	if r := c.ReasonIn(c.LastLine()); class == "" && r != nil && !c.Symptom {
+		class = r.Class
+	}
+	return cmp.Or(class.Layer(), rules.DialLayer).Depth()
+}
+
+// problems collects what is wrong in the lines of one signature, node by node.
+type problems struct {
+	lines         []*event.Match
+	occurrences   [][]diagnosis.Occurrence
+	latest        *problem  // the last problem that consists of several episodes
+	retried       bool      // some lines were judged by episode
+	periodic      bool      // some problem is periodic
+	confirmed     bool      // there is a failure that is not retried, or a current problem that is not provisional
+	provisionalAt time.Time // the latest end of a log that has a provisional problem
+}
+
+// judgeSignature reports whether some of the lines are a problem and, if so, makes them the lines of c. Unless
+// mayBeHarmless is set, all of them are.
+func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHarmless bool) bool {
+	sig, policy := c.Signature, newRetryPolicy(j.Rules, c.Signature)
+	var p problems
+	byNode := map[string][]*event.Match{}
+	for _, m := range lines {
+		byNode[m.Node] = append(byNode[m.Node], m)
+	}
+	if policy != nil {
+		policy.outages = j.sustainedOutagesOf(sig)
+		policy.common = sync.OnceValue(func() bool { return j.isCommon(byNode) })
+	}
+	for _, node := range textutil.SortedKeys(byNode) {
+		var retried []*event.Match
+		fatal := slices.SortedStableFunc(slices.Values(byNode[node]), event.ByTime)
+		if mayBeHarmless {
+			retried, fatal = j.splitRetriedAndFatal(sig, fatal)
+		}
+		j.addRetried(&p, policy, retried)
+		j.addFatal(&p, sig, fatal)
+	}
+	if len(p.lines) == 0 {
+		return false
+	}
+	c.Lines, c.Retried = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime), p.retried
+	c.Nodes = c.SummarizeLines()
+	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, c.ReasonIn(c.LastLine())
+	c.SetOccurrences(p.occurrences...)
+	c.Stale, c.Periodic = j.isStale(c), p.periodic
+	c.Lasting = p.confirmed && p.retried && policy.once && c.Status == diagnosis.Ongoing && j.Excerpt == nil
+	if !p.confirmed {
+		c.ProvisionalAt = p.provisionalAt
+	}
+	if l := p.latest; l != nil && !l.Last.Before(c.From.Time) {
+		c.Pattern = l.pattern
+		c.Recurrence = &finding.Recurrence{
+			Count: l.count, From: l.From, Last: l.Last, Period: l.period, Subject: l.subject, Captures: policy.subject,
+			NextSuccess: l.nextSuccess,
+		}
+	}
+	j.judgeBugs(c)
+	return true
+}
+
+// addFatal adds failures on one node that are not retried.
+func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
+	if len(ms) == 0 {
+		return
+	}
+	var successes []time.Time
+	if op := j.Rules.Operation(sig.Operation); op != nil {
+		successes = j.Times(op.Success, nil)[ms[0].Node]
+	}
+	_, end := j.Span(ms[0].Node)
+	p.lines, p.confirmed = append(p.lines, ms...), true
+	p.occurrences = append(p.occurrences,
+		health.PersistentOccurrences(health.Failures(ms), successes, len(successes) > 0, end))
+}
+
+// addRetried adds the problems among the retried failures on one node.
+func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) {
+	p.retried = p.retried || len(ms) > 0
+	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
+		if !policy.harmlessUntimed(j, ms[0], n) {
+			p.lines, p.confirmed = append(p.lines, ms[0]), true
+		}
+	}
+	if len(ms) == 0 {
+		return
+	}
+	subjects, brief := policy.judge(j, ms, j.expected.explains)
+	for _, e := range brief {
+		j.brief = append(j.brief, j.lifecycle(ms[0].Node).splitAtIdle(e)...)
+	}
+	for _, list := range subjects {
+		var place []diagnosis.Occurrence
+		for i := range list {
+			one := &list[i]
+			p.lines, place = append(p.lines, one.Lines...), append(place, one.Occurrence())
+			if one.provisional {
+				_, end := j.Span(ms[0].Node)
+				p.provisionalAt = event.Later(p.provisionalAt, end)
+			} else if one.End == health.Open || one.End == health.Unobserved {
+				p.confirmed = true
+			}
+			p.periodic = p.periodic || one.pattern == diagnosis.Periodic
+			if one.pattern != "" && (p.latest == nil || one.Last.After(p.latest.Last)) {
+				p.latest = one
+			}
+		}
+		p.occurrences = append(p.occurrences, place)
+	}
+}
+
+// isStale reports whether nothing shows a recovery from c, but its logs continue for a day without it. Damage that is
+// logged once does not go away with time. A crash does, since the log continues.
+func (j *judge) isStale(c *finding.Judged) bool {
+	sig := c.Signature
+	lasting := sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
+	return c.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+		_, end := j.Span(m.Node)
+		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
+	})
+}
+
+// judgeControllerSide returns, of the dismissed signatures, the controller's lines that coincide with another program's
+// symptom. On its own such a line is routine, since clients send many invalid requests. Here it may be the cause:
+//
+//	client      09:12:04.611  enrollment failed: not valid      the symptom
+//	controller  09:12:04.598  no CA matches the certificate     the reason
+func (j *judge) judgeControllerSide(dismissed, found []*finding.Judged) []*finding.Judged {
+	return slices.DeleteFunc(dismissed, func(c *finding.Judged) bool {
+		var symptoms []*event.Match
+		for _, f := range found {
+			if f.Symptom && !c.Symptom && c.Signature.Severity != diagnosis.Info && c.IsControllerSideOf(&f.Candidate) {
+				symptoms = append(symptoms, f.Lines...)
+			}
+		}
+		c.Conditional = true
+		return !j.judgeSignature(c, slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
+			return m.At.IsZero() || !slices.ContainsFunc(symptoms, m.Coincides)
+		}), false)
+	})
+}

@@ -1,0 +1,71 @@
+package link
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// BriefFailures are the episodes in one cluster that ended too soon to be a problem.
+type BriefFailures []health.Outage
+
+// Summarize returns the summary of the failures, or nil if there are none. It leaves out isolated lines, and the
+// failures of a node during an incident that affects it.
+func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interruptions {
+	var sum *diagnosis.Interruptions
+	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
+		return e.End == health.Open && e.Last.Equal(e.From) ||
+			slices.ContainsFunc(found, func(c *finding.Linked) bool { return isPartOf(&e, c) })
+	})
+	for i := range brief {
+		brief[i].Last = event.Later(brief[i].Last, brief[i].Until)
+	}
+	for _, run := range health.SplitAtGaps(joinByNode(brief), 0) {
+		e := health.Merge(run)
+		if e.Last.Sub(e.From) < time.Second {
+			continue
+		}
+		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.Last.Sub(e.From).Milliseconds(),
+			First: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}}
+		for _, m := range e.Lines {
+			one.Signatures = append(one.Signatures, m.Signature)
+		}
+		slices.Sort(one.Signatures)
+		one.Signatures = slices.Compact(one.Signatures)
+		sum = sum.Merge(one)
+	}
+	return sum
+}
+
+// joinByNode joins the episodes of each node that follow each other closely, as the successive messages about one
+// interruption do. The result is in order.
+func joinByNode(episodes []health.Outage) (joined []health.Outage) {
+	byNode := map[string][]health.Outage{}
+	for _, e := range episodes {
+		if len(e.Lines) > 0 {
+			byNode[e.Lines[0].Node] = append(byNode[e.Lines[0].Node], e)
+		}
+	}
+	for _, node := range textutil.SortedKeys(byNode) {
+		slices.SortFunc(byNode[node], health.ByStart)
+		for _, run := range health.SplitAtGaps(byNode[node], event.Nearby) {
+			joined = append(joined, health.Merge(run))
+		}
+	}
+	slices.SortFunc(joined, health.ByStart)
+	return joined
+}
+
+// isPartOf reports whether e occurred during an incident that c leads, on a node that the incident affects.
+func isPartOf(e *health.Outage, c *finding.Linked) bool {
+	if c.Incident == nil || len(e.Lines) == 0 || !diagnosis.AnyOverlaps(c.Occurrences, e.From, e.Last) {
+		return false
+	}
+	node := e.Lines[0].Node
+	return slices.Contains(c.Nodes, node) || slices.Contains(c.Incident.Dialers.Names(), node)
+}

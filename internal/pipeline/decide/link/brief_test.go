@@ -1,0 +1,38 @@
+package link
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+func TestInterruptions_LeaveOutPartsOfIncidents(t *testing.T) {
+	at := func(minute int) diagnosis.Time {
+		return diagnosis.Time{Time: time.Date(2026, 6, 12, 21, minute, 0, 0, time.UTC)}
+	}
+	burst := func(node string, from, last int) health.Outage {
+		return health.Outage{From: at(from).Time, Last: at(last).Time, End: health.Silence, Lines: []*event.Match{{Node: node}}}
+	}
+	c := &finding.Linked{Incident: &finding.Incident{}}
+	c.Nodes = []string{"host"}
+	c.Occurrences = []diagnosis.Occurrence{{From: at(10), Last: at(30), Until: at(30), Status: diagnosis.Resolved}}
+	brief := BriefFailures{burst("host", 1, 2), burst("host", 12, 16), burst("other", 20, 22)}
+	if got := brief.Summarize([]*finding.Linked{c}); got.Count != 2 || got.Longest() != 2*time.Minute {
+		t.Errorf("got %+v, want 2 interruptions, the longest 2m", got)
+	}
+}
+
+func TestInterruptions_SuccessiveMessagesOfANodeAreOneBurst(t *testing.T) {
+	at := func(second int) time.Time { return time.Date(2026, 6, 12, 21, 0, second, 0, time.UTC) }
+	failed := func(node string, from, to int) health.Outage {
+		return health.Outage{From: at(from), Last: at(to), End: health.Silence, Lines: []*event.Match{{Node: node}}}
+	}
+	got := BriefFailures{failed("a", 0, 20), failed("a", 25, 90), failed("b", 100, 110)}.Summarize(nil)
+	if got.Count != 2 || got.Longest() != 90*time.Second {
+		t.Errorf("got %+v, want 2 interruptions, the longest 90s", got)
+	}
+}

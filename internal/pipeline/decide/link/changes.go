@@ -1,0 +1,65 @@
+package link
+
+import (
+	"slices"
+
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// stepsOfLayer holds the words with which the pack says that a change can break a layer; see pack/dial/changes.yaml.
+var stepsOfLayer = map[rules.Layer]string{
+	rules.TrustLayer: "no-controller", rules.ControlLayer: "no-controller", rules.APILayer: "client-login",
+	rules.LinkLayer: "no-path", rules.EdgeLayer: "no-router",
+}
+
+// findChanges lists the restarts and edits shortly before an incident, and marks those that are related to it. Mere
+// closeness in time makes none related.
+func (n *network) findChanges(g *group) {
+	if n.Dials == nil || g.start.IsZero() {
+		return
+	}
+	lead := g.Lead()
+	involved := inventory.Union(lead.Targets, involvedObservers(lead))
+	if g.Fault != nil && !g.Fault.Observation {
+		involved = g.Fault.Place
+	}
+	failing := n.Dials.FailureReasons(g.start, g.last)
+	failing[stepsOfLayer[lead.Layer]] = true
+	// A network error, and a node that is down, are not due to the data model.
+	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !fromHistory(lead)
+	for _, c := range n.Dials.Changes(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
+		isLate := c.Line.At.Sub(g.start) > event.Simultaneous && !c.IsLocal // a restart begins with the shutdown
+		if isLate || n.Node(c.Line.Node).Name == "" {
+			continue
+		}
+		related := slices.ContainsFunc(c.Affects, func(step string) bool { return failing[step] })
+		switch {
+		case c.IsLocal:
+			first, _ := n.Span(c.Line.Node)
+			hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
+			related = hasBefore && involved[n.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, involved)
+		case c.Service != "": // its config has the address of its backend, so it can also cause a network error there
+			related = related && (isOpen || lead.Layer == rules.BackendLayer) &&
+				g.Services[n.Inventory.Find(inventory.Service, c.Service)]
+		default:
+			related = related && isOpen
+		}
+		g.Changes = append(g.Changes, finding.Change{Line: c.Line, Description: c.Description, Related: related})
+	}
+}
+
+// canFollowLocalChange reports whether a restart or a reload on one of some nodes can account for an incident. It
+// cannot if several fail alike, or if packets are lost.
+func canFollowLocalChange(g *group, involved inventory.Set) bool {
+	nodes := involved.OfKind(inventory.Controller, inventory.Router, inventory.Tunneler)
+	lead := g.Lead()
+	if g.Fault != nil && (g.Fault.Trigger != nil || len(g.Fault.Edges) > 0 && g.Fault.Edges[0].Class == rules.Silence) {
+		return false
+	}
+	return len(nodes) == 1 && lead.Class != rules.Silence && lead.Layer != rules.BackendLayer &&
+		!isClusterRule(lead.Of) && !(lead.Own && len(health.Attempts(lead.Lines)) < 2)
+}

@@ -1,0 +1,177 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// date sets the start, the end and the status of an incident. It starts with its first failure, and ends when any log
+// shows or implies that all of them have stopped.
+func (n *network) date(g *group) {
+	n.dropLateStrays(g)
+	in := n.observe(g)
+	g.From.Time = g.start
+	for _, f := range datedMembers(g.Members) { // they are displaced only if all are
+		if jump := n.clockCorrection(f); jump > 0 {
+			g.From.Time, in.Last = g.start.Add(-jump), g.last.Add(-jump)
+			in.ClockCorrected = true
+		}
+	}
+	g.Last.Time = in.Last
+	g.Status, g.Until.Time = in.Outcome()
+}
+
+// observe gathers what the logs show about the end of an incident.
+func (n *network) observe(g *group) *health.Incident {
+	in := &health.Incident{
+		Lead: n.symptomOf(g.Lead()), Last: g.last, ObservedUntil: n.witnessedUntil(g),
+		Reconnected: n.reconnectedAtEnd(g),
+	}
+	for _, f := range datedMembers(g.Members) {
+		s := n.symptomOf(f)
+		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, in.Reconnected)
+		in.Symptoms = append(in.Symptoms, s)
+	}
+	if g.Fault != nil {
+		var last time.Time
+		for _, e := range g.Fault.Edges {
+			in.Cause, last = append(in.Cause, e.Line), event.Later(last, e.Line.LastAt)
+		}
+		in.CauseRestored = slices.ContainsFunc(n.restorations(g.Fault.Edges), last.Before)
+	}
+	if !in.Reconnected.IsZero() { // a log with nothing to report is silent
+		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)
+	}
+	in.Recovered, in.AwaitsDial = n.servicesRecovered(g)
+	in.Recovered = cmp.Or(in.Recovered, n.restartedSince(g, in.ObservedUntil))
+	return in
+}
+
+func (n *network) symptomOf(f *finding.Failure) health.Symptom {
+	c := f.Of
+	s := health.Symptom{
+		Occurrence: final(f), Lines: f.Lines, OnDemand: f.OnDemand || f.Vague, Own: f.Own, Concluded: fromHistory(f),
+		Repeats: c.Retried && c.Pattern != diagnosis.Periodic || n.dialOf(c) != nil,
+	}
+	if c.Kind == finding.Rule && f.Layer == rules.TrustLayer {
+		s.Repeats = c.Rule.Retried != nil && !c.Rule.Retried.Once
+	}
+	return s
+}
+
+// final returns the last occurrence of a failure.
+func final(f *finding.Failure) diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
+
+// witnessedUntil returns until when a log that would show the incident continues. Clients do not log successful dials,
+// but the hosts of their services do.
+func (n *network) witnessedUntil(g *group) time.Time {
+	end := g.last
+	for _, f := range g.Members {
+		witnesses := inventory.Union(f.Observers, f.Targets.OfKind(inventory.Service).WithProviders())
+		for _, m := range f.Lines {
+			witnesses.Add(n.Inventory.Node(m.Node))
+		}
+		for e := range witnesses {
+			if _, last := n.Span(e.Name); e.Logged && (n.to.IsZero() || last.Sub(n.to) <= 3*lag) {
+				end = event.Later(end, last)
+			}
+		}
+	}
+	return end
+}
+
+// awaitsSuccess reports whether a failure is ongoing because a success line that would have been logged is missing.
+// A log that ends before others reconnected, as a laptop's may, would not have it.
+func (n *network) awaitsSuccess(f *finding.Failure, reconnected time.Time) bool {
+	if final(f).Status != diagnosis.Ongoing || f.Of.Signature == nil {
+		return false
+	}
+	retry := n.Rules.RetrySettings(f.Of.Signature)
+	if retry == nil || !retry.Once || every(f.Observers.Names(), n.HidesSuccesses) {
+		return false
+	}
+	observed := keep(f.Edges, func(e finding.Edge) bool {
+		_, end := n.Span(e.Observer.Name)
+		return end.After(reconnected) && !n.HidesSuccesses(e.Observer.Name)
+	})
+	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
+}
+
+// servicesRecovered returns the first time at which every affected service had been dialed again, if the incident is
+// one of dials and none succeeded toward its end. awaited is set if such a dial would be logged, and is not.
+func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
+	if n.Dials == nil || !g.Lead().OnDemand {
+		return at, false
+	}
+	for _, name := range g.Services.Names() {
+		successes := n.Dials.Successes(name, g.last, g.last.Add(event.Simultaneous))
+		i, _ := slices.BinarySearchFunc(successes, g.last.Add(event.Simultaneous), time.Time.Compare)
+		intermittent := i > 0 && g.last.Sub(g.start) > event.Nearby &&
+			successes[i-1].After(g.start.Add(g.last.Sub(g.start)/2))
+		if i == len(successes) || intermittent {
+			return time.Time{}, i > 0 && i == len(successes)
+		}
+		at = event.Later(at, successes[i])
+	}
+	if at.Sub(g.last) > lag { // the recovery was not noticed for a long time
+		at = g.last
+	}
+	return at, false
+}
+
+// reconnectedAtEnd returns when a connection that an incident broke was restored, if its failures stopped then. The
+// next dial, which would prove the recovery, may be hours away.
+func (n *network) reconnectedAtEnd(g *group) time.Time {
+	var times []time.Time
+	for _, f := range datedMembers(g.Members) {
+		if f.Start.Sub(g.start) > max(together, g.last.Sub(g.start)/4) { // such as a restart in the middle of it
+			continue
+		}
+		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
+			times = append(times, o.Until.Time)
+		}
+		times = append(times, n.restorations(f.Edges)...)
+	}
+	settled := n.witnessedUntil(g).Sub(g.last) > together
+	times = keep(times, func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })
+	if len(times) == 0 {
+		return time.Time{}
+	}
+	return slices.MinFunc(times, time.Time.Compare) // the others were backing off
+}
+
+// restorations returns when each of some failing connections was restored, according to either of its ends. That is
+// the zero time if it was not.
+func (n *network) restorations(edges []finding.Edge) (times []time.Time) {
+	lastFailure := map[ends]time.Time{}
+	for _, e := range edges {
+		between := ends{e.Observer, e.Target}
+		lastFailure[between] = event.Later(lastFailure[between], e.Line.LastAt)
+	}
+	for between, last := range lastFailure {
+		times = append(times, n.History.NextConnect(between.from.Name, between.to.Name, last))
+	}
+	return times
+}
+
+// restartedSince returns when the process that ran out of a resource was restarted, if nothing has failed since and
+// the logs continue until end. A new process starts without the descriptors and the memory of the old one.
+func (n *network) restartedSince(g *group, end time.Time) time.Time {
+	lead := g.Lead()
+	if n.History == nil || lead.Class != rules.Resource || len(lead.Observers) != 1 {
+		return time.Time{}
+	}
+	at := n.History.NextStart(lead.Observers.Sorted()[0].Name, lead.Last)
+	if g.last.Sub(at) > together || end.Sub(at) <= lag {
+		return time.Time{}
+	}
+	return at
+}

@@ -1,0 +1,94 @@
+package link
+
+import (
+	"cmp"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// An explanation is a kind of fault, with what the logs must show for it and what rules it out.
+type explanation struct {
+	fault string // its text is in pack/shared/network.yaml
+	at    suspects
+	// requires must all be answered with yes. The first says whether the explanation is worth considering.
+	requires   []question
+	ruledOutBy []question // by a yes
+}
+
+// The faults that other code refers to.
+const (
+	outboundBlocked = "outbound-blocked"
+	portBlocked     = "port-blocked"
+)
+
+// explanations are tried in this order, from a node's own account to the weakest inference.
+var explanations = []explanation{
+	{"", reporters, nil, nil}, // an error that states its fault, such as a full disk
+	{"clock", displaced, ask(rejectsAsUntimely), nil},
+	{"stopped", targets, ask(failsWith(rules.Refused, rules.Silence, ""), loggedShutdown), nil},
+	{"stopped", host, ask(hasSymptom, loggedShutdown), nil},
+
+	{"tls-inbound-unexplained", targets, ask(failsWith(rules.TLS), hasReason, severalObservers), ask(othersConnected)},
+	{"tls-inbound", targets, ask(failsWith(rules.Trust, rules.TLS), severalObservers), ask(othersConnected)},
+	{"dns-name", targets, ask(failsWith(rules.DNS)), nil},
+	{"refusing", targets, ask(failsWith(rules.Refused)), ask(keptRunning, othersConnected, beganLate)},
+	{"not-listening", targets, ask(failsWith(rules.Refused), keptRunning), ask(reconnected, beganLate)},
+	{"port-blocked", targets, ask(failsWith(rules.Silence), failsOnOnePort, worksOtherwise), ask(reconnected)},
+	{"unreachable", targets, ask(failsWith(rules.Silence), keptRunning), ask(failsOnOnePort, reconnected)},
+	{"down", targets, ask(failsWith(rules.Silence, ""), lostEverywhere), ask(keptRunning, reconnected)},
+
+	{"tls-outbound", observers, ask(failsWith(rules.Trust, rules.TLS), failsAlone), nil},
+	{"dns-local", observers, ask(failsWith(rules.DNS)), nil},
+	{"outbound-blocked", observers, ask(failsWith(rules.Silence), failsOnOnePort, failsAlone), ask(reconnected)},
+	{"cut-off", observers, ask(failsWith(rules.Silence)), ask(failsOnOnePort, reconnected)},
+
+	{"host-silent", host, ask(hasSymptom, fellSilent), ask(keptRunning)},
+}
+
+// observations are for an incident that no explanation fits. They blame no node.
+var observations = []explanation{
+	{"lost-routers", losingController, ask(lostSeveral), nil},
+	{"unstable", eitherSide, ask(failsWith(rules.Silence), namesPeers, reconnected), nil},
+	{"cannot-connect", dialers, ask(failsWith(rules.Silence), namesPeers), nil},
+}
+
+func ask(questions ...question) []question { return questions }
+
+// test asks the questions of an explanation. It returns nil if that is not worth considering.
+func (x *explanation) test(base hypothesis) *finding.Argument {
+	h := &base
+	place := x.at(h)
+	if place == nil {
+		return nil
+	}
+	fault := *place
+	fault.ID = cmp.Or(x.fault, fault.ID)
+	if len(fault.Place.Names()) == 0 && fault.Reason == nil || h.n.Rules.FaultText(fault.ID) == nil {
+		return nil
+	}
+	h.Fault = &fault
+	argument := &finding.Argument{Fault: h.Fault, Result: diagnosis.Supported}
+	for i, q := range x.requires {
+		switch a := q(h); {
+		case a.is != yes && i == 0:
+			return nil
+		case a.is == no:
+			return &finding.Argument{Fault: h.Fault, Result: diagnosis.Refuted, Facts: []finding.Fact{a.Fact}}
+		case a.is == notObserved:
+			return &finding.Argument{Fault: h.Fault, Result: diagnosis.Unchecked, Facts: []finding.Fact{a.Fact}}
+		case a.Text != "":
+			argument.Facts = append(argument.Facts, a.Fact)
+		}
+	}
+	for _, q := range x.ruledOutBy {
+		switch a := q(h); {
+		case a.is == yes:
+			return &finding.Argument{Fault: h.Fault, Result: diagnosis.Refuted, Facts: []finding.Fact{a.Fact}}
+		case a.is == notObserved && a.Text != "":
+			argument.Unchecked = append(argument.Unchecked, a.Fact)
+		}
+	}
+	return argument
+}

@@ -1,0 +1,301 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+const (
+	// lag is the longest delay between a cause and its first line: a TCP timeout, a backoff or the next dial.
+	lag = 2 * event.Related
+	// together is how close the onsets of two failures must be to suggest one cause.
+	together = 3 * event.Nearby
+	// maxLinesRead limits the lines of one candidate whose error and targets are read. More are sampled evenly.
+	maxLinesRead = 4000
+)
+
+// A network is what is known about the entities and the period of one cluster's logs.
+type network struct {
+	*finding.Scope
+	from, to time.Time // the period that most logs cover; zero if there are too few
+	readings map[*event.Match]*reading
+}
+
+// A reading is what one line says about a failure.
+type reading struct {
+	layer    rules.Layer
+	class    rules.Class
+	reason   *rules.Reason
+	refs     []rules.Reference
+	entities []*inventory.Entity // one for each of refs
+}
+
+// newNetwork resolves the entities that the lines of the candidates mention.
+func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
+	n := &network{Scope: s, readings: map[*event.Match]*reading{}}
+	if s.History != nil {
+		n.from, n.to = s.History.Period()
+	}
+	var sample []*event.Match
+	for _, c := range all {
+		lines := slices.Concat(c.Lines, c.Supporting)
+		for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesRead {
+			sample = append(sample, lines[i])
+		}
+	}
+	for i, text := range s.Read(sample...) {
+		if m := sample[i]; n.readings[m] == nil {
+			n.readings[m] = n.place(m, text)
+		}
+	}
+	return n
+}
+
+// place finds the layer, the error and the entities of a line that says text.
+func (n *network) place(m *event.Match, text *rules.Reading) *reading {
+	r := &reading{refs: text.References, reason: text.Reason}
+	if r.reason != nil {
+		r.class = r.reason.Class
+	}
+	if sig := n.Rules.Signature(m.Signature); sig != nil {
+		r.layer, r.class = n.Rules.LayerOf(sig), cmp.Or(sig.Class, r.class)
+	}
+	for _, ref := range r.refs {
+		r.entities = append(r.entities, n.Inventory.Add(ref, m.Node))
+	}
+	return r
+}
+
+// failures splits a candidate where it pauses, because each run may belong to another incident.
+func (n *network) failures(c *finding.Linked) []*finding.Failure {
+	var runs []*finding.Failure
+	for _, o := range c.Occurrences {
+		if len(runs) == 0 || o.From.Sub(runs[len(runs)-1].Last) > 2*lag {
+			runs = append(runs, &finding.Failure{Of: c, Start: o.From.Time})
+		}
+		f := runs[len(runs)-1]
+		f.Occurrences, f.Last = append(f.Occurrences, o), event.Later(f.Last, o.Last.Time)
+	}
+	supporting := c.Supporting
+	if c.Kind == finding.Rule && c.Rule.Layer == rules.TrustLayer { // probes fail their handshakes all day
+		supporting = keep(supporting, func(m *event.Match) bool {
+			return !m.At.After(c.Last.Time) || n.readings[m] != nil && n.readings[m].class != ""
+		})
+	}
+	for _, m := range slices.Concat(c.Lines, supporting) {
+		i, _ := slices.BinarySearchFunc(runs, m.At,
+			func(f *finding.Failure, t time.Time) int { return f.Last.Add(lag).Compare(t) })
+		f := runs[min(i, len(runs)-1)]
+		f.Lines = append(f.Lines, m)
+	}
+	for _, f := range runs {
+		if len(f.Lines) == 0 { // a folded line stands for several runs
+			f.Lines = c.Lines
+		}
+		slices.SortStableFunc(f.Lines, event.ByTime)
+		if c.Kind == finding.Rule && c.Rule.Layer == rules.LinkLayer { // a link returns long after its fault has ended
+			f.Last = event.Earlier(f.Last, f.Lines[len(f.Lines)-1].LastAt)
+		}
+		if !isClusterRule(c) && final(f).Status != diagnosis.Resolved { // any of its lines shows that it goes on
+			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
+		}
+		if n.characterize(f); !f.OnDemand && !isClusterRule(c) && dropStrayLines(f) {
+			n.characterize(f)
+		}
+	}
+	return runs
+}
+
+// dropStrayLines removes the first few lines of a failure if they precede its steady retries by a long time, and
+// reports whether it did. Several attempts in a row are not stray: they are retries, too.
+func dropStrayLines(f *finding.Failure) bool {
+	const minGaps, strayShare, strayGap, maxStrayAttempts = 8, 5, 10, 3
+	var gaps []time.Duration
+	mayDrop := 0
+	for i := 1; i < len(f.Lines); i++ {
+		if gap := f.Lines[i].At.Sub(f.Lines[i-1].LastAt); gap > event.Simultaneous {
+			if gaps = append(gaps, gap); len(gaps) <= maxStrayAttempts {
+				mayDrop = i
+			}
+		}
+	}
+	if slices.Sort(gaps); len(gaps) < minGaps {
+		return false
+	}
+	for i := min(mayDrop, len(f.Lines)/strayShare); i > 0; i-- {
+		first := f.Lines[i].At
+		if first.Sub(f.Lines[i-1].LastAt) > max(lag, strayGap*gaps[len(gaps)/2]) && first.After(f.Start) {
+			f.Start, f.Lines = first, f.Lines[i:]
+			f.Occurrences = slices.Clone(f.Occurrences)
+			for len(f.Occurrences) > 1 && f.Occurrences[0].Last.Before(first) {
+				f.Occurrences = f.Occurrences[1:]
+			}
+			f.Occurrences[0].From.Time = event.Later(f.Occurrences[0].From.Time, first)
+			return true
+		}
+	}
+	return false
+}
+
+// characterize sets the layer, the error, the observers, the targets and the edges of a failure.
+func (n *network) characterize(f *finding.Failure) {
+	c, dial := f.Of, n.dialOf(f.Of)
+	f.Observers, f.Targets, f.Edges = inventory.Set{}, inventory.Set{}, nil
+	for _, o := range f.Occurrences {
+		for _, name := range o.Nodes {
+			f.Observers.Add(n.Inventory.Node(name))
+		}
+	}
+	blamed := len(f.Observers) > 0
+	votes := map[errorKind]int{}
+	for _, m := range f.Lines {
+		observer, r := n.Inventory.Node(m.Node), n.readings[m]
+		if !blamed {
+			f.Observers.Add(observer)
+		}
+		if r == nil {
+			continue
+		}
+		if dial != nil || f.Observers[observer] {
+			votes[errorKind{r.class, r.reason}] += m.Count
+		}
+		addTargets(f, observer, m, r)
+	}
+	kind := mostTelling(votes)
+	f.Class, f.Reason, f.Layer = kind.class, kind.reason, n.layerOf(f)
+	if f.Layer.Depth() >= rules.BindLayer.Depth() { // routers and controllers only pass the error of a dial on
+		f.Targets = f.Targets.Without(f.Targets.OfKind(inventory.Controller))
+		if len(f.Targets.OfKind(inventory.Service)) > 0 {
+			f.Targets = f.Targets.Without(f.Targets.OfKind(inventory.Router))
+		}
+	}
+	if dial != nil {
+		f.Targets = inventory.Union(f.Targets, n.failedHops(dial))
+	}
+	f.OnDemand = f.Layer.Depth() >= rules.BackendLayer.Depth() && c.Operation() != "" || dial != nil ||
+		n.Rules.IsOnDemand(c.Operation())
+	f.Vague = c.Symptom && (f.Reason == nil || len(f.Targets) == 0) || c.Kind == finding.Unknown
+	if own := f.Class.Layer(); own != "" && own.Depth() < f.Layer.Depth() &&
+		(c.Kind != finding.Rule || f.Class == rules.Resource) {
+		f.Layer = own
+	}
+	f.Own = f.Layer.Depth() <= rules.ProcessLayer.Depth() || f.Class == rules.Trust && f.Reason != nil &&
+		f.Reason.Owner == "self"
+	f.Displaced = !n.to.IsZero() &&
+		(f.Last.Sub(n.to) > 3*lag || n.from.Sub(f.Last) > 24*time.Hour && n.isOffPeriod(f)) ||
+		n.clockCorrection(f) > 0
+}
+
+// addTargets adds the entities in one line of an observer to a failure, with an edge to each that is a peer.
+func addTargets(f *finding.Failure, observer *inventory.Entity, m *event.Match, r *reading) {
+	for i, e := range r.entities {
+		if e = e.Resolve(); e == nil || e == observer {
+			continue
+		}
+		f.Targets.Add(e)
+		if r.layer.IsConnection() && (e.Kind == inventory.Router || e.Kind == inventory.Controller) {
+			f.Edges = append(f.Edges, finding.Edge{
+				Observer: observer, Target: e, Layer: r.layer, Class: r.class, Reason: r.reason,
+				Host: r.refs[i].Host, Port: r.refs[i].Port, Line: m,
+			})
+		}
+	}
+}
+
+// clockCorrection returns how far the clock of the only observer of f was set back just as f ended, or 0.
+func (n *network) clockCorrection(f *finding.Failure) time.Duration {
+	for _, gap := range n.Source(f.Lines[0].Source).Gaps {
+		if jump := gap.From.Sub(gap.To.Time); jump > lag && gap.From.Sub(f.Last).Abs() <= lag &&
+			len(f.Observers) == 1 && len(n.Nodes) > 1 && !fromHistory(f) {
+			return jump
+		}
+	}
+	return 0
+}
+
+// isOffPeriod reports whether the logs of all observers of f end long before the common period starts, or jump there
+// from within it. An older part of a longer log is not displaced.
+func (n *network) isOffPeriod(f *finding.Failure) bool {
+	return every(f.Observers.Sorted(), func(e *inventory.Entity) bool {
+		_, end := n.Span(e.Name)
+		return end.Before(n.from) || f.Class == rules.Trust || n.from.Sub(f.Last) > 30*24*time.Hour
+	})
+}
+
+// An errorKind is a known error together with its class. Either may be missing.
+type errorKind struct {
+	class  rules.Class
+	reason *rules.Reason
+}
+
+// mostTelling returns the most frequent error that has a class, or else the most frequent known one. A single resource
+// error outweighs all others, which it causes.
+func mostTelling(votes map[errorKind]int) errorKind {
+	weight := func(k errorKind) []int {
+		return []int{btoi(k.class == rules.Resource), btoi(k.class != ""), btoi(k.reason != nil), votes[k]}
+	}
+	id := func(k errorKind) string { return string(k.class) + cmp.Or(k.reason, &rules.Reason{}).ID }
+	var best errorKind
+	for k := range votes {
+		if cmp.Or(slices.Compare(weight(k), weight(best)), cmp.Compare(id(best), id(k))) > 0 {
+			best = k
+		}
+	}
+	return best
+}
+
+func btoi(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// layerOf returns the layer at which the operation of a failure takes place.
+func (n *network) layerOf(f *finding.Failure) rules.Layer {
+	var layer rules.Layer
+	if c := f.Of; c.Kind == finding.Rule {
+		return c.Rule.EffectiveLayer()
+	} else if c.Signature != nil {
+		layer = n.Rules.LayerOf(c.Signature)
+	}
+	if layer == rules.APILayer && len(f.Targets) > 0 && len(f.Targets) == len(f.Targets.OfKind(inventory.Service)) {
+		return rules.BindLayer // the API works, but not for this service
+	}
+	return cmp.Or(layer, rules.DialLayer)
+}
+
+// dialOf returns the failing dials that a candidate rests on, or nil.
+func (n *network) dialOf(c *finding.Linked) *diagnosis.DialIncident {
+	for i := 0; c.Best != nil && n.Dials != nil && i < len(c.Best.Evidence); i++ {
+		if d := n.Dials.Incident(c.Best.Evidence[i]); d != nil {
+			return d
+		}
+	}
+	return nil
+}
+
+// failedHops returns the services of some failing dials, and the node at which they fail.
+func (n *network) failedHops(d *diagnosis.DialIncident) inventory.Set {
+	found := inventory.Set{}
+	for _, service := range d.Services {
+		found.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: service}, ""))
+	}
+	for _, hop := range d.Path {
+		switch {
+		case hop.State != diagnosis.StepFailed || hop.Node == "" || hop.Role == "server":
+		case n.Node(hop.Node).Name != "":
+			found.Add(n.Inventory.Node(hop.Node))
+		case hop.Role == "router":
+			found.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Router), ID: hop.Node}, ""))
+		}
+	}
+	return found
+}

@@ -1,0 +1,93 @@
+package link
+
+import (
+	"maps"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// findImpact finds the services that an incident affects, or that dials kept working.
+func (n *network) findImpact(g *group) {
+	g.Services = inventory.Set{}
+	failed, observers := false, inventory.Set{}
+	for _, f := range g.Members {
+		maps.Copy(g.Services, f.Targets.OfKind(inventory.Service))
+		failed = failed || f.OnDemand
+		maps.Copy(observers, f.Observers)
+	}
+	if n.Dials != nil && g.Lead().Layer.IsConnection() {
+		linksDown, end := g.Lead().Layer == rules.LinkLayer, event.Earlier(g.end(), g.last.Add(lag))
+		for _, name := range n.Dials.ServicesCutOff(observers.Names(), linksDown, g.start, end) {
+			g.Services.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, ""))
+		}
+	}
+	g.Working = n.Dials != nil && !failed && len(g.Services) == 0 && g.last.Sub(g.start) > event.Nearby &&
+		n.Dials.AllSucceeded(g.start, g.last)
+	n.findRemainingRouters(g)
+}
+
+// findRemainingRouters finds out whether the tunnelers that lost a controller or a router still had an edge router.
+func (n *network) findRemainingRouters(g *group) {
+	g.Stranded, g.Connected = inventory.Set{}, inventory.Set{}
+	settled := g.start.Add(event.Nearby) // by then, every connection that the fault breaks has closed
+	if n.Dials == nil || !g.last.After(settled) {
+		return
+	}
+	clients := inventory.Union(g.Observers(rules.APILayer), g.Observers(rules.EdgeLayer), g.Observers(rules.TrustLayer))
+	same := true
+	for _, e := range clients.OfKind(inventory.Tunneler).Sorted() {
+		switch always, ever, ok := n.Dials.EdgeRouters(e.Name, settled, g.last); {
+		case ok && len(ever) == 0:
+			g.Stranded.Add(e)
+		case ok && len(always) > 0:
+			same = same && slices.Equal(always, ever) && (len(g.Connected) == 0 || slices.Equal(always, g.Routers))
+			g.Connected.Add(e)
+			g.Routers = always
+		}
+	}
+	if !same {
+		g.Routers = nil
+	}
+}
+
+// leastSeverity returns the severity that the impact of an incident warrants, whatever its lines say.
+func leastSeverity(inc *finding.Incident) diagnosis.Severity {
+	switch {
+	case inc.Lead().Layer == rules.RaftLayer && fromHistory(inc.Lead()) && len(inc.Services) > 0:
+		return diagnosis.Critical // a fault of the whole cluster has reached its users
+	case len(inc.Stranded) > 0:
+		return diagnosis.Error
+	}
+	return diagnosis.Info
+}
+
+// impactOf lists who and what an incident affects. It returns nil if the logs show nothing beyond the lead's own lines.
+func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
+	impact := &diagnosis.Impact{Services: inc.Services.Names(), Redundant: inc.Working}
+	if len(impact.Services) == 0 {
+		impact.Routers = inc.Routers
+	}
+	clients := inventory.Union(inc.Observers(rules.DialLayer), inc.Observers(rules.APILayer), inc.Stranded,
+		inc.Dialers).OfKind(inventory.Tunneler)
+	for _, f := range inc.Members {
+		if op := f.Of.Operation(); op != "" && !f.Vague && !slices.Contains(impact.Operations, op) {
+			impact.Operations = append(impact.Operations, op)
+		}
+	}
+	for i := 0; n.Dials != nil && i < len(impact.Services); i++ {
+		tally := n.Dials.Tally(impact.Services[i], inc.From.Add(-event.Simultaneous), inc.End().Add(event.Simultaneous))
+		if tally.Failed > 0 {
+			impact.Dials = append(impact.Dials, tally)
+		}
+	}
+	impact.Clients = clients.Names()
+	if len(inc.Members) == 1 && len(inc.Services)+len(inc.Stranded)+len(inc.Connected) == 0 && !impact.Redundant {
+		return nil
+	}
+	return impact
+}

@@ -1,0 +1,276 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// linkIncidents groups the problems of one cluster into incidents, and makes each finding either the lead of some or a
+// consequence. It returns the findings that remain, and a summary of those that were only interruptions.
+func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, *diagnosis.Interruptions) {
+	problems := keep(all, func(c *finding.Linked) bool {
+		return (c.IsProblem() || isPlanned(c)) && len(c.Occurrences) > 0 && len(c.Lines) > 0 &&
+			(c.Kind != finding.Unknown || len(c.Explains) == 0 && !c.Exits)
+	})
+	if every(problems, isPlanned) {
+		return all, nil
+	}
+	n := newNetwork(s, problems)
+	var failures []*finding.Failure
+	for _, c := range problems {
+		failures = append(failures, n.failures(c)...)
+	}
+	var brief *diagnosis.Interruptions
+	failures, isolated := n.splitIsolated(failures)
+	for _, g := range groupFailures(isolated) {
+		g.From.Time, g.Last.Time = g.start, g.last
+		brief = brief.Merge(interruption(g))
+	}
+	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
+	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
+		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
+	})
+	var incidents []*group
+	for _, g := range groups {
+		n.findImpact(g)
+		if n.date(g); n.isInterruption(g) || every(g.Members, n.isStray) {
+			brief = brief.Merge(interruption(g))
+		} else {
+			incidents = append(incidents, g)
+		}
+	}
+	slices.SortStableFunc(incidents, func(a, b *group) int { return a.start.Compare(b.start) })
+	separateFaults(incidents)
+	findSchedules(incidents)
+	for _, g := range incidents {
+		for _, f := range g.Members {
+			if mine := in[f.Of]; len(mine) == 0 || mine[len(mine)-1] != g {
+				in[f.Of] = append(in[f.Of], g)
+			}
+		}
+	}
+	problems = keep(problems, func(c *finding.Linked) bool { return !isPlanned(c) || len(in[c]) > 0 })
+	severities := map[*finding.Linked]diagnosis.Severity{}
+	for _, c := range problems {
+		severities[c] = c.Severity
+	}
+	for _, c := range problems {
+		if led := keep(incidents, func(g *group) bool { return g.finding() == c }); len(led) > 0 {
+			lead(c, led, severities)
+			c.AlsoFollows = len(led) < len(in[c])
+			g := reported(led)
+			n.findChanges(g)
+			c.Map, g.Dialers = n.mapOf(g)
+			c.Impact = n.impactOf(&g.Incident)
+		}
+	}
+	for _, c := range problems {
+		if c.Incident == nil && len(in[c]) > 0 {
+			follow(c, in[c])
+		}
+	}
+	for _, c := range all {
+		foldLinkOutage(c, incidents)
+	}
+	return keep(all, func(c *finding.Linked) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
+}
+
+// foldLinkOutage makes a link outage that ended a consequence, if it began only during an incident in which the same
+// routers failed to establish links. On its own it is a routine event.
+func foldLinkOutage(c *finding.Linked, incidents []*group) {
+	if !c.Transient || c.Kind != finding.Rule || c.Rule.Layer != rules.LinkLayer || c.Origin != nil {
+		return
+	}
+	onSameRouter := func(f *finding.Failure) bool {
+		routers := inventory.Union(f.Observers, f.Targets).Names()
+		return f.Layer == rules.LinkLayer && textutil.Intersect(routers, c.Nodes)
+	}
+	for _, g := range incidents {
+		beganDuring := func(o diagnosis.Occurrence) bool { return g.Overlaps(o.From.Time, o.From.Add(together)) }
+		if len(c.Occurrences) > 0 && every(c.Occurrences, beganDuring) && slices.ContainsFunc(g.Members, onSameRouter) {
+			c.Transient, c.Origin = false, g.finding()
+			c.Origin.Explains = append(c.Origin.Explains, c.ID)
+			return
+		}
+	}
+}
+
+// mergeByFault finds the fault of each group, and joins those with the same one in the same place and time.
+func (n *network) mergeByFault(groups []*group) []*group {
+	var out []*group
+	for _, g := range groups {
+		g.Fault = n.blame(g)
+		i := slices.IndexFunc(out, func(o *group) bool {
+			return g.Fault != nil && g.Fault.Equal(o.Fault) &&
+				(g.Lead().Displaced || g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag)
+		})
+		if i < 0 {
+			out = append(out, g)
+			continue
+		}
+		out[i] = newGroup(slices.Concat(out[i].Members, g.Members)...)
+		out[i].Fault = cmp.Or(n.blame(out[i]), g.Fault)
+	}
+	return out
+}
+
+// isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade
+// does. It is a problem only if something else fails because of it.
+func isPlanned(c *finding.Linked) bool {
+	return c.Transient && c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer && c.Duration() > lag
+}
+
+func interruption(g *group) *diagnosis.Interruptions {
+	ids := map[string]bool{}
+	for _, f := range g.Members {
+		ids[f.Of.ID] = true
+	}
+	return &diagnosis.Interruptions{
+		Count: 1, LongestMS: g.End().Sub(g.start).Milliseconds(), First: g.From, Last: g.Last,
+		Signatures: textutil.SortedKeys(ids),
+	}
+}
+
+// reported returns the incident that a finding is reported with: the last of those with the worst status.
+func reported(all []*group) *group {
+	badness := map[diagnosis.Status]int{diagnosis.UnknownStatus: 1, diagnosis.Ongoing: 2}
+	best := all[0]
+	for _, g := range all {
+		if badness[g.Status] >= badness[best.Status] {
+			best = g
+		}
+	}
+	return best
+}
+
+// narrow reduces a signature's candidate to some of its lines, and drops what was true only of the others.
+func narrow(c *finding.Linked, lines []*event.Match) {
+	c.Lines = lines
+	c.Nodes = c.SummarizeLines()
+	if c.Recurrence != nil && c.Recurrence.From.After(c.LastLine().LastAt) {
+		c.Recurrence = nil
+	}
+	if c.Reason != nil && !slices.ContainsFunc(lines, func(m *event.Match) bool { return c.ReasonIn(m) == c.Reason }) {
+		c.Reason = c.ReasonIn(c.LastLine())
+	}
+}
+
+// lead gives a candidate the times, the severity and the impact of the incidents that it leads, which are in order.
+// Its lines in other incidents are left to those. severities are those of the candidates on their own.
+func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagnosis.Severity) {
+	main := reported(led)
+	c.Incident, c.Transient = &main.Incident, false
+	var occurrences []diagnosis.Occurrence
+	own := map[*event.Match]bool{}
+	for _, g := range led {
+		c.Led = append(c.Led, &g.Incident)
+		for _, f := range g.Members {
+			if s := severities[f.Of]; s.Rank() > c.Severity.Rank() && (!f.Vague || c.Severity == diagnosis.Info) {
+				c.Severity = s
+			}
+			for i := 0; f.Of == c && i < len(f.Lines); i++ {
+				own[f.Lines[i]] = true
+			}
+			if f.Of.ProvisionalAt.IsZero() && g.Status == diagnosis.Ongoing {
+				c.ProvisionalAt = time.Time{}
+			}
+		}
+		f := g.Lead()
+		sameTimes := g.start.Equal(f.Start) && len(f.Occurrences) == 1 && g.Until.Equal(final(f).Until.Time)
+		if g.Status == final(f).Status && (sameTimes || len(g.Members) == 1 && !f.Own) {
+			occurrences = append(occurrences, f.Occurrences...)
+		} else {
+			g.Nodes = final(f).Nodes
+			occurrences = append(occurrences, g.Occurrence)
+		}
+	}
+	if lines := keep(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
+		len(lines) > 0 {
+		narrow(c, lines)
+	}
+	c.Occurrences, c.Status, c.From, c.Until = occurrences, main.Status, main.From, main.Until
+	if main.Schedule != nil && c.Status == diagnosis.Ongoing {
+		c.Pattern, c.From.Time, c.Recurrence = diagnosis.Periodic, main.Schedule.Since, nil
+	}
+	c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
+	if c.Origin != nil && !c.Origin.Transient && c.Origin.Kind != finding.Check && c.Origin.Kind != finding.Unknown &&
+		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }) {
+		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
+		c.Origin = nil
+	}
+	if s := leastSeverity(&main.Incident); s.Rank() > c.Severity.Rank() {
+		c.Severity = s
+	}
+	coverIncidents(c, led)
+}
+
+// coverIncidents extends the last time and the count of a candidate to the incidents that it leads. A lost connection
+// is logged once, and the attempts to restore it under another signature.
+func coverIncidents(c *finding.Linked, led []*group) {
+	counted := map[event.Position]bool{}
+	for _, m := range c.Lines {
+		counted[m.Position()] = true
+	}
+	for _, g := range led {
+		if g.last.Sub(g.start) <= event.Simultaneous { // several messages about one event
+			continue
+		}
+		if end := g.Until.Time; g.Status != diagnosis.Resolved || g.Last.Before(end) {
+			c.Last.Time = event.Later(c.Last.Time, g.Last.Time)
+		} else {
+			c.Last.Time = event.Later(c.Last.Time, end)
+		}
+		for _, f := range g.Members {
+			if c.Kind != finding.Signature || f.Of.Kind != finding.Signature || f.Layer != g.Lead().Layer ||
+				g.Lead().Own {
+				continue // a rule counts what it is about, such as restarts
+			}
+			for _, m := range f.Lines {
+				if !counted[m.Position()] {
+					counted[m.Position()], c.Count = true, c.Count+m.Count
+				}
+			}
+		}
+	}
+}
+
+// follow makes a candidate that leads no incident a consequence, and ends its occurrences with their incidents.
+func follow(c *finding.Linked, in []*group) {
+	main := reported(in)
+	direct := c.Origin != nil && (c.Origin.Kind == finding.Check || c.Origin.Kind == finding.Unknown ||
+		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }))
+	for o := main.finding(); o != nil && !direct; o = o.Origin {
+		direct = o == c // the lead is a consequence of c in another incident
+	}
+	if !direct {
+		c.Origin = main.finding()
+		c.Origin.Explains = append(c.Origin.Explains, c.ID)
+	}
+	var occurrences []diagnosis.Occurrence
+	for _, g := range in {
+		for _, f := range g.Members {
+			for i := 0; f.Of == c && i < len(f.Occurrences); i++ {
+				o := f.Occurrences[i]
+				if !fromHistory(f) {
+					o = health.EndWith(o, g.Occurrence)
+				}
+				occurrences = append(occurrences, o)
+			}
+		}
+	}
+	slices.SortStableFunc(occurrences, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
+	if !slices.EqualFunc(occurrences, c.Occurrences,
+		func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
+		c.SetOccurrences(occurrences)
+		c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
+	}
+}

@@ -1,0 +1,204 @@
+// Package link is the third stage of a decision. It first applies what the pack and the lines themselves say about two
+// candidates, from one table of relations. It then groups the failures of each cluster into incidents with one cause
+// each, and finds their place, times and impact. docs/design/network.md describes the model.
+package link
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/rank"
+	"zlog/rules"
+)
+
+// maxUnknown limits the findings without a rule in one report.
+const maxUnknown = 3
+
+// Result is the outcome of linking.
+type Result struct {
+	All           []*finding.Linked        // in the order given
+	Found         []*finding.Linked        // in the order of the report
+	Dropped       []*finding.Linked        // the candidates that turned out to be no findings
+	Interruptions *diagnosis.Interruptions // brief failures whose end only another node's log shows
+}
+
+// Run links the candidates of all clusters.
+func Run(judged []*finding.Judged) Result {
+	all := make([]*finding.Linked, len(judged))
+	for i, j := range judged {
+		all[i] = finding.NewLinked(j)
+	}
+	found := slices.Clone(all)
+	for _, r := range relations {
+		found = r.apply(found)
+	}
+	unknown := 0
+	found = slices.DeleteFunc(found, func(c *finding.Linked) bool {
+		if len(c.Explains) > 0 {
+			return false
+		}
+		if c.Kind == finding.Unknown && !c.Conditional {
+			unknown++
+		}
+		return c.Conditional || c.Kind == finding.Unknown && unknown > maxUnknown
+	})
+	out := Result{All: all}
+	var scopes []*finding.Scope
+	byScope := map[*finding.Scope][]*finding.Linked{}
+	for _, c := range found {
+		if byScope[c.Scope] = append(byScope[c.Scope], c); len(byScope[c.Scope]) == 1 {
+			scopes = append(scopes, c.Scope)
+		}
+	}
+	for _, s := range scopes {
+		kept, brief := linkIncidents(s, byScope[s])
+		out.Found, out.Interruptions = append(out.Found, kept...), out.Interruptions.Merge(brief)
+	}
+	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
+	for _, c := range finding.OfKind(out.Found, finding.Check) {
+		dateCheck(c, out.Found)
+	}
+	assignRoles(out.Found)
+	out.Dropped = slices.DeleteFunc(slices.Clone(all),
+		func(c *finding.Linked) bool { return slices.Contains(out.Found, c) })
+	rank.Sort(out.Found, (*finding.Linked).Outline)
+	if len(out.Found) > 0 {
+		adoptPrecedingReason(out.Found[0], out.Dropped)
+	}
+	return out
+}
+
+// assignRoles derives the role of each candidate from the links. A finding that nothing explains is a root cause if it
+// names a cause, explains one that does, or is the first of its cluster.
+func assignRoles(all []*finding.Linked) {
+	roots := map[*finding.Linked]bool{}
+	for _, c := range all {
+		if c.Kind == finding.Rule || c.Kind == finding.Check || c.IsConclusiveBug() || c.Incident != nil &&
+			(c.Incident.Fault != nil || c.Incident.Lead().Class == rules.Resource) {
+			roots[cmp.Or(c.Origin, c)] = true
+		}
+	}
+	for _, c := range all {
+		switch c.Role = diagnosis.Contributing; {
+		case c.Transient:
+			c.Role = diagnosis.Transient
+		case c.Origin != nil:
+			c.Role = diagnosis.Consequence
+		case roots[c]:
+			c.Role = diagnosis.RootCause
+		}
+	}
+	rank.Sort(all, (*finding.Linked).Outline)
+	seen := map[*finding.Scope]bool{}
+	for _, c := range all {
+		if !seen[c.Scope] && c.Role == diagnosis.Contributing {
+			lastFailedCommand(firstLogged(c, all), all).Role = diagnosis.RootCause
+		}
+		seen[c.Scope] = true
+	}
+}
+
+// lastFailedCommand returns c or, if c ended a command, the last error of its session. The user got past the others.
+func lastFailedCommand(c *finding.Linked, all []*finding.Linked) *finding.Linked {
+	for _, o := range all {
+		if c.FailedCommand && o.FailedCommand && o.Role == c.Role && o.LastLine().Source == c.LastLine().Source &&
+			o.LastLine().Line > c.LastLine().Line && o.Past() == c.Past() {
+			c = o
+		}
+	}
+	return c
+}
+
+// firstLogged returns c or, if it has no timestamps, the candidate of equal rank that comes first in its log.
+func firstLogged(c *finding.Linked, all []*finding.Linked) *finding.Linked {
+	for _, o := range all {
+		untimed := c.First.IsZero() && o.First.IsZero() && len(c.Lines) > 0
+		equal := o.Role == c.Role && o.Kind == c.Kind && o.Severity == c.Severity
+		// A line that can be harmless is not, if an error follows it at once.
+		if untimed && equal && (o.Confidence == c.Confidence || o.Unconfirmed && !o.Symptom) &&
+			slices.ContainsFunc(o.Lines, c.Lines[0].Follows) {
+			c = o
+		}
+	}
+	return c
+}
+
+// apply tests the relation for every pair of candidates, and returns those that were not replaced.
+func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
+	var kept []*finding.Linked
+	for e, effect := range all {
+		replaced := false
+		for c, cause := range all {
+			switch {
+			case c == e || replaced:
+			case cause.Scope != effect.Scope && cause.Kind != finding.Check && !r.crossesClusters:
+			case cause.FailedCommand && effect.FailedCommand: // each ended a command of its own
+			case !r.declared && effect.Origin != nil:
+			case !r.holds(cause, effect):
+			case r.replaces:
+				replaced = true
+			default:
+				explain(cause, effect, all, r.declared)
+			}
+		}
+		if !replaced {
+			kept = append(kept, effect)
+		}
+	}
+	return kept
+}
+
+// explain makes effect a consequence of cause. Only the pack declares chains of causes, and several causes for one
+// effect. An inferred relation makes effect and its consequences part of the incident that cause belongs to.
+func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool) {
+	if declared {
+		cause.Explains, effect.Origin = append(cause.Explains, effect.ID), cmp.Or(effect.Origin, cause)
+		return
+	}
+	cause = cmp.Or(cause.Origin, cause)
+	for _, c := range all {
+		if c != cause && (c == effect || c.Origin == effect && !c.Transient) {
+			c.Origin, cause.Explains = cause, append(cause.Explains, c.ID)
+			effect.Explains = slices.DeleteFunc(effect.Explains, func(id string) bool { return id == c.ID })
+		}
+	}
+}
+
+// dateCheck gives a failed check the times of the first finding that it explains, or else of the lines that it does.
+func dateCheck(c *finding.Linked, all []*finding.Linked) {
+	c.Status = diagnosis.UnknownStatus
+	for _, d := range all {
+		if slices.Contains(c.Explains, d.ID) && !d.First.IsZero() && d.Kind != finding.Check {
+			c.First, c.Last, c.From, c.Status, c.Count = d.First, d.Last, d.From, d.Status, d.Count
+			c.Occurrences, c.Supporting = slices.Clone(d.Occurrences), d.Lines
+			return
+		}
+	}
+	for _, m := range c.Lines {
+		c.First.Time, c.Last.Time, c.Count = cmp.Or(c.First.Time, m.Time), m.Last, c.Count+m.Count
+	}
+}
+
+// adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.
+func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
+	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
+		return
+	}
+	var before []*event.Match
+	for _, u := range finding.OfKind(dropped, finding.Unknown) {
+		before = append(before, u.Lines[0])
+	}
+	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
+		if f := c.Incident.Members[i]; f.Of != c && f.Class != "" {
+			before = append(before, f.Lines[0])
+		}
+	}
+	for _, m := range before {
+		if c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
+			c.Preceding = m
+		}
+	}
+}

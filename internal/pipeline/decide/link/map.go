@@ -1,0 +1,284 @@
+package link
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/views"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// maxClientLinesRead limits the failed dials of one client that are read for their services.
+const maxClientLinesRead = 200
+
+// mapOf places an incident in the network. It returns nil if the incident has only one element and there are no others.
+// It also returns the clients whose dials fail.
+func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
+	m := newMapBuilder(n.Inventory, g.Lead().Class)
+	if g.Fault != nil { // first, because they have the direction in which the connections are opened
+		if len(g.Fault.Edges) > 0 && m.class != rules.Trust {
+			m.class = cmp.Or(g.Fault.Edges[0].Class, m.class)
+		}
+		for _, e := range g.Fault.Edges {
+			m.fail(e.Observer, e.Target, nil, 0)
+		}
+	}
+	for _, f := range g.Members {
+		n.mapFailure(m, f, g.core)
+	}
+	var dialed []*inventory.Entity // the failed hops of the lead
+	for i, f := range g.Members {
+		if d := n.dialOf(f.Of); d != nil && isLastRun(f) {
+			if failed := n.mapDial(m, d); i == 0 {
+				dialed = failed
+			}
+		}
+	}
+	n.mapFailingClients(m, g)
+	for _, e := range g.Stranded.Sorted() {
+		m.add(e, diagnosis.MapAffected)
+	}
+	for _, e := range g.Connected.Sorted() {
+		for _, name := range g.Routers {
+			m.connect(e, n.Inventory.Find(inventory.Router, name), diagnosis.MapWorking)
+		}
+	}
+	n.mapFault(m, g, dialed)
+	m.addDependencies()
+	dialers := maps.Clone(m.clients)
+	for at := range m.dials {
+		dialers.Add(at.from)
+	}
+	return m.build(), dialers
+}
+
+// mapFailure adds the nodes that log a failure, its services, and the connections that it is about. A
+// line without a known error counts only if one end of its connection is in the core of the incident.
+func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.Set) {
+	for _, e := range f.Observers.Sorted() {
+		if isWitness(e, f) {
+			m.add(e, diagnosis.MapRelated)
+		} else {
+			m.add(e, diagnosis.MapAffected)
+		}
+	}
+	for _, e := range f.Targets.OfKind(inventory.Service).Sorted() {
+		m.add(e, diagnosis.MapAffected)
+	}
+	for _, e := range f.Edges {
+		if e.Class != "" || (core[e.Observer] || core[e.Target]) && (n.isWarning(e.Line.Signature) || isLoss(e)) {
+			m.fail(e.Observer, e.Target, e.Reason, e.Line.Count)
+		}
+	}
+	for _, line := range f.Lines {
+		r, observer := n.readings[line], n.Inventory.Node(line.Node)
+		if r == nil || !n.isWarning(line.Signature) {
+			continue
+		}
+		if f.Layer == rules.DialLayer { // a dial's observers are only those on the path that the finding describes
+			m.add(observer, diagnosis.MapRelated)
+		}
+		for _, e := range r.entities {
+			if e = e.Resolve(); e != nil && (e.Kind == inventory.Backend || e.Kind == inventory.IdentityProvider) {
+				m.fail(observer, e, r.reason, line.Count)
+			}
+		}
+	}
+}
+
+// mapFailingClients adds the clients that fail to dial a service of an incident while it lasts. Their lines need not be
+// part of the incident, because a client's few failures may not have become a finding.
+func (n *network) mapFailingClients(m *mapBuilder, g *group) {
+	add := func(client, service *inventory.Entity) {
+		if g.Services[service] && !service.Providers()[client] {
+			m.add(client, diagnosis.MapAffected)
+			m.dials[ends{client, service}] = true
+		}
+	}
+	if n.Dials != nil && len(g.Services) > 0 { // the routers' logs also show the clients that have no log
+		failing := n.Dials.FailingClients(g.Services.Names(), g.start, g.End())
+		for _, service := range g.Services.Sorted() {
+			for _, name := range failing[service.Name] {
+				add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Tunneler), Name: name}, ""), service)
+			}
+		}
+	}
+	read := map[string]int{} // lines, by node
+	end := g.End()
+	for i := 0; len(g.Services) > 0 && i < len(n.Matches) && !n.Matches[i].At.After(end); i++ {
+		line := n.Matches[i]
+		if line.LastAt.Before(g.start) || read[line.Node] >= maxClientLinesRead ||
+			!n.isWarning(line.Signature) || n.Rules.LayerOf(n.Rules.Signature(line.Signature)) != rules.DialLayer {
+			continue
+		}
+		client := n.Inventory.Find(inventory.Tunneler, line.Node)
+		if client == nil {
+			continue
+		}
+		read[line.Node]++
+		for _, ref := range n.Rules.References(line.Text) {
+			add(client, n.Inventory.Find(inventory.Kind(ref.Kind), cmp.Or(ref.Name, ref.ID)))
+		}
+	}
+}
+
+// isWitness reports whether a node only reports the failure of another: a controller that loses a router, a router or
+// controller that passes on the error of a dial, or a host whose backend fails.
+func isWitness(e *inventory.Entity, f *finding.Failure) bool {
+	relays := e.Kind == inventory.Controller || e.Kind == inventory.Router
+	return relays && f.Layer.Depth() >= rules.BindLayer.Depth() || f.Layer == rules.BackendLayer ||
+		e.Kind == inventory.Controller && (f.Layer == rules.ControlLayer || f.Layer == rules.LinkLayer)
+}
+
+// isWarning reports whether the lines of a signature say that something failed.
+func (n *network) isWarning(signature string) bool {
+	sig := n.Rules.Signature(signature)
+	return sig != nil && sig.Severity.Rank() >= diagnosis.Warning.Rank()
+}
+
+// isLoss reports whether the line of an edge says that a connection went down.
+func isLoss(e finding.Edge) bool {
+	state := connection.State(e.Line.Capture("state"))
+	return state == connection.Down || state == connection.Failed
+}
+
+// isLastRun reports whether a failure is the last run of its candidate, which is the one that a dial path describes.
+func isLastRun(f *finding.Failure) bool {
+	return !f.Last.Before(f.Of.Occurrences[len(f.Of.Occurrences)-1].From.Time)
+}
+
+var hopKinds = map[string]inventory.Kind{
+	"client": inventory.Tunneler, "router": inventory.Router, "controller": inventory.Controller,
+	"host": inventory.Tunneler, "server": inventory.Backend,
+}
+
+// mapDial adds the path of some failing dials, and returns the entity at which they fail, if any.
+func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) (failed []*inventory.Entity) {
+	service := n.Inventory.Find(inventory.Service, d.Service)
+	var previous *inventory.Entity // the last hop that carries data
+	linkFails := false
+	for i, hop := range d.Path {
+		if hop.Role == "link" {
+			linkFails = true
+			continue
+		}
+		e := n.entityAt(hop)
+		if e == nil {
+			if hop.Role != "controller" {
+				previous = nil
+			}
+			continue
+		}
+		state := diagnosis.MapRelated
+		// The initiating router and the controller usually only enforce a policy.
+		if hop.State == diagnosis.StepFailed && hop.Role != "controller" && (hop.Role != "router" || i > 1) {
+			failed = append(failed, e)
+		}
+		if hop.Role == "client" || hop.State == diagnosis.StepFailed && hop.Role != "server" {
+			state = diagnosis.MapAffected
+		}
+		m.add(e, state)
+		switch {
+		case hop.Role == "client":
+			m.clients.Add(e)
+		case hop.Role == "host":
+			m.connect(e, service, diagnosis.MapRelated)
+		}
+		switch {
+		case linkFails:
+			m.fail(previous, e, nil, 0)
+		case hop.Role == "server":
+			m.fail(cmp.Or(previous, service), e, nil, 0)
+		case hop.State == diagnosis.StepOK:
+			m.connect(previous, e, diagnosis.MapWorking)
+		}
+		if hop.Role != "controller" {
+			previous = e
+		}
+	}
+	return failed
+}
+
+// entityAt returns the entity at a hop, or nil if the logs do not name it.
+func (n *network) entityAt(hop diagnosis.Hop) *inventory.Entity {
+	kind := hopKinds[hop.Role]
+	switch {
+	case hop.Node == "":
+		return nil
+	case n.Node(hop.Node).Name != "":
+		return n.Inventory.Node(hop.Node)
+	}
+	return n.Inventory.Add(rules.Reference{Kind: string(kind), ID: hop.Node}, "")
+}
+
+// mapFault marks the elements at fault. It marks none if the fault is in a connection, or if its place is unknown.
+// dialed holds the hop at which the dials of the lead fail.
+func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) {
+	lead := g.Lead()
+	var place []*inventory.Entity
+	var reason *rules.Reason // other errors of the lead are about its connections
+	if lead.Class == rules.Resource || lead.Layer == rules.TrustLayer || lead.Layer == rules.BackendLayer {
+		reason = lead.Reason
+	}
+	switch {
+	case g.Fault != nil && g.Fault.Observation:
+	case g.Fault != nil && slices.Contains([]string{portBlocked, outboundBlocked}, g.Fault.ID):
+		for _, e := range g.Fault.Edges {
+			m.add(e.Observer, diagnosis.MapAffected)
+			if target := m.add(e.Target, diagnosis.MapRelated); target != nil && e.Class != "" {
+				target.Error = n.Rules.PortOf(e.Layer) + " port unreachable"
+			}
+		}
+	case g.Fault != nil:
+		place, reason = g.Fault.Place.Sorted(), g.Fault.Reason
+	case lead.Own:
+		place = lead.Observers.Sorted()
+	case len(dialed) > 0:
+		place = dialed
+	case fromHistory(lead) && lead.Layer == rules.TrustLayer:
+		// When a node rejects a controller, either may be at fault.
+		if len(lead.Targets.OfKind(inventory.Controller)) == 0 || isClusterRule(lead.Of) {
+			place = lead.Observers.Sorted()
+		}
+	case fromHistory(lead):
+		place, reason = n.mapCluster(m, g), nil
+	}
+	for _, e := range place {
+		if element := m.add(e, diagnosis.MapFailed); element != nil && reason != nil {
+			element.Error = reason.Summary
+		}
+	}
+}
+
+// mapCluster adds the connections between the controllers during a Raft incident, and returns the controllers at fault:
+// those that were down or, if no connection fails, those that the finding is about. A lone observer of a
+// lesser problem may only be reporting the fault of a peer.
+func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
+	if n.History == nil {
+		return nil
+	}
+	controller := func(name string) *inventory.Entity { return n.Inventory.Find(inventory.Controller, name) }
+	stopped := inventory.Set{}
+	for _, s := range views.New(n.History, nil).StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {
+		e := controller(s.Node)
+		if e != nil && m.isCutOff(e) && (s.Role == "gone" || s.Role == "stopped") {
+			stopped.Add(e)
+		}
+		for _, l := range s.Links {
+			if peer := controller(l.Peer); l.Kind == diagnosis.RaftPeer && l.Up == "yes" &&
+				(g.Lead().Observers[e] || g.Lead().Observers[peer]) {
+				m.connect(e, peer, diagnosis.MapRelated)
+			}
+		}
+	}
+	if len(stopped) > 0 || m.hasFailing(diagnosis.RaftConnection) || g.Lead().Layer != rules.RaftLayer ||
+		g.Lead().Of.Rule.Severity != diagnosis.Critical && len(g.Lead().Observers) == 1 {
+		return stopped.Sorted()
+	}
+	return g.Lead().Observers.Sorted()
+}

@@ -1,0 +1,329 @@
+package link
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A hypothesis is a fault that may explain an incident.
+type hypothesis struct {
+	*finding.Fault
+	n     *network
+	g     *group
+	edges []finding.Edge // all failing connections of the incident
+	class rules.Class    // their prevailing error
+
+	located  *finding.Fault // what they have in common; nil if the incident is not one of connections
+	outbound bool           // they start there
+}
+
+// A question is what an explanation asks of the logs.
+type question func(*hypothesis) answer
+
+// An answer has the fact that it rests on. A missing log, or one that hides successes, answers neither yes nor no.
+type answer struct {
+	is truth
+	finding.Fact
+}
+
+type truth int
+
+const (
+	notObserved truth = iota
+	yes
+	no
+)
+
+func (t truth) because(line *event.Match, format string, args ...any) answer {
+	return answer{t, finding.Fact{Text: fmt.Sprintf(format, args...), Line: line}}
+}
+
+func plainly(holds bool) answer {
+	if holds {
+		return answer{is: yes}
+	}
+	return answer{is: no}
+}
+
+func names(s inventory.Set) string { return textutil.AndAtMost(s.Names(), 3, "others") }
+
+// onset returns when the first connection to the place failed, if that was early in the incident. An unrelated request
+// may have failed a little before.
+func (h *hypothesis) onset() time.Time {
+	limit := h.g.start.Add(together)
+	first := limit
+	for _, e := range h.edges {
+		if h.Place[e.Target] && e.Class != rules.Silence {
+			first = event.Earlier(first, e.Line.At)
+		}
+	}
+	if first.Equal(limit) || first.Before(h.g.start) {
+		return h.g.start
+	}
+	return first
+}
+
+// middle returns the period of the incident without its edges, at which the logs disagree about the state.
+func (h *hypothesis) middle() (from, to time.Time) {
+	to = h.g.last
+	if to.Sub(h.g.start) < together { // a lost connection may be logged only once
+		to = h.g.end()
+	}
+	return h.onset().Add(together / 2), to.Add(-together)
+}
+
+// ofEach asks about each node at fault. It returns the first answer that is not yes, if there is one.
+func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
+	for _, e := range h.Place.Sorted() {
+		if !e.Logged || h.n.History == nil {
+			return notObserved.because(nil, "the log of %s was not provided", e.Name)
+		}
+		if a = about(e.Name); a.is != yes {
+			break
+		}
+	}
+	return a
+}
+
+func failsWith(classes ...rules.Class) question {
+	return func(h *hypothesis) answer { return plainly(slices.Contains(classes, h.class)) }
+}
+
+// hasReason asks whether all failing connections have one of the errors that the pack lists for the fault.
+func hasReason(h *hypothesis) answer {
+	reasons := h.n.Rules.FaultText(h.ID).Reasons
+	return plainly(every(h.Edges,
+		func(e finding.Edge) bool { return e.Reason != nil && slices.Contains(reasons, e.Reason.ID) }))
+}
+
+// rejectsAsUntimely asks whether the node logs one of the errors that the pack lists for a wrong clock.
+func rejectsAsUntimely(h *hypothesis) answer {
+	reasons := h.n.Rules.FaultText(h.ID).Reasons
+	for _, f := range keep(h.g.Members, func(f *finding.Failure) bool { return f.Displaced }) {
+		for _, m := range f.Lines {
+			if r := h.n.readings[m]; r != nil && r.reason != nil && slices.Contains(reasons, r.reason.ID) {
+				h.Place = f.Observers
+				return yes.because(m, "its timestamps are far from those of the other logs, and it reported %q",
+					r.reason.Summary)
+			}
+		}
+	}
+	return answer{is: no}
+}
+
+// lostSeveral asks whether one node lost several peers. Those can take a quarter of an hour to notice.
+func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len(h.Others) >= 3) }
+
+func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }
+
+// beganLate asks whether the connections to the place failed only in the second half of the incident.
+func beganLate(h *hypothesis) answer {
+	half := h.g.start.Add(max(together, h.g.last.Sub(h.g.start)/2))
+	if slices.ContainsFunc(h.edges, func(e finding.Edge) bool { return h.Place[e.Target] && e.Line.At.Before(half) }) {
+		return answer{is: no}
+	}
+	return yes.because(h.Edges[0].Line, "the connections to %s failed only late in the incident", names(h.Place))
+}
+
+// hasSymptom asks whether the incident is led by one of the rules that the pack lists for the fault.
+func hasSymptom(h *hypothesis) answer {
+	return plainly(slices.Contains(h.n.Rules.FaultText(h.ID).Symptoms, h.g.Lead().Of.ID))
+}
+
+// loggedShutdown asks whether the node shut down as the incident began, and stayed down for most of it.
+func loggedShutdown(h *hypothesis) answer {
+	return h.ofEach(func(node string) answer {
+		stop := h.n.History.LastShutdown(node, h.onset().Add(event.Simultaneous))
+		if stop == nil || h.g.start.Sub(stop.At) > lag {
+			return no.because(nil, "%s logged no shutdown", node)
+		}
+		half := h.g.start.Add(h.g.last.Sub(h.g.start) / 2)
+		if next := h.n.History.NextLine(node, stop.At.Add(event.Nearby)); next != nil && next.At.Before(half) {
+			return no.because(next, "%s was running again", node)
+		}
+		if start := h.n.History.NextStart(node, stop.At); !start.IsZero() && start.Before(half) {
+			return no.because(stop, "%s was only restarted", node)
+		}
+		h.Trigger = stop
+		return yes.because(stop, "%s logged its shutdown", node)
+	})
+}
+
+// keptRunning asks whether the node's own log shows that it ran during the incident: it logs then, or later without
+// having started in between.
+func keptRunning(h *hypothesis) answer {
+	from, to := h.middle()
+	return h.ofEach(func(node string) answer {
+		history := h.n.History
+		start, line := history.NextStart(node, from), history.NextLine(node, from)
+		stop := history.LastShutdown(node, from)
+		switch {
+		case !history.Observed(node, from) || !history.EndOf(node).After(from):
+			return notObserved.because(nil, "the log of %s does not cover the incident", node)
+		case stop != nil && history.NextStart(node, stop.At).Equal(start):
+			return no.because(stop, "%s had shut down", node)
+		case line != nil && line.At.Before(to) && (start.IsZero() || start.Sub(line.At) > event.Nearby):
+			return yes.because(line, "%s kept logging", node)
+		case h.n.HidesSuccesses(node):
+			return notObserved.because(nil, "the log of %s has only warnings and errors", node)
+		case start.IsZero() || start.Sub(h.g.end()) > lag:
+			return yes.because(line, "%s logged later, and had not restarted", node)
+		}
+		return no.because(line, "%s logged nothing until it started again", node)
+	})
+}
+
+// fellSilent asks whether the node's log stops as the incident begins.
+func fellSilent(h *hypothesis) answer {
+	from, to := h.middle()
+	return h.ofEach(func(node string) answer {
+		line, end := h.n.History.NextLine(node, h.g.start.Add(-event.Simultaneous)), h.n.History.EndOf(node)
+		switch {
+		case line != nil && line.At.Before(to):
+			return no.because(line, "%s kept logging", node)
+		case h.n.HidesSuccesses(node) || from.Sub(end) > lag || !to.After(from):
+			return notObserved.because(nil, "the log of %s does not show whether it was running", node)
+		}
+		return yes.because(nil, "%s logged nothing during the incident", node)
+	})
+}
+
+// worksOtherwise asks whether the node kept running or, without its log, kept its control channels.
+func worksOtherwise(h *hypothesis) answer {
+	a, layers := keptRunning(h), layersAt(h.Place, h.edges)
+	watched := len(h.n.Inventory.Nodes().OfKind(inventory.Controller)) > 0
+	if len(h.Place.OfKind(inventory.Controller)) > 0 {
+		watched = len(h.n.Inventory.Nodes().OfKind(inventory.Router)) > 0
+	}
+	if a.is == notObserved && watched && !layers[rules.RaftLayer] && !layers[rules.ControlLayer] {
+		return yes.because(nil, "no control channel of %s was lost", names(h.Place))
+	}
+	controllers := h.n.Inventory.Nodes().OfKind(inventory.Controller)
+	clients := h.unaffected(h.n.Inventory.Nodes().OfKind(inventory.Tunneler).Sorted())
+	if a.is == notObserved && maps.Equal(controllers, h.Place) && !layers[rules.APILayer] && !layers[rules.RaftLayer] &&
+		len(clients) > 0 {
+		return yes.because(nil, "%s logged no failure to reach the API", names(clients))
+	}
+	return a
+}
+
+func failsOnOnePort(h *hypothesis) answer {
+	ports := map[string]bool{}
+	for layer := range layersAt(h.Place, h.edges) {
+		ports[h.n.Rules.PortOf(layer)] = true
+	}
+	if len(ports) > 1 {
+		return no.because(nil, "%s connections failed alike", textutil.And(textutil.SortedKeys(ports)))
+	}
+	return yes.because(nil, "only %s connections failed", textutil.And(textutil.SortedKeys(ports)))
+}
+
+func severalObservers(h *hypothesis) answer {
+	if len(h.Others) < 2 {
+		return notObserved.because(nil, "only %s reports it, so the fault may as well be there", names(h.Others))
+	}
+	return yes.because(nil, "%s report it independently", names(h.Others))
+}
+
+// lostEverywhere asks whether more than one connection shows that the node is gone, or its own log does.
+func lostEverywhere(h *hypothesis) answer {
+	if h.class == "" && (!layersAt(h.Place, h.edges)[rules.ControlLayer] || h.g.Lead().Layer != rules.ControlLayer) {
+		return notObserved.because(nil, "no line says how the connections failed")
+	}
+	for _, a := range []answer{keptRunning(h), failsOnOnePort(h)} {
+		if a.is == no && h.class != "" {
+			return answer{yes, a.Fact}
+		}
+	}
+	return severalObservers(h)
+}
+
+// reconnected asks whether the failing connections came up again and again during the incident.
+func reconnected(h *hypothesis) answer {
+	const minReconnects = 2
+	seen := map[ends]bool{}
+	for _, e := range h.Edges {
+		between, at, count := ends{e.Observer, e.Target}, e.Line.At, 0
+		for ; !seen[between] && count < minReconnects; count++ {
+			at = h.n.History.NextConnect(e.Observer.Name, e.Target.Name, at)
+			if at.IsZero() || h.g.last.Sub(at) < event.Nearby {
+				break
+			}
+			at = at.Add(event.Nearby)
+		}
+		if seen[between] = true; count == minReconnects {
+			return yes.because(nil, "%s and %s reconnected in between", e.Observer.Name, e.Target.Name)
+		}
+	}
+	return answer{}
+}
+
+// othersConnected asks whether a node of the same kind as those that fail made a new connection to the place.
+func othersConnected(h *hypothesis) answer {
+	from, to := h.middle()
+	for _, e := range h.peersOf(h.Others) {
+		for _, target := range h.Place.Sorted() {
+			if at := h.n.History.NextConnect(e.Name, target.Name, from); !at.IsZero() && at.Before(to) {
+				return yes.because(nil, "%s connected to %s meanwhile", e.Name, target.Name)
+			}
+		}
+	}
+	return answer{}
+}
+
+// failsAlone asks whether the fault is on the side of the observers: they fail toward independent targets, or others
+// reach the same ones.
+func failsAlone(h *hypothesis) answer {
+	if a := failsOnOnePort(h); a.is == no && len(h.n.Nodes) > 1 {
+		return answer{yes, a.Fact}
+	}
+	from, to := h.middle()
+	for _, e := range h.peersOf(h.Place) {
+		for _, target := range h.Others.Sorted() {
+			if h.n.History.StayedConnected(e.Name, target.Name, from, event.Earlier(to, h.g.last)) {
+				return yes.because(nil, "%s stayed connected to %s", e.Name, target.Name)
+			}
+		}
+	}
+	if peers := h.unaffected(h.peersOf(h.Place)); len(peers) > 0 && len(h.Others.OfKind(inventory.Controller)) > 0 {
+		return yes.because(nil, "%s logged no such failure", names(peers))
+	}
+	return notObserved.because(nil, "no log shows that another node reached %s", names(h.Others))
+}
+
+// unaffected returns those of some nodes whose logs cover the incident and have no failing connection. Routers and
+// tunnelers use their controllers all the time, so they would log one at any level.
+func (h *hypothesis) unaffected(nodes []*inventory.Entity) inventory.Set {
+	from, _ := h.middle()
+	found := inventory.NewSet(keep(nodes, func(e *inventory.Entity) bool {
+		first, last := h.n.Span(e.Name)
+		isQuiet := e.Kind == inventory.Tunneler && from.Sub(last) < lag
+		return first.Before(from) && (last.After(from) || isQuiet)
+	})...)
+	for _, e := range h.edges {
+		if e.Target.Kind == inventory.Controller {
+			delete(found, e.Observer)
+		}
+	}
+	return found
+}
+
+// peersOf returns the logged nodes of the same kinds as some others that report no failing connection.
+func (h *hypothesis) peersOf(nodes inventory.Set) []*inventory.Entity {
+	peers := inventory.Set{}
+	for e := range nodes {
+		maps.Copy(peers, h.n.Inventory.Nodes().OfKind(e.Kind))
+	}
+	for _, e := range h.edges {
+		delete(peers, e.Observer)
+	}
+	return peers.Without(nodes).Sorted()
+}

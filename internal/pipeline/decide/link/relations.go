@@ -1,0 +1,196 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A relation is one way in which a candidate can account for another.
+type relation struct {
+	holds           func(cause, effect *finding.Linked) bool
+	replaces        bool // the effect adds nothing and is dropped; otherwise it becomes a consequence
+	declared        bool // the pack states it, so it also applies to an effect that has a cause
+	crossesClusters bool // cause and effect may belong to different clusters, as they always may for a check
+}
+
+// relations are applied in this order, from the strongest evidence to the weakest.
+var relations = []relation{
+	{holds: reportsSymptom, replaces: true, declared: true},
+	{holds: namesCauseOfSameLine, replaces: true, declared: true},
+	{holds: declares, declared: true},
+	{holds: includes, replaces: true},
+	{holds: failsDependencyOfSymptom},
+	{holds: coincidesWithSymptom},
+	{holds: coincidesThroughSymptom},
+	{holds: accountsForUnknown, replaces: true},
+	{holds: precedesVagueSymptom},
+	{holds: spansClusterOf, declared: true, crossesClusters: true},
+	{holds: checkExplains, declared: true},
+}
+
+// reportsSymptom holds if a rule about the same nodes lists a symptom as its evidence. A crash is then reported once.
+func reportsSymptom(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Rule && effect.Kind == finding.Signature && effect.Symptom &&
+		slices.Contains(cause.Rule.Evidence, effect.ID) &&
+		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
+}
+
+// namesCauseOfSameLine holds if a signature says why a line was logged, and a rule only reports it. "The controller
+// crashed" adds nothing once the cause of the crash is known.
+func namesCauseOfSameLine(cause, effect *finding.Linked) bool {
+	if cause.Kind != finding.Signature || effect.Kind != finding.Rule || cause.Conditional ||
+		!cause.IsConclusiveBug() && !effect.Symptom {
+		return false
+	}
+	lines := map[event.Position]bool{}
+	for _, m := range cause.Lines {
+		lines[m.Position()] = true
+	}
+	return slices.ContainsFunc(effect.AllLines(), func(m *event.Match) bool { return lines[m.Position()] })
+}
+
+// declares holds if a rule lists another under explains, and covers all of its occurrences.
+func declares(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Rule && effect.Kind == finding.Rule &&
+		slices.Contains(cause.Rule.Explains, effect.ID) &&
+		!(cause.Transient && cause.Rule.Retried != nil) && covers(cause, effect)
+}
+
+// includes holds if a rule that nothing explains already tells of another, such as the crashes that cost a quorum.
+func includes(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Rule && effect.Kind == finding.Rule && cause.Origin == nil &&
+		slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
+}
+
+// covers reports whether every occurrence of effect is near an occurrence of cause.
+func covers(cause, effect *finding.Linked) bool {
+	return every(effect.Occurrences, func(o diagnosis.Occurrence) bool {
+		return diagnosis.AnyOverlaps(cause.Occurrences, o.From.Add(-event.Related), o.End().Add(event.Related))
+	})
+}
+
+// isSymptomOf reports whether both are signatures, of which only cause says why something failed.
+func isSymptomOf(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Signature && effect.Kind == finding.Signature && effect.Symptom && !cause.Symptom &&
+		!effect.IsConclusiveBug()
+}
+
+// failsDependencyOfSymptom holds if a symptom was logged only while an operation that it depends on was failing on the
+// same node.
+func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
+	if !isSymptomOf(cause, effect) || !slices.Contains(effect.DependsOn, cause.Operation()) {
+		return false
+	}
+	first, last := map[string]time.Time{}, map[string]time.Time{}
+	for _, m := range cause.Lines {
+		first[m.Node], last[m.Node] = cmp.Or(first[m.Node], m.At), m.LastAt
+	}
+	return every(effect.Lines, func(m *event.Match) bool {
+		return !first[m.Node].IsZero() && !m.At.Before(first[m.Node]) && !m.LastAt.After(last[m.Node].Add(event.Nearby))
+	})
+}
+
+// coincidesWithSymptom holds if each line of a symptom coincides with one of cause: on the same node, or on a
+// controller that logs its side of the same operation.
+func coincidesWithSymptom(cause, effect *finding.Linked) bool {
+	return isSymptomOf(cause, effect) && alwaysCoincide(cause, effect, cause.IsControllerSideOf(&effect.Candidate))
+}
+
+// coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.
+func coincidesThroughSymptom(cause, effect *finding.Linked) bool {
+	return cause.Origin != nil && cause.Symptom && isSymptomOf(cause.Origin, effect) &&
+		alwaysCoincide(cause, effect, false)
+}
+
+// alwaysCoincide reports whether each line of effect coincides with one of cause. Lines that were too brief to be part
+// of cause count as well, provided that some are part of it.
+func alwaysCoincide(cause, effect *finding.Linked, onAnyNode bool) bool {
+	with := func(lines []*event.Match) func(*event.Match) bool {
+		return func(m *event.Match) bool {
+			later := sort.Search(len(lines), func(i int) bool {
+				return !m.At.IsZero() && lines[i].At.After(m.LastAt.Add(event.Simultaneous))
+			})
+			for _, c := range slices.Backward(lines[:later]) { // the nearest first
+				if (onAnyNode || c.Node == m.Node) && c.Coincides(m) {
+					return true
+				}
+			}
+			return false
+		}
+	}
+	return every(effect.Lines, with(cause.Scope.Of(cause.ID))) && slices.ContainsFunc(effect.Lines, with(cause.Lines))
+}
+
+// isIndependentProblem reports whether c is a known problem that nothing explains.
+func isIndependentProblem(c *finding.Linked) bool {
+	return c.Origin == nil && c.IsProblem() && len(c.Lines) > 0 &&
+		(c.Kind == finding.Rule || c.Kind == finding.Signature) &&
+		(!c.Conditional || len(c.Explains) > 0)
+}
+
+// isVague reports whether c names no cause: its rule is a symptom, and its first line has no error of its own.
+func isVague(c *finding.Linked) bool {
+	if !c.Symptom {
+		return false
+	}
+	text := c.Lines[0].Text
+	if f := rules.ParseFailure(&event.Event{Msg: text}); f.Crash {
+		return f.IsLogrusPanic()
+	}
+	return c.Scope.Rules.InnermostReason(text) == nil && !rules.HasAPIError(text)
+}
+
+// accountsForUnknown holds if an unknown error began during a problem that names a cause, and so is probably one more
+// of its effects.
+func accountsForUnknown(cause, effect *finding.Linked) bool {
+	if effect.Kind != finding.Unknown || !isIndependentProblem(cause) {
+		return false
+	}
+	during := !effect.First.Before(cause.First.Add(-event.Nearby)) && !effect.First.After(cause.Last.Add(event.Nearby))
+	if effect.First.IsZero() || cause.First.IsZero() {
+		during = slices.ContainsFunc(cause.AllLines(), effect.Lines[0].Coincides)
+	}
+	return during && !isVague(cause)
+}
+
+// precedesVagueSymptom holds if an unknown error was logged directly before a problem that names no cause.
+func precedesVagueSymptom(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Unknown && cause.Severity == diagnosis.Error && isIndependentProblem(effect) &&
+		slices.ContainsFunc(cause.Lines, effect.Lines[0].Follows) && isVague(effect)
+}
+
+// spansClusterOf holds if a rule about several clusters lists, as its evidence, what one of their nodes logged later.
+// A command that fails because the clusters are separate is then reported after that condition.
+func spansClusterOf(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Rule && cause.Scope != effect.Scope &&
+		slices.Contains(cause.Rule.Evidence, effect.ID) &&
+		textutil.Intersect(cause.Nodes, effect.Nodes) && !effect.First.Before(cause.First.Time)
+}
+
+// checkExplains holds if the rule of a failed check lists an unresolved finding about something that it examined.
+func checkExplains(cause, effect *finding.Linked) bool {
+	return cause.Kind == finding.Check && effect.Status != diagnosis.Resolved && cause.Origin != effect &&
+		(slices.Contains(cause.Rule.Explains, effect.ID) || slices.Contains(cause.Rule.Evidence, effect.ID)) &&
+		(textutil.Intersect(cause.Nodes, effect.Nodes) || slices.ContainsFunc(effect.AllLines(), cause.Examined))
+}
+
+// accountsForState holds if a check only shows that a node is not connected, and the node's log has a current failure.
+func accountsForState(cause, effect *finding.Linked) bool {
+	isSymptom := effect.Kind == finding.Check && effect.Rule.Symptom
+	isCurrent := cause.Kind != finding.Check && cause.Status == diagnosis.Ongoing && !cause.Transient
+	isAtBackend := cause.Signature != nil && cause.Scope.Rules.LayerOf(cause.Signature) == rules.BackendLayer
+	return isSymptom && isCurrent && !isAtBackend &&
+		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
+}
+
+func every[T any](list []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(list, func(v T) bool { return !holds(v) })
+}

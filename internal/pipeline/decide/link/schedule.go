@@ -1,0 +1,49 @@
+package link
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// findSchedules finds the incidents that return with one cause at a steady interval. They become the occurrences of one
+// finding, whichever message leads each. groups must be in order of their start.
+func findSchedules(groups []*group) {
+	const minTurns = 3
+	byCause := map[string][]*group{}
+	for _, g := range groups {
+		cause := fmt.Sprint(g.Lead().Of.ID, g.core.Names())
+		if g.Fault != nil {
+			cause = fmt.Sprint(g.Fault.ID, g.Fault.Place.Names())
+		}
+		byCause[cause] = append(byCause[cause], g)
+	}
+	for _, turns := range byCause {
+		if len(turns) < minTurns {
+			continue
+		}
+		schedule := scheduleOf(turns)
+		for i := 0; schedule != nil && i < len(turns); i++ {
+			turns[i].Schedule, turns[i].lastTurn = schedule, turns[len(turns)-1]
+		}
+	}
+}
+
+// finding returns the candidate that g is reported as.
+func (g *group) finding() *finding.Linked { return cmp.Or(g.lastTurn, g).Lead().Of }
+
+// scheduleOf returns the schedule on which some incidents begin, or nil if they have none.
+func scheduleOf(turns []*group) *finding.Schedule {
+	first, last := turns[0], turns[len(turns)-1]
+	s := &finding.Schedule{Since: first.start, Count: len(turns)}
+	s.Every = last.start.Sub(first.start) / time.Duration(len(turns)-1)
+	for i, g := range turns[1:] {
+		if (g.start.Sub(turns[i].start) - s.Every).Abs() > min(s.Every/20, lag) {
+			return nil
+		}
+		s.Lasts += turns[i].End().Sub(turns[i].start) / time.Duration(len(turns)-1)
+	}
+	return s
+}

@@ -1,0 +1,38 @@
+package link
+
+import (
+	"slices"
+
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// separateFaults gives each fault a finding of its own. A finding describes one fault, but a message such as "router
+// disconnected" can lead incidents with different ones. The text of a fault replaces that of its lead, so any of its
+// failures can take the lead instead. groups must be in order of their start.
+func separateFaults(groups []*group) {
+	led := map[*finding.Linked][]*group{}
+	for _, g := range groups {
+		led[g.Lead().Of] = append(led[g.Lead().Of], g)
+	}
+	described := map[*finding.Linked]*finding.Fault{} // for each candidate that leads; nil if it names no fault
+	for c, all := range led {
+		described[c] = reported(all).Fault
+	}
+	for _, g := range slices.Backward(groups) {
+		if g.Fault == nil || g.Fault.Equal(described[g.Lead().Of]) {
+			continue
+		}
+		i := slices.IndexFunc(g.Members, func(f *finding.Failure) bool { return g.Fault.Equal(described[f.Of]) })
+		if i < 0 {
+			i = slices.IndexFunc(g.Members, func(f *finding.Failure) bool {
+				_, leads := described[f.Of]
+				return !leads && f.Of.Kind == finding.Signature
+			})
+		}
+		if i >= 0 {
+			lead := g.Members[i]
+			g.Members = slices.Insert(slices.Delete(g.Members, i, i+1), 0, lead)
+			described[lead.Of] = g.Fault
+		}
+	}
+}

@@ -1,0 +1,96 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// isInterruption reports whether an incident alarmed only because the logs of its observers end, and other logs show
+// that it was brief. A laptop logs nothing after its last failed dial.
+func (n *network) isInterruption(g *group) bool {
+	if !isProvisional(g) || final(g.Lead()).Status == diagnosis.Resolved {
+		return false
+	}
+	passing := every(g.Members, func(f *finding.Failure) bool {
+		served := len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers) // not a user's own failed attempt
+		return isIncoming(f) || (f.Vague || f.OnDemand) && (served || f.Layer != rules.APILayer)
+	})
+	return g.Status == diagnosis.Resolved ||
+		passing && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related
+}
+
+// isProvisional reports whether an incident alarms only because the logs end too soon to show that it is brief.
+func isProvisional(g *group) bool {
+	return every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
+}
+
+// isIncoming reports whether f is a router's failure to accept an edge connection, which it logs only when a client
+// makes one.
+func isIncoming(f *finding.Failure) bool {
+	return f.Layer == rules.EdgeLayer && len(f.Observers.OfKind(inventory.Router)) == len(f.Observers)
+}
+
+func isRequest(f *finding.Failure) bool { return f.OnDemand || f.Vague || isIncoming(f) }
+
+func isFewRequests(f *finding.Failure) bool {
+	const maxRequests = 3
+	// Dials that fail far apart can be an outage of a rarely used service. Rejected logins cannot.
+	areLogins := f.Layer == rules.APILayer && len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
+	return f.Of.Retried && isRequest(f) && !f.Own && !f.Of.Periodic && f.Of.Pattern == "" &&
+		(areLogins || f.Last.Sub(f.Start) <= event.Nearby) && len(health.Attempts(f.Lines)) <= maxRequests
+}
+
+// isStray reports whether f is a few requests at the end of a long log, such as a mistyped password. They can be part
+// of an incident, but are not one themselves.
+func (n *network) isStray(f *finding.Failure) bool {
+	from, to := n.Span(f.Lines[0].Node)
+	isLong := n.to.Sub(n.from) > time.Hour || to.Sub(from) > time.Hour && n.Excerpt == nil
+	return isLong && !f.Of.ProvisionalAt.IsZero() && isFewRequests(f)
+}
+
+// splitIsolated separates the stray failures during which nothing else fails, so that they reopen no incident.
+func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*finding.Failure) {
+	lasting := keep(all, func(f *finding.Failure) bool { return !isFewRequests(f) })
+	for _, f := range all {
+		during := func(o *finding.Failure) bool {
+			if f.Layer != rules.DialLayer && f.Start.Sub(o.Start) > together { // too late to be its cause
+				return false
+			}
+			return o.Start.Sub(f.Last) <= lag && f.Start.Sub(event.Later(o.Last, final(o).Until.Time)) <= together
+		}
+		if n.isStray(f) && !slices.ContainsFunc(lasting, during) {
+			isolated = append(isolated, f)
+		} else {
+			rest = append(rest, f)
+		}
+	}
+	return rest, isolated
+}
+
+// dropLateStrays ends an incident before a few failed requests that follow its logged recovery.
+func (n *network) dropLateStrays(g *group) {
+	var lines []*event.Match
+	for _, f := range datedMembers(g.Members) {
+		lines = append(lines, f.Lines...)
+	}
+	body := *g
+	body.last = health.LastSteadyFailure(lines)
+	if body.last.IsZero() || slices.ContainsFunc(g.Members, func(f *finding.Failure) bool {
+		woke := final(f).Status == diagnosis.Resolved && len(f.Observers.OfKind(inventory.Tunneler)) == len(f.Observers)
+		return !isRequest(f) && !woke && f.Last.Sub(body.last) > event.Simultaneous
+	}) {
+		return
+	}
+	dialed, _ := n.servicesRecovered(&body)
+	if at := cmp.Or(n.reconnectedAtEnd(&body), dialed); !at.IsZero() && at.Before(g.last) {
+		g.last = body.last
+	}
+}

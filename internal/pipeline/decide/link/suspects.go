@@ -1,0 +1,102 @@
+package link
+
+import (
+	"maps"
+
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// suspects returns where an explanation places the fault, or nil if the incident has no such place.
+type suspects func(*hypothesis) *finding.Fault
+
+// eitherSide suspects the nodes that the failing connections have in common.
+func eitherSide(h *hypothesis) *finding.Fault { return h.located }
+
+// targets suspects the nodes to which connections fail. One log does not show why its node cannot reach a peer.
+func targets(h *hypothesis) *finding.Fault {
+	if h.outbound || len(h.n.Nodes) < 2 {
+		return nil
+	}
+	return h.located
+}
+
+// observers suspects the nodes whose own connections fail. One log shows only that its node cannot reach anything.
+func observers(h *hypothesis) *finding.Fault {
+	if !h.outbound || len(h.n.Nodes) < 2 && len(h.located.Others) < 2 {
+		return nil
+	}
+	return h.located
+}
+
+// dialers names the nodes that open the failing connections, whichever side they have in common.
+func dialers(h *hypothesis) *finding.Fault {
+	if h.located == nil || h.outbound {
+		return h.located
+	}
+	return &finding.Fault{Place: h.located.Others, Others: h.located.Place, Edges: h.located.Edges}
+}
+
+// host suspects the tunneler that hosts all failing services, if they have no other.
+func host(h *hypothesis) *finding.Fault {
+	found := inventory.Set{}
+	for service := range h.g.Lead().Targets.OfKind(inventory.Service) {
+		maps.Copy(found, service.Providers().OfKind(inventory.Tunneler))
+	}
+	if len(found) > 1 || len(h.n.Nodes) < 2 {
+		return nil
+	}
+	return &finding.Fault{Place: found}
+}
+
+// reporters suspects the nodes that log, at the lead's layer, the error after which the fault is named. If that error
+// is about their peer, it suspects the peer.
+func reporters(h *hypothesis) *finding.Fault {
+	lead := h.g.Lead()
+	for _, f := range h.g.Members {
+		if f.Layer != lead.Layer || f.Reason == nil || h.n.Rules.FaultText(f.Reason.ID) == nil || fromHistory(lead) {
+			continue
+		}
+		fault := &finding.Fault{ID: f.Reason.ID, Reason: f.Reason, Place: inventory.Set{}}
+		isOwn := f.Reason.Owner == "self"
+		for _, m := range f.Lines {
+			// Every hop passes on the error of a dial.
+			if r := h.n.readings[m]; r != nil && r.reason == f.Reason && (r.layer != rules.DialLayer || !isOwn) {
+				fault.Place.Add(h.n.Inventory.Node(m.Node))
+			}
+		}
+		if !isOwn {
+			fault.Place, fault.Others, fault.Edges = lead.Targets, fault.Place, lead.Edges
+		}
+		if len(fault.Place) > 0 {
+			return fault
+		}
+	}
+	return nil
+}
+
+// displaced suspects the nodes whose timestamps are far from those of the others.
+func displaced(h *hypothesis) *finding.Fault {
+	fault := &finding.Fault{Place: inventory.Set{}}
+	for _, f := range h.g.Members {
+		if f.Displaced && !fromHistory(h.g.Lead()) {
+			maps.Copy(fault.Place, f.Observers)
+		}
+	}
+	return fault
+}
+
+// losingController names the controllers that lost routers, without an error, as the incident began.
+func losingController(h *hypothesis) *finding.Fault {
+	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
+	for _, e := range h.g.Lead().Edges {
+		isLoss := e.Observer.Kind == inventory.Controller && e.Layer == rules.ControlLayer && e.Reason == nil
+		if isLoss && e.Line.At.Sub(h.g.start) < together {
+			fault.Place.Add(e.Observer)
+			fault.Others.Add(e.Target)
+			fault.Edges = append(fault.Edges, e)
+		}
+	}
+	return fault
+}

@@ -1,0 +1,46 @@
+package decide
+
+import (
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+func TestEpisodes_ProvisionalUntilLimit(t *testing.T) {
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: `
+signatures:
+  - {id: refused, title: Refused, category: site, severity: error, finding: true, when: [{msg: refused}], retried: {}}
+  - {id: crashed, title: Crashed, category: site, severity: error, finding: true, when: [{msg: crashed}]}
+`}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	noon := time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC)
+	for _, x := range []struct {
+		id      string
+		minutes int
+		want    time.Time
+	}{
+		{"refused", 2, noon.Add(2 * time.Minute)},
+		{"refused", 6, time.Time{}},
+		{"crashed", 0, time.Time{}},
+	} {
+		var matches []*event.Match
+		for minute := range x.minutes + 1 {
+			at := noon.Add(time.Duration(minute) * time.Minute)
+			matches = append(matches,
+				&event.Match{Signature: x.id, Source: "a.log", Line: minute + 1, Node: "r1", At: at, LastAt: at, Count: 1})
+		}
+		f := decideLogs(set, solve.Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}, NodeName: func(string) string { return "" }})
+		if len(f.Diagnoses) != 1 {
+			t.Fatalf("%s for %d minutes: %d findings, want 1", x.id, x.minutes, len(f.Diagnoses))
+		}
+		if got := f.Diagnoses[0].ProvisionalAt; !got.Equal(x.want) {
+			t.Errorf("%s for %d minutes: provisional at %v, want %v", x.id, x.minutes, got, x.want)
+		}
+	}
+}

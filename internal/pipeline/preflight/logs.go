@@ -1,0 +1,292 @@
+package preflight
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/views"
+)
+
+// A logChecker runs the checks that the logs can answer.
+type logChecker struct{ *views.Views }
+
+// check checks, from the logs alone, whether a controller can join the cluster of the others. If candidate is "",
+// it picks a controller that is uninitialized and waiting. It never guesses at a member, because the advice could
+// cost that member its data: if there is no such controller, it returns "" and no checks.
+func (logs logChecker) check(candidate string) (joiner string, checks []diagnosis.Check) {
+	j := logs.joiningNode(candidate)
+	if j == nil {
+		return "", nil
+	}
+	members := slices.DeleteFunc(slices.Clone(logs.Nodes), func(n *cluster.Node) bool { return n == j || !cluster.IsController(n) })
+	return j.Name, []diagnosis.Check{
+		logs.checkUninitialized(j, members), checkIDs(j, members), logs.checkClusterIDs(j, members),
+		checkVersions(j, members),
+		logs.checkAddress(j, members), logs.checkCertificates(j), logs.checkHealth(members),
+		logs.checkLogsComplete(j, members),
+	}
+}
+
+// controllers returns the names of the controllers whose logs show a start.
+func (logs logChecker) controllers() []string {
+	var names []string
+	for _, n := range logs.Nodes {
+		if cluster.IsController(n) {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// joiningNode returns the named node, or for "" the first uninitialized controller that is waiting to be added.
+func (logs logChecker) joiningNode(name string) *cluster.Node {
+	if name != "" {
+		return logs.Node(name)
+	}
+	for _, n := range logs.Nodes {
+		if n.IsWaitingToJoin() && dataOriginOf(n).own == nil {
+			return n
+		}
+	}
+	return nil
+}
+
+// dataOrigin records where a node's data came from since it was last uninitialized. A field is nil if no line shows it.
+type dataOrigin struct {
+	blank  *event.Match // it started without data
+	own    *event.Match // it bootstrapped or led a cluster, or started with a member list
+	joined *event.Match // it received its data from a leader
+}
+
+func dataOriginOf(n *cluster.Node) dataOrigin {
+	var h dataOrigin
+	for _, m := range n.Matches {
+		switch m.Effect {
+		case effect.Founded, effect.BecameLeader, effect.ClusterID:
+			if h.joined == nil {
+				h.own = m
+			}
+		case effect.Blank:
+			h = dataOrigin{blank: m}
+		case effect.Configured:
+			if len(cluster.ParseServers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
+				h.own = m
+			}
+		case effect.LogShort, effect.BecameFollower:
+			if h.blank != nil && h.own == nil && (m.Effect == effect.LogShort || m.Capture("leader") != "") {
+				h.joined = m
+			}
+		}
+	}
+	return h
+}
+
+// leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
+// applied.
+func (logs logChecker) leaderHasDataOf(n *cluster.Node, members []*cluster.Node) bool {
+	own := dataOriginOf(n).own
+	had, known := n.LastIndex(n.Last)
+	if !known || n.State == "leader" || own != nil && own.Effect != effect.Configured {
+		return false
+	}
+	for _, o := range members {
+		if has, known := o.LastIndex(o.Last); o.State == "leader" && known && has >= had && logs.HaveInteracted(o, n) &&
+			!logs.InDifferentClusters(o, n) {
+			return true
+		}
+	}
+	return false
+}
+
+// recipeForExistingData returns the ID of the recipe for j, a joining controller that already has data: reset j if the
+// leader has all of that data, and otherwise keep the data.
+func (logs logChecker) recipeForExistingData(j *cluster.Node, members []*cluster.Node) string {
+	if logs.leaderHasDataOf(j, members) {
+		return "preflight-reset-member"
+	}
+	return "preflight-keep-data"
+}
+
+// cite returns c with the position of m, which may be nil.
+func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
+	if m != nil {
+		c.Source, c.Line = m.Source, m.Line
+	}
+	return c
+}
+
+func (logs logChecker) checkUninitialized(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckUninitialized
+	switch h := dataOriginOf(j); {
+	case h.own != nil:
+		return cite(c.Problem(logs.recipeForExistingData(j, members),
+			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), h.own)
+	case h.joined != nil:
+		return cite(c.OK("%s started uninitialized and has already joined the cluster.", j.Name), h.joined)
+	case h.blank != nil:
+		return cite(c.OK("%s is uninitialized and has not bootstrapped a cluster.", j.Name), h.blank)
+	}
+	return c.Unknown("preflight-list-joiner", "The log from %s does not show whether it is uninitialized.", j.Name)
+}
+
+func checkIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckUniqueID
+	if j.ID == "" {
+		return c.Unknown("preflight-provide-files", "The log from %s does not show its ID.", j.Name)
+	}
+	for _, m := range members {
+		if m.ID == j.ID {
+			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID),
+				cluster.FirstStartup(j))
+		}
+	}
+	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), cluster.FirstStartup(j))
+}
+
+func (logs logChecker) checkClusterIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckClusterID
+	for _, m := range logs.Matches {
+		if m.Effect == effect.RefusedCluster {
+			return cite(c.Problem(logs.recipeForExistingData(j, members),
+				"%s (cluster %s) rejected a peer from cluster %s.",
+				m.Node, m.Capture("ours"), m.Capture("theirs")), m)
+		}
+	}
+	if j.ClusterID == "" {
+		return c.OK("%s has not logged a cluster ID of its own.", j.Name)
+	}
+	for _, m := range members {
+		if m.ClusterID != "" && m.ClusterID != j.ClusterID {
+			return cite(c.Problem(logs.recipeForExistingData(j, members), "%s has the cluster ID %s, but %s has %s.",
+				j.Name, j.ClusterID, m.Name, m.ClusterID), cluster.FirstStartup(j))
+		}
+	}
+	if slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.ClusterID == j.ClusterID }) {
+		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), cluster.FirstStartup(j))
+	}
+	return cite(c.Unknown("", "%s has the cluster ID %s, and the members' logs do not show theirs.",
+		j.Name, j.ClusterID), cluster.FirstStartup(j))
+}
+
+func checkVersions(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckVersion
+	known := slices.DeleteFunc(slices.Clone(members), func(m *cluster.Node) bool { return m.Version == "" })
+	if j.Version == "" || len(known) == 0 {
+		return c.Unknown("preflight-compare-versions", "The logs do not show the versions of both %s and a member.",
+			j.Name)
+	}
+	for _, m := range known {
+		if m.Version != j.Version {
+			return cite(c.Problem("preflight-same-version",
+				"%s runs %s, but %s runs %s. The cluster would become read-only.",
+				j.Name, j.Version, m.Name, m.Version), cluster.FirstStartup(j))
+		}
+	}
+	if j.Version == "v0.0.0" {
+		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."),
+			cluster.FirstStartup(j))
+	}
+	return cite(c.OK("All controllers run %s.", j.Version), cluster.FirstStartup(j))
+}
+
+func (logs logChecker) checkAddress(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckReachable
+	for _, m := range logs.Matches {
+		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
+		if m.Effect == effect.Unreachable && dialed && logs.laterConnection(m, j) == nil {
+			return cite(c.Problem("preflight-test-port", "%s cannot reach %s at %s (%s).",
+				m.Node, j.Name, j.Address, m.Capture("why")), m)
+		}
+	}
+	for _, m := range members {
+		if j.Address != "" && slices.Contains(m.Addresses, j.Address) {
+			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address),
+				cluster.FirstStartup(j))
+		}
+	}
+	for _, m := range logs.Matches {
+		if m.Effect == effect.PeerConnected && m.Capture("peer") == j.ID && j.ID != "" {
+			return cite(c.OK("%s has connected to %s.", m.Node, j.Name), m)
+		}
+	}
+	return c.Unknown("preflight-test-port", "No member has connected to %s yet.", j.Name)
+}
+
+// laterConnection returns a later connection to j from the node whose dial failed.
+func (logs logChecker) laterConnection(failed *event.Match, j *cluster.Node) *event.Match {
+	for _, m := range logs.Matches {
+		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&
+			m.Capture("peer") == j.ID {
+			return m
+		}
+	}
+	return nil
+}
+
+func (logs logChecker) checkCertificates(j *cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckCertificates
+	for _, m := range logs.Matches {
+		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
+			return cite(c.Problem("preflight-diagnose", "%s rejected the certificate at %s.", m.Node,
+				m.Capture("address")), m)
+		}
+	}
+	for _, m := range logs.Matches {
+		if m.Effect == effect.PeerConnected && (m.Capture("peer") == j.ID || m.Node == j.Name) {
+			return cite(c.OK("A TLS handshake between %s and a peer has succeeded.", j.Name), m)
+		}
+	}
+	return c.Unknown("preflight-provide-files", "The logs do not show whether %s and the members trust each other.",
+		j.Name)
+}
+
+func (logs logChecker) checkHealth(members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckClusterHealth
+	var leader string
+	var problems []string
+	for _, state := range logs.StatesAt(logs.End().Add(-time.Millisecond)) {
+		if !slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.Name == state.Node }) {
+			continue
+		}
+		switch state.Role {
+		case "leader":
+			leader = state.Node
+		case "candidate":
+			problems = append(problems, state.Node+" has no leader")
+		case "gone":
+			problems = append(problems, state.Node+" is down")
+		}
+	}
+	for _, u := range logs.UnreachableMembers() {
+		problems = append(problems, u.Reason)
+	}
+	switch {
+	case len(members) == 0:
+		return c.Unknown("preflight-list-members", "No member's log was provided, so the cluster's health is unknown.")
+	case len(problems) > 0:
+		return c.Problem("preflight-diagnose", "The cluster is not healthy: %s.", textutil.And(problems))
+	case leader != "":
+		return c.OK("The cluster has a leader, %s.", leader)
+	case !slices.ContainsFunc(members, func(m *cluster.Node) bool { return !m.IsWaitingToJoin() }):
+		return c.Problem("preflight-initialize-one", "There is no cluster to join: every controller is uninitialized.")
+	case !slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.IsWaitingToJoin() || m.State != "stopped" }):
+		return c.Unknown("preflight-list-members", "Every member's log ends with its shutdown.")
+	}
+	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
+}
+
+func (logs logChecker) checkLogsComplete(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+	c := diagnosis.CheckLogs
+	if len(members) == 0 {
+		return c.Unknown("", "Only the log from %s was provided.", j.Name)
+	}
+	if missing := logs.NeededLogs(append([]*cluster.Node{j}, members...)); len(missing) > 0 {
+		return c.Unknown("", "Missing: %s.", textutil.And(missing))
+	}
+	return cite(c.OK("The logs from all controllers were provided."), cluster.FirstStartup(j))
+}

@@ -1,0 +1,115 @@
+package bundle
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"sort"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/share/redact"
+	"zlog/parser"
+)
+
+// reportContextLines is the number of lines that a report shows before and after each cited line.
+const reportContextLines = 4
+
+// evidence iterates over the evidence of all findings in r.
+func evidence(r *diagnosis.Result) iter.Seq[*diagnosis.Evidence] {
+	return func(yield func(*diagnosis.Evidence) bool) {
+		for _, d := range slices.Concat(r.Diagnoses, r.Inconclusive) {
+			for i := range d.Evidence {
+				if !yield(&d.Evidence[i]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// citedLines returns the sorted line numbers of r's evidence and unrecognized messages, by log name.
+func citedLines(r *diagnosis.Result) map[string][]int {
+	lines := map[string][]int{}
+	for e := range evidence(r) {
+		lines[e.Source] = append(lines[e.Source], e.Line)
+	}
+	for _, u := range r.Unrecognized {
+		lines[u.Source] = append(lines[u.Source], u.Line)
+	}
+	for name := range lines {
+		slices.Sort(lines[name])
+		lines[name] = slices.Compact(lines[name])
+	}
+	return lines
+}
+
+// readContext returns the redacted lines around those that the report cites in src, by member.
+func (rep *Report) readContext(ctx context.Context, src *parser.Source) map[int][]diagnosis.ContextLine {
+	names := rep.logs.members[src.Name]
+	if !slices.ContainsFunc(names, func(name string) bool { return len(rep.cited[name]) > 0 }) {
+		return nil
+	}
+	lines := map[int][]diagnosis.ContextLine{}
+	member := -1
+	var stream *redact.Stream
+	src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
+		if l.Member >= len(names) {
+			return
+		}
+		cited := rep.cited[names[l.Member]]
+		if len(cited) == 0 {
+			return
+		}
+		if l.Member != member {
+			member, stream = l.Member, rep.Redactor.ArchiveMemberStream(src.Name, l.Member)
+		}
+		i := sort.SearchInts(cited, l.Number-reportContextLines)
+		isContext := i < len(cited) && cited[i] <= l.Number+reportContextLines
+		if !isContext || rep.unknown.omitsLine(names[member], l.Number) {
+			skipLine(stream, l)
+			return
+		}
+		lines[member] = append(lines[member], diagnosis.ContextLine{Number: l.Number, Text: redactLine(stream, l)})
+	})
+	return lines
+}
+
+// redactContext returns the redacted lines around each cited line.
+func (rep *Report) redactContext(ctx context.Context) []diagnosis.Context {
+	contexts := []diagnosis.Context{}
+	for _, src := range rep.input.Open() {
+		byMember := rep.readContext(ctx, src)
+		for i, name := range rep.logs.members[src.Name] {
+			lines := byMember[i]
+			for _, at := range rep.cited[name] {
+				from := sort.Search(len(lines), func(k int) bool { return lines[k].Number >= at-reportContextLines })
+				to := sort.Search(len(lines), func(k int) bool { return lines[k].Number > at+reportContextLines })
+				c := diagnosis.Context{Source: rep.logName(name), Line: at, Lines: slices.Clone(lines[from:to])}
+				if rep.scope == CitedLines {
+					rep.renumberIfReversed(name, &c)
+				}
+				contexts = append(contexts, c)
+			}
+		}
+	}
+	return contexts
+}
+
+// renumberIfReversed converts the line numbers in c from reading order to file order if the named log was read in
+// reverse.
+func (rep *Report) renumberIfReversed(name string, c *diagnosis.Context) {
+	for _, s := range rep.original.Sources {
+		if s.Name == name && s.ReversedLines > 0 {
+			c.Line = s.ReversedLines + 1 - c.Line
+			for i := range c.Lines {
+				c.Lines[i].Number = s.ReversedLines + 1 - c.Lines[i].Number
+			}
+		}
+	}
+}
+
+// belongsTo reports whether the named log is source or a member of it.
+func belongsTo(name, source string) bool {
+	return name == source || strings.HasPrefix(name, source+"/")
+}

@@ -1,0 +1,179 @@
+package bundle
+
+import (
+	"context"
+	"slices"
+	"sort"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/pipeline/analysis"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// excerptContextLines is the number of lines that an excerpt keeps before and after each line of evidence, and around
+// the same moment in the other logs.
+const excerptContextLines = 20
+
+// maxExcerptGap is the longest period that an excerpt may omit from a log. It is shorter than the pause that the parser
+// records as a silence, so omitting lines never makes a node appear to have stopped logging.
+const maxExcerptGap = 2 * time.Second
+
+// lineSet holds line numbers by log name.
+type lineSet map[string]map[int]bool
+
+func (s lineSet) add(source string, from, to int) {
+	m := s[source]
+	if m == nil {
+		m = map[int]bool{}
+		s[source] = m
+	}
+	for l := max(from, 1); l <= to; l++ {
+		m[l] = true
+	}
+}
+
+// selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the timeline and the findings, the
+// context of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
+// Unless counted is nil, it adds the lines that counts depend on: warnings, errors and whatever counted matches.
+func (rep *Report) selectExcerpt(ctx context.Context, counted *rules.Matcher) lineSet {
+	o, original := rep.outcome, rep.original
+	keep := lineSet{}
+	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the timeline has only their first lines
+	for _, m := range o.History.Matches {
+		keep.add(m.Source, m.Line, m.Line)
+		if m.Last.After(m.Time) {
+			if ends[m.Source] == nil {
+				ends[m.Source] = map[int64]bool{}
+			}
+			ends[m.Source][m.Last.UnixNano()] = true
+		}
+	}
+	for _, f := range o.History.Facts {
+		for _, m := range f.Because {
+			keep.add(m.Source, m.Line, m.Line)
+		}
+	}
+	var times []time.Time // of the evidence, on the common clock
+	offset := map[string]time.Duration{}
+	for _, n := range original.Nodes {
+		for _, s := range n.Sources {
+			offset[s] = time.Duration(n.ClockOffsetMS) * time.Millisecond
+		}
+	}
+	for e := range evidence(original) {
+		keep.add(e.Source, e.Line-excerptContextLines, e.Line+excerptContextLines)
+		if !e.Time.IsZero() {
+			times = append(times, e.Time.Add(-offset[e.Source]))
+		}
+	}
+	for _, u := range original.Unrecognized {
+		keep.add(u.Source, u.Line, u.Line)
+	}
+	sort.Slice(times, func(i, j int) bool { return times[i].Before(times[j]) })
+	for _, src := range rep.input.Open() {
+		selectors := map[string]*excerptLineSelector{}
+		got := src.Read(
+			ctx,
+			parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true},
+			func(e *event.Event) {
+				s := selectors[e.Source]
+				if s == nil {
+					name := strings.Clone(e.Source)
+					s = &excerptLineSelector{
+						keep: keep, source: name, times: times, ends: ends[name], offset: offset[name],
+						streams: map[string]*streamState{},
+					}
+					selectors[name] = s
+				}
+				if counted != nil && isCounted(counted, e) {
+					keep.add(s.source, e.Line, e.Line)
+				}
+				s.add(e)
+			},
+		)
+		for _, s := range got {
+			keep.add(s.Name, 1, 5)
+			keep.add(s.Name, s.Lines-4, s.Lines)
+		}
+	}
+	keep.addRaftEntries(o)
+	return keep
+}
+
+// isCounted reports whether e may be part of a count of errors or dials. Raft entries are left to addRaftEntries.
+func isCounted(matcher *rules.Matcher, e *event.Event) bool {
+	return e.Level >= event.LevelWarning ||
+		slices.ContainsFunc(matcher.Match(e), func(m *event.Match) bool { return m.Effect != effect.Applied })
+}
+
+// addRaftEntries adds every node's line for each Raft entry that is already kept for one node. Otherwise the excerpt
+// would suggest that the other nodes never applied it.
+func (s lineSet) addRaftEntries(o *analysis.Outcome) {
+	kept := map[uint64]bool{}
+	for e := range o.History.Entries {
+		if s[e.Source][e.Line] {
+			kept[e.Index] = true
+		}
+	}
+	for e := range o.History.Entries {
+		if kept[e.Index] {
+			s.add(e.Source, e.Line, e.Line)
+		}
+	}
+}
+
+// excerptLineSelector chooses lines from one log as its records are read.
+type excerptLineSelector struct {
+	keep    lineSet
+	source  string
+	times   []time.Time
+	ends    map[int64]bool
+	offset  time.Duration
+	next    int // index into times
+	streams map[string]*streamState
+}
+
+// streamState describes a stream's previous record, and the time of the last one that was kept.
+type streamState struct {
+	line, lines int
+	at          time.Time
+	kept        time.Time
+}
+
+func (s *excerptLineSelector) add(e *event.Event) {
+	end := e.Line + max(e.Lines, 1) - 1
+	if s.keep[s.source][e.Line] {
+		s.keep.add(s.source, e.Line, end)
+	}
+	if e.Time.IsZero() {
+		return
+	}
+	if s.ends[e.Time.UnixNano()] {
+		s.keep.add(s.source, e.Line, end)
+	}
+	common := e.Time.Add(-s.offset)
+	for s.next < len(s.times) && !common.Before(s.times[s.next]) {
+		s.next++
+		s.keep.add(s.source, e.Line-excerptContextLines, end+excerptContextLines)
+	}
+	p := s.streams[e.Stream]
+	if p == nil {
+		p = &streamState{}
+		s.streams[strings.Clone(e.Stream)] = p
+		s.keep.add(s.source, e.Line, end)
+		p.kept = e.Time
+	}
+	// Keep both sides of a gap, a silence or a backward clock step.
+	if p.line > 0 && (e.Time.Sub(p.kept) >= maxExcerptGap || p.at.Sub(e.Time) >= maxExcerptGap || e.Silence > 0) {
+		s.keep.add(s.source, p.line, p.line+p.lines-1)
+		s.keep.add(s.source, e.Line, end)
+		p.kept = e.Time
+	} else if s.keep[s.source][e.Line] {
+		p.kept = e.Time
+	}
+	p.line, p.lines, p.at = e.Line, max(e.Lines, 1), e.Time
+}

@@ -1,0 +1,117 @@
+package bundle
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/analysis"
+	"zlog/parser"
+)
+
+// Notices about files that are neither logs nor evidence.
+const (
+	leftOutNotice       = "left out: zlog can redact only the logs and evidence that it recognizes"
+	partlyLeftOutNotice = "left out, except for the recognized messages: zlog cannot redact the other lines"
+	unsafeCopyNotice    = "not recognized as a log, so the copy may still contain personal details and secrets; " +
+		"review every line before you share it"
+)
+
+// unknownFiles holds the files that are neither logs nor evidence, by name. Redaction relies on knowing what a line
+// means, so all that is shared of such a file is the set of lines that a rule matches or a finding cites.
+type unknownFiles lineSet
+
+// findUnknownFiles returns the files of the input that the analysis did not understand.
+func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknownFiles {
+	res := o.Result.Clone()
+	res.RestoreLineNumbers()
+	files := lineSet{}
+	var names []string
+	for _, s := range res.Sources {
+		isLog := s.UsableEvents() > 0 && s.Format != diagnosis.FormatPlainText // any file may quote an error
+		if !s.Evidence && !isLog && s.Lines > s.Blank {
+			files[s.Name], names = map[int]bool{}, append(names, s.Name)
+		}
+	}
+	for e := range evidence(res) {
+		if files[e.Source] != nil {
+			files.add(e.Source, e.Line, e.Line+strings.Count(e.Text, "\n"))
+		}
+	}
+	var lists []string
+	for _, src := range in.Open() {
+		if !slices.ContainsFunc(names, func(name string) bool { return belongsTo(name, src.Name) }) {
+			continue
+		}
+		src.Read(ctx, parser.Options{Limits: in.Limits, IncludeUnstructured: true}, func(e *event.Event) {
+			if files[e.Source] == nil {
+				return
+			}
+			if len(o.Rules.Match(e)) > 0 {
+				files.add(e.Source, e.Line, e.Line+max(e.Lines, 1)-1)
+			}
+			if startsEntityList(e) {
+				lists = append(lists, e.Source)
+			}
+		})
+	}
+	for _, s := range res.Sources {
+		// The parser also understands stack dumps, terminal sessions and what systemd or Kubernetes says about a node.
+		used := s.Events > 0 || len(files[s.Name]) > 0 || !s.First.IsZero()
+		if used && s.UsableEvents()+s.Continuation > s.Unparsed && !slices.Contains(lists, s.Name) {
+			delete(files, s.Name)
+		}
+	}
+	return unknownFiles(files)
+}
+
+// omitsFile reports whether nothing of the named file is shared.
+func (u unknownFiles) omitsFile(name string) bool { return u[name] != nil && len(u[name]) == 0 }
+
+// omitsLine reports whether a line of the named file is not shared.
+func (u unknownFiles) omitsLine(name string, line int) bool { return u[name] != nil && !u[name][line] }
+
+// notice returns what the user is told about s, or "" if all of it is shared.
+func (u unknownFiles) notice(s *diagnosis.Source) string {
+	switch lines := u[s.Name]; {
+	case u.omitsFile(s.Name):
+		return leftOutNotice
+	case lines != nil && len(lines) < s.Lines-s.Blank:
+		return partlyLeftOutNotice
+	}
+	return ""
+}
+
+// sharedMessages returns a copy of messages without those whose example is not shared.
+func (u unknownFiles) sharedMessages(messages []diagnosis.Unknown) []diagnosis.Unknown {
+	return slices.DeleteFunc(slices.Clone(messages), func(m diagnosis.Unknown) bool {
+		return u.omitsLine(m.Source, m.Line)
+	})
+}
+
+// readShared is like src.ReadRaw, but skips the files that are left out and blanks the lines that are.
+func (rep *Report) readShared(ctx context.Context, src *parser.Source, fn func(parser.RawLine)) []diagnosis.Source {
+	names := rep.logs.members[src.Name]
+	return src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
+		if l.Member < len(names) && rep.unknown.omitsLine(names[l.Member], l.Number) {
+			if rep.unknown.omitsFile(names[l.Member]) {
+				return
+			}
+			l.Text, l.Cut = nil, 0
+		}
+		fn(l)
+	})
+}
+
+// leftOut returns the redacted names of the files that are left out, entirely or in part.
+func (rep *Report) leftOut() []string {
+	var names []string
+	for _, s := range rep.original.Sources {
+		if rep.unknown.notice(&s) != "" {
+			names = append(names, rep.logName(s.Name))
+		}
+	}
+	return names
+}

@@ -1,0 +1,140 @@
+// Package bundle prepares logs and diagnoses for sharing: redacted reports, redacted copies of logs, and support
+// bundles, which are archives of both with a manifest.
+//
+//	Input + analysis.Outcome ─► Redact ─► Report ─► Build ─► Archive ─► Reader ─► Verify
+//	                                      Report ─► WriteSnapshot
+//	Input + analysis.Outcome ─► CopyLogs
+package bundle
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
+	"zlog/internal/share/redact"
+	"zlog/parser"
+)
+
+// Input is a set of logs that can be read repeatedly. Redaction needs several passes, because a value that is
+// recognized as private in one line must also be removed from earlier lines.
+type Input struct {
+	Open   func() []*parser.Source // returns the sources, positioned at their start
+	Limits parser.Limits
+}
+
+// Scope says how much of the logs is shared with a report.
+type Scope int
+
+// The scopes.
+const (
+	CitedLines Scope = iota // the lines that the report cites, with a few lines of context
+	Excerpts                // enough to reproduce the diagnosis
+	WholeLogs
+)
+
+// Report is a redacted diagnosis, ready to be rendered or bundled.
+type Report struct {
+	Page     report.Page
+	Redactor *redact.Redactor
+
+	input    Input
+	scope    Scope
+	outcome  *analysis.Outcome // not redacted
+	original *diagnosis.Result // not redacted; lines are numbered in reading order
+	cited    map[string][]int  // sorted line numbers by log name, as in original
+	logs     logIndex
+	unknown  unknownFiles
+	dir      string // the directory that contains all sources, which is omitted from their names
+}
+
+// Redact returns a redacted copy of o's result, with the lines around its evidence.
+func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) (*Report, error) {
+	return newReport(in, o, r, scope, findUnknownFiles(ctx, in, o)).redact(ctx)
+}
+
+// redact fills in rep.Page and returns rep.
+func (rep *Report) redact(ctx context.Context) (*Report, error) {
+	r := rep.Redactor
+	rep.learnPrivateValues(ctx)
+	if rep.scope != WholeLogs {
+		r.ResetCounts() // count only what is shared
+	}
+	contexts := rep.redactContext(ctx)
+	res := rep.resultToRedact()
+	if rep.scope == CitedLines { // there is no copy, so cite the original files
+		res.RestoreLineNumbers()
+	}
+	r.RedactResult(res)
+	res.Redaction = countRedactions(r)
+	rep.Page = report.Page{Result: res, Contexts: contexts, SourceDir: r.RedactFileName(rep.dir)}
+	return rep, ctx.Err()
+}
+
+// newReport returns a Report without a Page, and tells r what the analysis knows about the input. Everything that is
+// shared starts here, so that all outputs replace the same names.
+func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, unknown unknownFiles) *Report {
+	res := o.Result.Clone()
+	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
+	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
+	dir := commonDir(in.Open())
+	r.KeepNodeNames(o.Evidence.Names()...)
+	r.DeclareNodes(res, dir)
+	r.DeclareEntities(o.Entities())
+	declareEntityNames(o.Evidence, r)
+	r.DeclareAffected(res)
+	r.KeepCommands(func() []string { return ruleCommands(o.Rules) })
+	return &Report{
+		Redactor: r, input: in, scope: scope, outcome: o,
+		original: res, cited: citedLines(res), dir: dir, unknown: unknown,
+	}
+}
+
+// resultToRedact returns a copy of the result with the names and notices that the report shows.
+func (rep *Report) resultToRedact() *diagnosis.Result {
+	res := rep.original.Clone()
+	if rep.Redactor.Mode() != redact.Off {
+		rep.logs.omitLongLines(res)
+	}
+	for i := range res.Sources {
+		s := &res.Sources[i]
+		s.Notice = cmp.Or(rep.unknown.notice(s), s.Notice)
+	}
+	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
+	return res
+}
+
+// logName returns the name under which the report shows a log.
+func (rep *Report) logName(name string) string {
+	return rep.Redactor.RedactFileName(strings.TrimPrefix(name, rep.dir))
+}
+
+// commonDir returns the directory that contains all sources, with a trailing slash, or "".
+func commonDir(sources []*parser.Source) string {
+	var r diagnosis.Result
+	for _, s := range sources {
+		r.Sources = append(r.Sources, diagnosis.Source{Name: s.Name})
+	}
+	return summary.CommonDir(&r)
+}
+
+// countRedactions counts the values that r has replaced.
+func countRedactions(r *redact.Redactor) *diagnosis.Redaction {
+	s := r.Summary()
+	out := &diagnosis.Redaction{Mode: s.Mode, Classes: classCounts(s.Classes), Sources: []diagnosis.RedactedSource{}}
+	for _, src := range s.Sources {
+		out.Sources = append(out.Sources, diagnosis.RedactedSource{Name: src.Name, Classes: classCounts(src.Classes)})
+	}
+	return out
+}
+
+func classCounts(m map[redact.Class]int) []diagnosis.ClassCount {
+	out := []diagnosis.ClassCount{}
+	for _, c := range redact.SortedClasses(m) {
+		out = append(out, diagnosis.ClassCount{Class: string(c), Count: m[c]})
+	}
+	return out
+}

@@ -1,0 +1,32 @@
+package bundle
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"zlog/internal/input/fileio"
+)
+
+// WriteSnapshot writes what a bundle has for diagnosis to the empty directory dir: a redacted copy of each log, and the
+// summary of the evidence. rep's scope must be WholeLogs.
+func (rep *Report) WriteSnapshot(ctx context.Context, dir string) error {
+	copies, err := rep.writeCopies(ctx, CopyOptions{Dir: dir, snapshot: true})
+	if err != nil {
+		return err
+	}
+	if len(copies.Errors) > 0 && !rep.outcome.ReadFailed { // otherwise the report names what is missing
+		return errors.New("the input changed while it was being read: " + copies.Errors[0])
+	}
+	summary := rep.evidenceSummary()
+	if summary == nil {
+		return nil
+	}
+	for name := evidenceFile; ; name = "zlog-" + name { // a log may have the same name
+		if _, err := os.Lstat(filepath.Join(dir, name)); err != nil {
+			return fileio.WritePrivate(filepath.Join(dir, name), bytes.NewReader(summary))
+		}
+	}
+}

@@ -1,0 +1,342 @@
+package bundle
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"hash"
+	"io"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/report"
+	"zlog/internal/share/redact"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// Names within a bundle.
+const (
+	rootDir       = "ticket/"
+	manifestFile  = "manifest.json"
+	reportFile    = "report.json"
+	checklistFile = "checklist.md"
+)
+
+// Options configures Build.
+type Options struct {
+	Time      time.Time          // the bundle's timestamp; zero means the last time in the logs
+	MaxSize   int64              // if positive, log lines are dropped until the archive fits
+	Zip       bool               // write a zip file instead of a gzipped tar file
+	RuleFiles []rules.File       // the rules that were used, for the manifest
+	Analyzer  *analysis.Analyzer // checks that excerpts reproduce the diagnosis
+	Temp      *fileio.TempFiles  // holds the archive, which is valid until Temp is removed
+}
+
+// Archive is a finished bundle.
+type Archive struct {
+	Data     *io.SectionReader
+	Manifest diagnosis.Manifest
+}
+
+// Build writes a bundle for rep, whose scope must be Excerpts or WholeLogs. The same input yields the same bytes.
+func Build(ctx context.Context, rep *Report, opts Options) (*Archive, error) {
+	w := &writer{rep: rep, opts: opts}
+	a, err := w.buildReproducingArchive(ctx)
+	if err == nil && opts.MaxSize > 0 && a.Data.Size() > opts.MaxSize {
+		return w.shrink(ctx, a)
+	}
+	return a, err
+}
+
+// writer builds candidate archives for one report.
+type writer struct {
+	rep  *Report
+	opts Options
+}
+
+// file is one file of an archive.
+type file struct {
+	diagnosis.BundleFile
+	data *io.SectionReader
+}
+
+func textFile(name string, text []byte) file {
+	size := int64(len(text))
+	return file{
+		diagnosis.BundleFile{Name: name, Size: size, SHA256: checksum(text)},
+		io.NewSectionReader(bytes.NewReader(text), 0, size),
+	}
+}
+
+func checksum(data []byte) string {
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:])
+}
+
+// buildReproducingArchive builds an archive that yields the report's diagnosis: with excerpts if they suffice, and
+// otherwise with the whole logs.
+func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) {
+	rep := w.rep
+	if rep.scope == WholeLogs {
+		return w.archive(ctx, nil, "")
+	}
+	a, err := w.archive(ctx, rep.selectExcerpt(ctx, rep.outcome.Rules.Matcher()), "")
+	if err != nil {
+		return nil, err
+	}
+	sources, _ := parser.Expand([]string{"-"}, fileio.NewReaderFromStart(a.Data), rep.input.Limits)
+	got, err := w.opts.Analyzer.Analyze(ctx, sources, nil)
+	if err != nil {
+		return nil, err
+	}
+	diff := describeDifference(rep.outcome, got)
+	if diff == "" {
+		return a, nil
+	}
+	return w.archive(ctx, nil, "excerpts would change the diagnosis: "+diff)
+}
+
+// archive builds an archive with the given log lines, or with the whole logs if keep is nil. If that is not what the
+// user asked for, reason explains why.
+func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Archive, error) {
+	logs, err := w.copyLogs(ctx, keep)
+	if err != nil {
+		return nil, err
+	}
+	if err := w.syncEvidenceWithCopies(ctx, logs); err != nil {
+		return nil, err
+	}
+	w.rep.Page.Result.Redaction = countRedactions(w.rep.Redactor)
+	m := w.manifest()
+	if m.Why = reason; keep == nil {
+		m.Logs = "whole"
+	}
+	files, err := w.reports()
+	if err != nil {
+		return nil, err
+	}
+	if summary := w.rep.evidenceSummary(); summary != nil {
+		files = append(files, textFile(evidenceFile, summary))
+	}
+	files = append(files, logs...)
+	for _, f := range files {
+		m.Files = append(m.Files, f.BundleFile)
+	}
+	var b bytes.Buffer
+	if err := report.ChecklistMarkdown(&b, &m); err != nil {
+		return nil, err
+	}
+	checklist := textFile(checklistFile, b.Bytes())
+	m.Files = append(m.Files, checklist.BundleFile)
+	manifest, err := json.MarshalIndent(m, "", "  ")
+	if err != nil {
+		return nil, err
+	}
+	files = slices.Insert(files, 0, textFile(manifestFile, append(manifest, '\n')), checklist)
+
+	out, err := w.opts.Temp.NewSpool()
+	if err != nil {
+		return nil, err
+	}
+	write, modTime := writeTarball, cmp.Or(m.Made.UTC(), time.Unix(0, 0)).Truncate(time.Second)
+	if w.opts.Zip {
+		write = writeZip
+	}
+	if err := write(out, files, modTime); err != nil {
+		return nil, err
+	}
+	return &Archive{Data: out.Contents(), Manifest: m}, out.Flush()
+}
+
+// manifest returns the manifest of a bundle with excerpts, without its list of files.
+func (w *writer) manifest() diagnosis.Manifest {
+	r := w.rep.Page.Result
+	m := diagnosis.Manifest{
+		Schema: diagnosis.BundleSchema, Zlog: r.Zlog, Made: diagnosis.Time{Time: w.opts.Time}, Verdict: r.Verdict,
+		Diagnoses: diagnosisIDs(r), Redaction: r.Redaction, Logs: "excerpts", Checklist: report.Checklist(r),
+		LeftOut: w.rep.leftOut(),
+	}
+	if m.Made.IsZero() {
+		m.Made.Time = r.End()
+	}
+	for _, f := range w.opts.RuleFiles {
+		m.Rules = append(m.Rules, textFile(w.rep.Redactor.RedactText(filepath.Base(f.Name)), []byte(f.Text)).BundleFile)
+	}
+	return m
+}
+
+func diagnosisIDs(r *diagnosis.Result) []string {
+	ids := []string{}
+	for _, d := range r.Diagnoses {
+		ids = append(ids, d.ID)
+	}
+	return ids
+}
+
+// reports renders the reports that every bundle contains.
+func (w *writer) reports() ([]file, error) {
+	var html, markdown, data bytes.Buffer
+	page := w.rep.Page
+	err := errors.Join(report.HTML(&html, page), report.Markdown(&markdown, page), report.JSON(&data, page.Result))
+	return []file{
+		textFile("report.html", html.Bytes()), textFile("report.md", markdown.Bytes()),
+		textFile(reportFile, data.Bytes()),
+	}, err
+}
+
+// spooledLog is the redacted copy of one log within a spool that holds all copies.
+type spooledLog struct {
+	spool        *fileio.Spool
+	offset, size int64
+	kept         int // lines
+	hash         hash.Hash
+}
+
+func (l *spooledLog) write(p []byte) {
+	n, _ := l.spool.Write(p) // Flush reports the error
+	l.hash.Write(p[:n])
+	l.size += int64(n)
+}
+
+// copyLogs makes a redacted copy of each log. Unless keep is nil, the lines that are not in it are left blank, which
+// preserves line numbers.
+func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
+	spool, err := w.opts.Temp.NewSpool()
+	if err != nil {
+		return nil, err
+	}
+	rep, r := w.rep, w.rep.Redactor
+	r.ResetCounts()
+	sources := rep.input.Open()
+	fileNames := copyNames(sources, rep.logs.members, rep.logName, true)
+	var files []file
+	for _, src := range sources {
+		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
+		var stream *redact.Stream
+		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
+			if l.Evidence {
+				return
+			}
+			c := copies[l.Member]
+			if c == nil {
+				// flushes the previous member, so it precedes spool.Size
+				stream = r.ArchiveMemberStream(src.Name, l.Member)
+				c = &spooledLog{spool: spool, offset: spool.Size(), hash: sha256.New()}
+				copies[l.Member] = c
+			}
+			if keep == nil || l.Member < len(names) && keep[names[l.Member]][l.Number] {
+				queueForRedaction(stream, l, c.write)
+				c.kept++
+			} else {
+				skipLine(stream, l)
+				stream.QueueVerbatim(nil, l.Ended, c.write)
+			}
+		})
+		r.Flush()
+		for i, log := range logs {
+			c := copies[i]
+			if c == nil || i >= len(fileNames[src.Name]) {
+				continue
+			}
+			name := rep.logName(log.Name)
+			files = append(files, file{diagnosis.BundleFile{
+				Name: "logs/" + fileNames[src.Name][i], Size: c.size, SHA256: hex.EncodeToString(c.hash.Sum(nil)),
+				Source: name, Node: nodeOf(rep.Page.Result, name), Lines: log.Lines, Kept: c.kept,
+			}, io.NewSectionReader(spool.File, c.offset, c.size)})
+		}
+	}
+	return files, cmp.Or(spool.Flush(), ctx.Err())
+}
+
+// syncEvidenceWithCopies makes the report's evidence agree with the copies. The two are redacted separately and can
+// differ, for example when a container runtime split a record across lines.
+func (w *writer) syncEvidenceWithCopies(ctx context.Context, logs []file) error {
+	if w.rep.Redactor.Mode() == redact.Off {
+		return nil
+	}
+	for _, log := range logs {
+		byLine, quotes := map[int][]*citation{}, map[*citation]*diagnosis.Evidence{}
+		for e := range evidence(w.rep.Page.Result) {
+			if e.Source == log.Source {
+				c := &citation{Evidence: *e}
+				byLine[e.Line], quotes[c] = append(byLine[e.Line], c), e
+			}
+		}
+		for _, confirm := range confirmPasses {
+			if len(quotes) == 0 {
+				break
+			}
+			if err := confirm(ctx, fileio.NewReaderFromStart(log.data), byLine); err != nil {
+				return err
+			}
+			maps.DeleteFunc(quotes, func(c *citation, _ *diagnosis.Evidence) bool { return c.confirmed })
+		}
+		for c, e := range quotes {
+			if c.record != "" {
+				e.Text = clipRecord(c.record)
+			}
+		}
+	}
+	return nil
+}
+
+// clipRecord shortens a record to maxSampleBytes, with the mark that tells the redactor and Verify so.
+func clipRecord(text string) string {
+	if len(text) <= maxSampleBytes {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxSampleBytes], "") + " …"
+}
+
+// nodeOf returns the node that wrote the named log, or "".
+func nodeOf(r *diagnosis.Result, name string) string {
+	for _, s := range r.Sources {
+		if s.Name == name {
+			return s.Node
+		}
+	}
+	return ""
+}
+
+func writeTarball(out io.Writer, files []file, modTime time.Time) error {
+	z := gzip.NewWriter(out)
+	w := tar.NewWriter(z)
+	for _, f := range files {
+		h := &tar.Header{Typeflag: tar.TypeReg, Name: rootDir + f.Name, Mode: 0o600, Size: f.Size, ModTime: modTime}
+		if err := w.WriteHeader(h); err != nil {
+			return err
+		}
+		if _, err := io.Copy(w, fileio.NewReaderFromStart(f.data)); err != nil {
+			return err
+		}
+	}
+	return errors.Join(w.Close(), z.Close())
+}
+
+func writeZip(out io.Writer, files []file, modTime time.Time) error {
+	w := zip.NewWriter(out)
+	for _, f := range files {
+		member, err := w.CreateHeader(&zip.FileHeader{Name: rootDir + f.Name, Method: zip.Deflate, Modified: modTime})
+		if err != nil {
+			return err
+		}
+		if _, err := io.Copy(member, fileio.NewReaderFromStart(f.data)); err != nil {
+			return err
+		}
+	}
+	return w.Close()
+}

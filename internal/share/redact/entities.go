@@ -1,0 +1,122 @@
+package redact
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// entityLink is an ID and the name of the same entity.
+type entityLink struct {
+	class    Class
+	name, id string
+	declared bool // the name is known to be private
+}
+
+var entityClasses = map[string]Class{"router": Router, "tunneler": Tunneler, "service": Service}
+
+// DeclareEntities makes the aliases of entities follow their roles, and gives an ID the alias of its name. Call it
+// after DeclareNodes and before learning. Values keep the aliases that they have from an earlier map.
+func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
+	for _, e := range entities {
+		class, ok := entityClasses[e.Kind]
+		if !ok || r.mode < Standard {
+			continue
+		}
+		r.avoidAlias(e.Name)
+		values := e.IDs
+		switch {
+		case e.Logged: // DeclareNodes has decided whether its name is private
+		case len(e.IDs) > 0:
+			r.Declare(class, e.Name)
+		default:
+			values = []string{e.Name} // a name or an ID
+		}
+		for _, v := range values {
+			numbered := class == Router && !e.Logged && strings.ContainsAny(v, "0123456789") // er2
+			if (r.mode >= Strict || !isGeneratedID(v)) && (numbered || !r.onlyCommonWords(v)) {
+				r.Declare(class, v)
+			}
+		}
+		if e.Paired {
+			r.links = append(r.links, entityLink{class, e.Name, e.IDs[0], !e.Logged})
+		}
+	}
+}
+
+// DeclareAffected declares the clients and services that findings name, since the logs may have those names only as
+// part of a longer value. Call it after DeclareEntities.
+func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
+	declare := func(c Class, names []string) {
+		for _, name := range names {
+			isNode := slices.ContainsFunc(res.Nodes, func(n diagnosis.Node) bool { return n.Name == name })
+			if !isNode && !isGeneratedID(name) && !r.isCommonText(name) {
+				r.Declare(c, name)
+			}
+		}
+	}
+	for _, tally := range res.Unrecovered {
+		declare(Service, []string{tally.Service})
+	}
+	for _, d := range slices.Concat(res.Diagnoses, res.Inconclusive) {
+		if d.Impact != nil {
+			declare(Client, d.Impact.Clients)
+			declare(Service, d.Impact.Services)
+		}
+	}
+}
+
+// linkAliases gives each ID the alias of its name, if that name is private.
+func (r *Redactor) linkAliases() {
+	for _, l := range r.links {
+		name := r.aliases.find(l.name)
+		if name == nil || !l.declared && !name.searchable && r.mode < Strict || r.isExempt(name.class, l.name) ||
+			r.isExempt(l.class, l.id) || len(l.id) < minSearchBytes || r.isCommonWord(l.id) {
+			continue
+		}
+		class, alias := name.class, r.aliases.useAlias(name)
+		if id := r.aliases.findOrInsert(class, l.id); !id.written {
+			id.class, id.alias, id.isID = class, alias, true
+			r.indexForFreeTextSearch(id)
+		}
+	}
+	r.links = nil
+}
+
+// RedactEntities redacts the entities that were passed to DeclareEntities, in place. An ID that has the alias of its
+// name is dropped.
+func (r *Redactor) RedactEntities(entities []diagnosis.Entity) {
+	if r.mode == Off {
+		return
+	}
+	for i := range entities {
+		e := &entities[i]
+		e.Name = r.redactEntityName(e.Name, e.Logged)
+		for _, list := range [][]string{e.IDs, e.DependsOn} {
+			for j := range list {
+				list[j] = r.redactIdentifier(list[j])
+			}
+		}
+		e.IDs = slices.DeleteFunc(e.IDs, func(id string) bool { return id == e.Name })
+	}
+}
+
+// redactEntityName redacts the name of a node, a service or a server, which may be its ID or its address.
+func (r *Redactor) redactEntityName(name string, logged bool) string {
+	if known := r.aliases.find(name); known != nil && !logged {
+		return r.replaceValue(known.class, name) // even if it is too common a word to be replaced in free text
+	}
+	if r.mode >= Strict && !logged && isDomain(name) {
+		return r.replaceValue(Host, name)
+	}
+	return r.redactIdentifier(name)
+}
+
+// redactIdentifier redacts a name or an ID. Below level Strict, a generated ID is kept unless it has an alias.
+func (r *Redactor) redactIdentifier(v string) string {
+	if r.mode < Strict && isGeneratedID(v) {
+		return r.RedactKnown(v)
+	}
+	return r.redactNodeName(v)
+}

@@ -1,0 +1,178 @@
+package redact
+
+import (
+	"path"
+	"slices"
+	"strings"
+	"unicode"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+)
+
+var roleClasses = map[diagnosis.Kind]Class{
+	diagnosis.Controller: Controller, diagnosis.Router: Router, diagnosis.Tunneler: Tunneler, diagnosis.Client: Client,
+}
+
+// DeclareNodes decides which names of nodes and files are private, and makes their aliases follow their roles, as in
+// router-1 and client-1. Controllers and routers keep the short names of their logs. Any other log may be named after a
+// person. dir is the directory that is omitted from the names of sources. Call DeclareNodes before learning. A name
+// that already has an alias from an earlier map keeps it.
+func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
+	if r.mode < Standard {
+		return
+	}
+	ofServers := map[string]bool{} // stems of files and directories
+	for _, n := range res.Nodes {
+		r.avoidAlias(n.Name)
+		if !isServer(&n) {
+			continue
+		}
+		r.KeepNodeNames(n.ID)
+		r.serverNames = append(r.serverNames, n.Name)
+		for _, source := range n.Sources {
+			r.KeepNodeNames(fileStem(source))
+			r.serverNames = append(r.serverNames, fileStem(source))
+			for _, stem := range pathStems(source, dir) {
+				ofServers[stem] = true
+			}
+		}
+	}
+	for _, n := range res.Nodes {
+		r.declareNode(&n, dir, ofServers)
+	}
+	for _, s := range res.Sources {
+		r.severalDirs = r.severalDirs || path.Dir(s.Name) != path.Dir(res.Sources[0].Name)
+		// The name of a certificate or list tells the checks which node it belongs to.
+		stem := fileStem(s.Name)
+		ofServer := s.Evidence && !evidence.Kind(s.Format).IsClientState() && !evidence.Kind(s.Format).IsUnused()
+		if (ofServer && !r.hasNameWord(stem) || r.isCommonText(stem)) && r.aliases.find(stem) == nil {
+			r.KeepNodeNames(stem)
+		}
+		for _, stem := range pathStems(s.Name, dir) {
+			if !ofServer && !ofServers[stem] && !r.isCommonText(stem) {
+				r.privateStems[stem] = true
+			}
+		}
+	}
+}
+
+func isServer(n *diagnosis.Node) bool {
+	return n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router
+}
+
+// declareNode reserves the alias of a server, and declares the name of any other node and the names of its files.
+func (r *Redactor) declareNode(n *diagnosis.Node, dir string, ofServers map[string]bool) {
+	class, hasRole := roleClasses[n.Kind]
+	if isServer(n) {
+		if couldBeNodeName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) && !r.isCommonWord(n.Name) {
+			r.aliases.findOrInsert(class, n.Name)
+		}
+		return
+	}
+	if !hasRole {
+		class = Node
+	}
+	if name := nameWithoutPath(n); !r.isGenericName(name, hasRole) && !ofServers[name] {
+		r.Declare(class, name)
+	}
+	for _, source := range n.Sources {
+		for _, stem := range pathStems(source, dir) {
+			if !r.isCommonText(stem) && !ofServers[stem] {
+				r.Declare(Name, stem)
+			}
+		}
+	}
+}
+
+// nameWithoutPath returns the name of n without the path that tells it from its namesakes: "pc7" for both "a/pc7" and
+// "pc7 (a/ziti.log)".
+func nameWithoutPath(n *diagnosis.Node) string {
+	isPath := func(s string) bool {
+		return slices.ContainsFunc(n.Sources, func(source string) bool { return strings.Contains(source, s) })
+	}
+	if isPath(n.Name) {
+		return path.Base(n.Name)
+	}
+	if at := strings.LastIndex(n.Name, " ("); at > 0 && isPath(strings.TrimSuffix(n.Name[at+2:], ")")) {
+		return n.Name[:at]
+	}
+	return n.Name
+}
+
+// isGenericName reports whether the name of a node identifies no one. A client's name may join common words, as in
+// max-pc, so it is generic only if it is a single word or names an OpenZiti program.
+func (r *Redactor) isGenericName(name string, isClient bool) bool {
+	lower := lowerASCII(name)
+	isProgram := strings.HasPrefix(lower, "ziti") || strings.HasPrefix(lower, "zrok")
+	return name == diagnosis.ThisNode || r.isCommonWord(name) ||
+		r.isCommonText(name) && (!isClient || isProgram || !strings.ContainsFunc(name, unicode.IsLetter))
+}
+
+// logSuffixPattern splits a file name such as ctrl1.log.2.gz or ctrl1-2026-11-22.json into its stem, which may be a
+// hostname, and its date and extensions.
+var logSuffixPattern = newLazyRegexp(
+	`(?s)^(.*?)((?:[-._]20\d\d-?[01]\d-?[0-3]\d)?` +
+		`(?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
+		`(?:[.-]\d[\dT:_-]{0,24})?)*)$`,
+)
+
+func splitFileName(name string) (stem, suffix string) {
+	parts := logSuffixPattern.get().FindStringSubmatch(name)
+	return parts[1], parts[2]
+}
+
+// pathStems returns the stems of the directories, archives and file in the name of a source, below dir.
+func pathStems(source, dir string) []string {
+	stems := strings.Split(strings.TrimPrefix(source, dir), "/")
+	for i := range stems {
+		stems[i], _ = splitFileName(stems[i])
+	}
+	return stems
+}
+
+// fileStem returns the base name up to its first dot or its date, which is often a node's name: "ctrl1" for
+// "logs/ctrl1.log.2.gz".
+func fileStem(name string) string {
+	stem, _ := splitFileName(path.Base(name))
+	stem, _, _ = strings.Cut(stem, ".")
+	return stem
+}
+
+// RedactFileName redacts the name of a source or file. Mode Strict omits its directories, unless the sources are in
+// several, which may be all that tells their nodes apart.
+func (r *Redactor) RedactFileName(name string) string {
+	if r.mode < Standard || name == "" {
+		return name
+	}
+	r.finishLearning()
+	dir, base := path.Split(name)
+	stem, suffix := splitFileName(base)
+	out := r.RedactText(r.redactPrivateStem(stem))
+	if r.mode >= Strict {
+		if out == stem && couldBeNodeName(stem) && stem != "-" {
+			out = r.replaceValue(Node, stem)
+		}
+		if !r.severalDirs || base == "" {
+			return out + suffix
+		}
+	}
+	parents := strings.Split(dir, "/")
+	for i, parent := range parents {
+		parentStem, ext := splitFileName(parent)
+		if r.mode >= Strict && !r.isExempt(Node, parentStem) {
+			parentStem = r.aliases.aliasFor(Node, parentStem)
+		}
+		parents[i] = r.redactPrivateStem(parentStem) + ext
+	}
+	return r.RedactText(strings.Join(parents, "/")) + out + suffix
+}
+
+// redactPrivateStem returns the alias of stem if DeclareNodes found it private. That alone is no reason to search for
+// it in messages, where the name of a file such as notes.txt is an ordinary word.
+func (r *Redactor) redactPrivateStem(stem string) string {
+	if !r.privateStems[stem] || r.isExempt(Name, stem) {
+		return stem
+	}
+	return r.aliases.aliasFor(Name, stem)
+}

@@ -1,0 +1,240 @@
+package redact
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+)
+
+// fieldTreatment says how a string field of a result is redacted.
+type fieldTreatment uint8
+
+const (
+	asText     fieldTreatment = iota // anything from the logs; the default
+	asIs                             // written by zlog or a rule, never taken from the logs
+	asNode                           // the name of a node or cluster
+	asSource                         // a file name
+	asRuleText                       // written by a rule, with captured values filled in
+	asQuoting                        // written by a rule, and may also quote log text
+	asProse                          // a sentence that zlog builds around values from the logs
+	asCommand                        // a shell command
+	asRecord                         // a log record, possibly clipped
+	asID                             // a generated ID
+	asNumber                         // a number or version
+)
+
+// treatments maps TYPE.FIELD to its treatment. A field that is not listed is treated as log text, so that a new field
+// cannot leak.
+var treatments = func() map[string]fieldTreatment {
+	byField := map[string]fieldTreatment{}
+	for t, fields := range map[fieldTreatment]string{
+		asIs: `Result.Schema Tool.Version Source.Format Source.Wrapper Node.LastState Node.Installation Diagnosis.ID
+			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
+			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
+			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
+			Diagnosis.Fault Argument.Kind RuledOut.ID Interruptions.Signatures Impact.Operations`,
+		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
+			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
+			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
+			Diagnosis.Place Hop.Node`,
+		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
+			RuledOut.Source Argument.Source`,
+		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Step.Purpose Step.Risk Confirm.Expect
+			AlternativeCause.Cause AlternativeCause.Check
+			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title
+			MapConnection.Error`,
+		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
+		asProse: `Diagnosis.Summary Diagnosis.Quotation Argument.Text
+			Impact.Statement Evidence.Label Evidence.Note Moment.What Node.Clock Gap.Reason Span.Why
+			Unassessed.Reason Unassessed.Need Wanted.What DialIncident.Missing Source.Notice`,
+		asCommand: `Step.Command Step.Script Confirm.Command Confirm.Script`,
+		asRecord:  `Diagnosis.Error Evidence.Text Evidence.Phrase Unknown.Text Unknown.Template`,
+		asID:      `Node.ClusterID Cluster.ClusterID`,
+		asNumber:  `Node.Version Span.Term`,
+	} {
+		for field := range strings.FieldsSeq(fields) {
+			byField[field] = t
+		}
+	}
+	return byField
+}()
+
+// RedactResult redacts every string in res, in place.
+func (r *Redactor) RedactResult(res *diagnosis.Result) {
+	if r.mode == Off {
+		return
+	}
+	r.finishLearning()
+	for _, n := range res.Nodes { // first, so that texts which mention a node find its alias
+		r.redactNodeName(n.Name)
+	}
+	r.RedactStruct(res)
+}
+
+// RedactStruct redacts every string in the value that p points to, in place. Strings of named types are enumerations
+// and are left alone.
+func (r *Redactor) RedactStruct(p any) {
+	if r.mode != Off {
+		r.finishLearning()
+		r.redactReflected(reflect.ValueOf(p), asText)
+	}
+}
+
+func (r *Redactor) redactReflected(v reflect.Value, t fieldTreatment) {
+	switch v.Kind() {
+	case reflect.String:
+		if v.Type() == reflect.TypeFor[string]() && v.Len() > 0 {
+			v.SetString(r.applyTreatment(v.String(), t))
+		}
+	case reflect.Pointer:
+		if !v.IsNil() {
+			r.redactReflected(v.Elem(), t)
+		}
+	case reflect.Slice, reflect.Array:
+		for i := range v.Len() {
+			r.redactReflected(v.Index(i), t)
+		}
+	case reflect.Map:
+		keys := v.MapKeys()
+		slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(a.String(), b.String()) })
+		for _, key := range keys {
+			elem := reflect.New(v.Type().Elem()).Elem()
+			elem.Set(v.MapIndex(key))
+			r.redactReflected(elem, t)
+			v.SetMapIndex(key, elem)
+		}
+	case reflect.Struct:
+		r.redactStructFields(v)
+	}
+}
+
+func (r *Redactor) redactStructFields(v reflect.Value) {
+	switch x := v.Addr().Interface().(type) {
+	case *diagnosis.Redaction: // built from redacted values
+		return
+	case *diagnosis.MapElement:
+		x.Name, x.Error = r.redactEntityName(x.Name, x.Logged), r.applyTreatment(x.Error, asRuleText)
+		return
+	case *diagnosis.Source:
+		x.Error = strings.ReplaceAll(x.Error, x.Name, r.RedactFileName(x.Name))
+	}
+	for i := range v.NumField() {
+		if f := v.Type().Field(i); f.IsExported() {
+			r.redactReflected(v.Field(i), treatments[v.Type().Name()+"."+f.Name])
+		}
+	}
+	switch x := v.Addr().Interface().(type) {
+	case *diagnosis.Step:
+		x.Do = r.appendAliasWarning(x.Do, x.Command)
+	case *diagnosis.Confirm:
+		x.Expect = r.appendAliasWarning(x.Expect, x.Command)
+	case *diagnosis.Unknown:
+		if r.mode >= Standard { // a template may contain only part of a name
+			x.Template = r.redactUnknownWords(x.Template, true)
+		}
+	}
+}
+
+func (r *Redactor) applyTreatment(s string, t fieldTreatment) string {
+	switch t {
+	case asIs:
+		return s
+	case asNode:
+		return r.redactNodeName(s)
+	case asSource:
+		return r.RedactFileName(s)
+	case asRuleText:
+		return r.RedactKnown(s)
+	case asQuoting:
+		return r.redactLearnedWords(r.RedactKnown(r.redactSecretsOnly(s)))
+	case asProse:
+		return r.redactLearnedWords(r.redactUntilStable(r.redactPEM(s), 0))
+	case asCommand:
+		return r.redactCommand(s)
+	case asRecord:
+		return r.redactClipped(s)
+	case asID:
+		return r.redactID(s)
+	case asNumber:
+		return r.redactScalar(s)
+	}
+	return r.RedactText(s)
+}
+
+// redactLearnedWords replaces the words of s that were replaced in the logs, and those that were cut short and so
+// cannot be looked up. Unlike RedactText, it does not guess at other unfamiliar words, which in zlog's own prose are
+// not names.
+func (r *Redactor) redactLearnedWords(s string) string {
+	if r.mode < Standard {
+		return s
+	}
+	sp := splicer{src: s}
+	for from, to := range r.unknownWords(s) {
+		v := r.aliases.find(s[from:to])
+		if v != nil && v.alias != "" || strings.HasPrefix(s[to:], "…") {
+			sp.replace(from, to, r.replaceValue(Word, s[from:to]))
+		}
+	}
+	return sp.finish()
+}
+
+// redactNodeName redacts the name of a node. Below level Strict, short names are kept unless they identify a host.
+func (r *Redactor) redactNodeName(n string) string {
+	if n == "" || n == diagnosis.ThisNode {
+		return n
+	}
+	if first, rest, ok := strings.Cut(n, ", "); ok && r.aliases.find(n) == nil { // several nodes
+		return r.redactNodeName(first) + ", " + r.redactNodeName(rest)
+	}
+	if r.mode >= Strict {
+		if strings.Contains(n, ":") { // a node that is known only by its address keeps its port
+			if out, ok := r.appendAddress(nil, n, false); ok {
+				return string(out)
+			}
+		}
+		return r.replaceValue(Node, n)
+	}
+	return r.RedactText(n)
+}
+
+// appendAliasWarning returns text, the description of command, followed by a sentence that tells the reader to replace
+// the aliases in command with real values. Run as is, the command would fail or act on the wrong entity. Without
+// aliases, text is returned unchanged.
+func (r *Redactor) appendAliasWarning(text, command string) string {
+	var aliases []string
+	separator := func(c rune) bool { return c >= 0x80 || !isWordByte(byte(c)) && c != '-' && c != '.' }
+	for word := range strings.FieldsFuncSeq(command, separator) {
+		if word = strings.Trim(word, ".-"); r.isAlias(word) && !slices.Contains(aliases, word) {
+			aliases = append(aliases, word)
+		}
+	}
+	if aliases == nil {
+		return text
+	}
+	if text != "" && strings.TrimRight(text, ".!?:") == text {
+		text += "."
+	}
+	values := textutil.Plural(len(aliases), "value", "values")
+	return strings.TrimSpace(fmt.Sprintf("%s In the command, replace %s with the real %s.",
+		text, textutil.And(aliases), values))
+}
+
+// redactID redacts a value that should be a generated ID. Any other value is treated as a name.
+func (r *Redactor) redactID(id string) string {
+	if r.mode < Standard {
+		return id
+	}
+	return string(r.appendPrivate(nil, ID, id, 0))
+}
+
+// redactScalar redacts a value that should be a number or a version.
+func (r *Redactor) redactScalar(s string) string {
+	if r.mode < Standard || s == "" {
+		return s
+	}
+	return string(r.appendPresumedHarmless(nil, s))
+}

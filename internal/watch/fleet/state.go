@@ -1,0 +1,102 @@
+package fleet
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"zlog/internal/input/fileio"
+	"zlog/internal/report/summary"
+)
+
+const (
+	stateSchema   = "zlog.fleet-seen/v1"
+	maxStateBytes = 64 << 20
+)
+
+// Conditions that State records in addition to rule IDs.
+const (
+	conditionSilent        = "silent"
+	conditionNotAssessable = "not-assessable"
+)
+
+// State records the conditions that earlier runs have reported for each cluster. A condition that disappears is
+// forgotten, so it is reported again if it returns.
+type State struct {
+	Schema   string              `json:"schema"`
+	Clusters map[string][]string `json:"clusters"`
+}
+
+// ReadState reads a state file. A file that does not exist yields an empty State.
+func ReadState(name string) (*State, error) {
+	s := &State{}
+	data, err := fileio.ReadText(name, maxStateBytes)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return nil, err
+	case json.Unmarshal(data, s) != nil || s.Schema != stateSchema:
+		return nil, fmt.Errorf("%s is not a zlog fleet state file; remove it or use another path", name)
+	}
+	return s, nil
+}
+
+// MarkNew sets New for each cluster with a condition that s does not record, and returns those clusters. allIDs
+// returns a rule ID together with the IDs that the rule had in earlier versions.
+func (s *State) MarkNew(clusters []Cluster, allIDs func(id string) []string) []Cluster {
+	var changed []Cluster
+	for i := range clusters {
+		c := &clusters[i]
+		reported := func(id string) bool { return slices.Contains(s.Clusters[c.Name], id) }
+		c.New = slices.ContainsFunc(c.reportableConditionIDs(), func(id string) bool {
+			return !slices.ContainsFunc(allIDs(id), reported)
+		})
+		if c.New {
+			changed = append(changed, *c)
+		}
+	}
+	return changed
+}
+
+// Save writes the state that results from reporting clusters. A cluster whose logs are unavailable keeps its earlier
+// findings, because nothing shows that they have been resolved.
+func (s *State) Save(name string, clusters []Cluster) error {
+	next := State{stateSchema, map[string][]string{}}
+	for i := range clusters {
+		c := &clusters[i]
+		ids := c.reportableConditionIDs()
+		if c.Error != "" || c.Silent != nil {
+			for _, id := range s.Clusters[c.Name] {
+				if id != conditionSilent && id != conditionNotAssessable && !slices.Contains(ids, id) {
+					ids = append(ids, id)
+				}
+			}
+		}
+		if len(ids) > 0 {
+			next.Clusters[c.Name] = ids
+		}
+	}
+	data, err := json.MarshalIndent(next, "", "  ")
+	if err != nil {
+		return err
+	}
+	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
+}
+
+// reportableConditionIDs returns everything about c that is worth reporting.
+func (c *Cluster) reportableConditionIDs() []string {
+	var ids []string
+	if c.mark == summary.StatusProblem || c.mark == summary.StatusResolved {
+		ids = append(ids, c.findings...)
+	}
+	switch {
+	case c.Silent != nil:
+		ids = append(ids, conditionSilent)
+	case c.Error != "", c.mark == summary.StatusInconclusive:
+		ids = append(ids, conditionNotAssessable)
+	}
+	return ids
+}

@@ -1,0 +1,124 @@
+package follow
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// at returns a time that is the given number of seconds into the test.
+func at(seconds int) time.Time { return time.Date(2026, 11, 22, 19, 0, seconds, 0, time.UTC) }
+
+// diagnosisAt returns a diagnosis whose latest evidence is at the given second.
+func diagnosisAt(id string, second int, nodes ...string) diagnosis.Diagnosis {
+	return diagnosis.Diagnosis{ID: id, Role: diagnosis.RootCause, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: nodes, Count: 1,
+		Evidence: []diagnosis.Evidence{{Source: "a.log", Line: second, Time: diagnosis.Time{Time: at(second)}, Last: diagnosis.Time{Time: at(second)}}}}
+}
+
+// evaluation is the input to one call of Observe and the events that it should produce.
+type evaluation struct {
+	ds       []diagnosis.Diagnosis
+	resolved string // ID of the diagnosis that is resolved
+	now      int    // milliseconds
+	want     string
+}
+
+func TestLedger_Observe(t *testing.T) {
+	ctrl1, both := diagnosisAt("a", 1, "ctrl1"), diagnosisAt("a", 2, "ctrl1", "ctrl2")
+	sure := both
+	sure.Confidence = diagnosis.Certain
+	often := sure
+	often.Count = 10
+	folded := diagnosisAt("b", 3)
+	folded.Role, folded.ExplainedBy = diagnosis.Consequence, "a"
+	turned := diagnosisAt("b", 3)
+	healed := diagnosisAt("a", 1)
+	healed.Role = diagnosis.Transient
+	back, twice := healed, diagnosisAt("a", 9)
+	back.Evidence = append(slices.Clone(back.Evidence), diagnosisAt("a", 5).Evidence...)
+	back.Evidence[1].Signature = "node-is-back"
+	twice.Role = diagnosis.Transient
+	for name, evaluations := range map[string][]evaluation{
+		"repeats produce no event":        {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1)}, {ds: one(diagnosisAt("a", 2, "ctrl1"))}},
+		"significant changes are updates": {{ds: one(ctrl1), want: "open a"}, {ds: one(both), want: "update a"}, {ds: one(sure), want: "update a"}, {ds: one(often), want: "update a"}, {ds: one(often)}},
+		"resolved only once":              {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1), resolved: "a", want: "resolved a"}, {ds: one(ctrl1), resolved: "a"}, {ds: one(ctrl1)}},
+		"resolved when first seen":        {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(ctrl1), resolved: "a"}},
+		"a new line reopens it":           {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(diagnosisAt("a", 9)), want: "open a"}},
+		"follow-up lines are not a recurrence": {{ds: one(healed), resolved: "a", want: "open a, resolved a"}, {ds: one(back), resolved: "a"},
+			{ds: one(twice), resolved: "a", want: "open a, resolved a"}},
+		"retracted after a delay":         {{ds: one(ctrl1), want: "open a"}, {now: 10}, {ds: one(ctrl1), now: 20}, {now: 30}, {now: 279}, {now: 280, want: "resolved a"}, {now: 900}},
+		"a consequence is not reported":   {{ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}}},
+		"a finding becomes a consequence": {{ds: one(turned), want: "open b"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "update a"}},
+		"a consequence without its cause": {{ds: one(folded), want: "open b"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := NewLedger()
+			for i, k := range evaluations {
+				events, again := l.Observe(k.ds, func(d *diagnosis.Diagnosis) string {
+					if d.ID == k.resolved {
+						return "because"
+					}
+					return ""
+				}, at(0).Add(time.Duration(k.now)*time.Millisecond))
+				var got []string
+				for _, e := range events {
+					got = append(got, e.Event+" "+e.Diagnosis.ID)
+				}
+				if s := strings.Join(got, ", "); s != k.want {
+					t.Errorf("evaluation %d: %q, want %q", i, s, k.want)
+				}
+				if again > 0 && !l.AnyOpen() {
+					t.Errorf("evaluation %d: recheck requested with no open incident", i)
+				}
+			}
+		})
+	}
+}
+
+func one(d diagnosis.Diagnosis) []diagnosis.Diagnosis { return []diagnosis.Diagnosis{d} }
+
+func TestLedger_CitedLines(t *testing.T) {
+	l := NewLedger()
+	none := func(*diagnosis.Diagnosis) string { return "" }
+	l.Observe(one(diagnosisAt("a", 7)), none, at(0))
+	if !l.CitedLines()("a.log", 7) || l.CitedLines()("a.log", 8) || l.CitedLines()("b.log", 7) {
+		t.Error("cited lines differ from the evidence of the open incident")
+	}
+	l.Observe(one(diagnosisAt("a", 7)), func(*diagnosis.Diagnosis) string { return "over" }, at(1))
+	if l.CitedLines()("a.log", 7) {
+		t.Error("the evidence of a resolved incident is still cited")
+	}
+}
+
+// An incident that was open under a former rule ID must not be reported again.
+func TestLedger_RenameKeepsIncidentOpen(t *testing.T) {
+	l := NewLedger()
+	unresolved := func(*diagnosis.Diagnosis) string { return "" }
+	l.Observe([]diagnosis.Diagnosis{diagnosisAt("old", 1)}, unresolved, at(1))
+	l.MigrateRuleID("old", "new")
+	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, unresolved, at(2))
+	if len(events) > 0 || l.Incidents["new"] == nil || l.Incidents["old"] != nil {
+		t.Errorf("unexpected events: %+v", events)
+	}
+}
+
+func TestLedger_IncidentOutlivesItsExplanation(t *testing.T) {
+	l := NewLedger()
+	var got []string
+	for i, id := range []string{"disconnected", "offline", "disconnected"} {
+		d := diagnosisAt(id, i)
+		d.Place = []string{"er1"}
+		events, _ := l.Observe(one(d), func(*diagnosis.Diagnosis) string { return []string{"", "", "recovered"}[i] }, at(i))
+		for _, e := range events {
+			if got = append(got, e.Event); e.Incident != "disconnected" {
+				t.Errorf("%s of incident %q", e.Event, e.Incident)
+			}
+		}
+	}
+	if want := []string{Open, Update, Update, Resolved}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

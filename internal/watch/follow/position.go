@@ -1,0 +1,218 @@
+package follow
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
+	"zlog/parser"
+)
+
+// position records how far a source has been read. A file is identified by its inode and first bytes, so it is
+// recognized after a rename.
+type position struct {
+	Path    string             `json:"path"`
+	Device  uint64             `json:"device"`
+	Inode   uint64             `json:"inode"`
+	Head    string             `json:"head"` // SHA-256 of the first HeadLen bytes
+	HeadLen int                `json:"head_len"`
+	Offset  int64              `json:"at"` // the end of the last complete line
+	Pipe    bool               `json:"pipe"`
+	Done    bool               `json:"done"` // the source has ended
+	Summary diagnosis.Source   `json:"account"`
+	Streams []diagnosis.Stream `json:"streams,omitempty"` // those of Summary, which does not serialize them
+}
+
+// positions returns the current position of every source.
+func (set *sourceSet) positions() []*position {
+	positions := []*position{}
+	for _, src := range set.active {
+		positions = append(positions, src.position())
+	}
+	positions = append(positions, set.restored...)
+	for _, summary := range set.finished {
+		positions = append(positions, &position{Done: true, Summary: summary})
+	}
+	for _, p := range positions {
+		p.Streams = p.Summary.Streams
+	}
+	return positions
+}
+
+func (s *source) position() *position {
+	unparsed := s.parser.PendingBytes()
+	p := &position{
+		Path:    s.name,
+		Pipe:    s.file.Pipe,
+		Offset:  s.file.Offset - unparsed,
+		Summary: s.parser.Summary(),
+	}
+	p.Summary.Bytes -= unparsed
+	if !p.Pipe {
+		p.Path = absPath(s.name)
+		p.Device, p.Inode = fileio.Inode(s.file.Info)
+		p.Head, p.HeadLen = checksum(s.file.Head), len(s.file.Head)
+	}
+	return p
+}
+
+// restore loads the read positions that an earlier run saved, so that reading resumes where that run stopped.
+func (set *sourceSet) restore(positions []*position) {
+	for _, p := range positions {
+		if p != nil {
+			p.Summary.Streams = p.Streams
+		}
+	}
+	for _, p := range positions {
+		switch {
+		case p == nil:
+		case p.Done:
+			set.finished = append(set.finished, p.Summary)
+		default:
+			set.restored = append(set.restored, p)
+		}
+	}
+}
+
+// resumeOffset returns the offset at which to start reading src, which is 0 unless it has a restored position.
+func (set *sourceSet) resumeOffset(src *source) int64 {
+	i := set.findRestored(src)
+	if i < 0 {
+		set.renameRotated(src.name)
+		set.rotateSourceNamed(src.name)
+		return 0
+	}
+	p := set.restored[i]
+	set.restored = slices.Delete(set.restored, i, i+1)
+	set.rotateSourceNamed(src.name)
+	if p.Summary.Name != src.name {
+		set.reading.History.Rename(p.Summary.Name, src.name)
+		p.Summary.Name = src.name
+	}
+	src.parser.Resume(p.Summary)
+	return p.Offset
+}
+
+// findRestored returns the index of the restored position for src, or -1.
+func (set *sourceSet) findRestored(src *source) int {
+	if src.file.Pipe {
+		return slices.IndexFunc(set.restored, func(p *position) bool { return p.Pipe && p.Path == src.name })
+	}
+	best := -1
+	for i, p := range set.restored {
+		if !p.Pipe && p.isFile(src.file) && (best < 0 || p.Path == absPath(src.name)) {
+			best = i
+		}
+	}
+	if best < 0 {
+		best = slices.IndexFunc(set.restored, func(p *position) bool { return p.wasCopiedTo(src.file) })
+	}
+	return best
+}
+
+// renameRotated handles a new file that has the name of a restored one: the old file was rotated while zlog was not
+// running. Its remaining lines are read when it is opened under its new name, or by drainUnfollowedFiles.
+func (set *sourceSet) renameRotated(name string) {
+	for _, p := range set.restored {
+		if p.Pipe || p.Summary.Name != name {
+			continue
+		}
+		to := nextRotatedName(name)
+		if found := p.locate(); found != "" {
+			to = filepath.Join(filepath.Dir(name), filepath.Base(found))
+		}
+		set.rotateSourceNamed(to)
+		if set.reading.History.Rename(name, to) {
+			p.Summary.Name = to
+		}
+		return
+	}
+}
+
+// drainUnfollowedFiles reads the rest of each restored file that is no longer followed, if it can still be found.
+func (set *sourceSet) drainUnfollowedFiles() {
+	for _, p := range set.restored {
+		live := parser.NewLiveReader(p.Summary.Name, set.reading.Options, set.emit)
+		live.Resume(p.Summary)
+		if f := p.open(p.locate()); f != nil {
+			_, _ = io.Copy(live, f)
+			f.Close()
+		}
+		set.finished = append(set.finished, live.End())
+	}
+	set.restored = nil
+}
+
+// isFile reports whether f is the file that p describes.
+func (p *position) isFile(f *File) bool {
+	device, inode := fileio.Inode(f.Info)
+	if inode != p.Inode || device != p.Device || inode == 0 && p.Path != absPath(f.Name) {
+		return false
+	}
+	return p.matchesContent(f)
+}
+
+// wasCopiedTo reports whether f is the copy that logrotate's copytruncate made of the file that p describes.
+func (p *position) wasCopiedTo(f *File) bool {
+	name := absPath(f.Name)
+	return !p.Pipe && filepath.Dir(p.Path) == filepath.Dir(name) && p.matchesContent(f) && p.locate() == name
+}
+
+func (p *position) matchesContent(f *File) bool {
+	return p.HeadLen > 0 && f.Info.Size() >= p.Offset && checksum(f.Peek(p.HeadLen)) == p.Head
+}
+
+// locate searches the file's directory for the file itself or, failing that, a copy. It returns "" if there is neither.
+func (p *position) locate() string {
+	if p.Pipe || p.HeadLen == 0 {
+		return ""
+	}
+	dir := filepath.Dir(p.Path)
+	entries, _ := os.ReadDir(dir)
+	copied := ""
+	for _, entry := range entries {
+		info, err := entry.Info()
+		if err != nil || !info.Mode().IsRegular() || info.Size() < p.Offset {
+			continue
+		}
+		name := filepath.Join(dir, entry.Name())
+		f := p.open(name)
+		if f == nil {
+			continue
+		}
+		f.Close()
+		if device, inode := fileio.Inode(info); inode != 0 && inode == p.Inode && device == p.Device {
+			return name
+		}
+		if copied == "" && name != p.Path {
+			copied = name
+		}
+	}
+	return copied
+}
+
+// open opens the named file at p.Offset. It returns nil if the file does not start with the recorded bytes.
+func (p *position) open(name string) *os.File {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil
+	}
+	head := make([]byte, p.HeadLen)
+	if _, err := f.ReadAt(head, 0); err == nil && checksum(head) == p.Head {
+		if _, err := f.Seek(p.Offset, io.SeekStart); err == nil {
+			return f
+		}
+	}
+	f.Close()
+	return nil
+}
+
+func checksum(data []byte) string {
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:])
+}

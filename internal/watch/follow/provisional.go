@@ -1,0 +1,63 @@
+package follow
+
+import (
+	"time"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// maxSilence is how long a log must be silent before its provisional diagnoses are reported. A silent log has no event
+// time, so this is measured with the caller's clock.
+const maxSilence = 5 * time.Minute
+
+// silence records a log's last timestamp, logEnd, and the time on the caller's clock since which it has not changed.
+type silence struct{ logEnd, since time.Time }
+
+// withholdProvisional returns ds without the provisional diagnoses, because the next lines may show a recovery. It
+// keeps those that are already open or whose log has been silent for maxSilence. If recheckAfter is not zero, it is the
+// time until the next one is due.
+func (l *Ledger) withholdProvisional(
+	ds []diagnosis.Diagnosis,
+	now time.Time,
+) (due []diagnosis.Diagnosis, recheckAfter time.Duration) {
+	waiting := map[string]silence{}
+	for i := range ds {
+		d := &ds[i]
+		if x := l.Incidents[d.ID]; d.ProvisionalAt.IsZero() || x != nil && x.Open {
+			due = append(due, *d)
+			continue
+		}
+		s := l.waiting[d.ID]
+		if !s.logEnd.Equal(d.ProvisionalAt) {
+			s = silence{d.ProvisionalAt, now}
+		}
+		waiting[d.ID] = s
+		if wait := maxSilence - now.Sub(s.since); wait > 0 {
+			recheckAfter = sooner(recheckAfter, wait)
+		} else {
+			due = append(due, *d)
+		}
+	}
+	l.waiting = waiting
+	return due, recheckAfter
+}
+
+// hasWithheldDiagnosis reports whether the last evaluation had a provisional diagnosis, which later lines may still
+// disprove, that had no open incident.
+func (l *Ledger) hasWithheldDiagnosis() bool { return len(l.waiting) > 0 }
+
+// confirmAll marks ds as final, once no more lines can arrive.
+func confirmAll(ds []diagnosis.Diagnosis) {
+	for i := range ds {
+		ds[i].ProvisionalAt = time.Time{}
+	}
+}
+
+// sooner returns the shorter of the delays current and wait. If current is zero, no delay has been set yet, and it
+// returns wait.
+func sooner(current, wait time.Duration) time.Duration {
+	if current == 0 {
+		return wait
+	}
+	return min(current, wait)
+}

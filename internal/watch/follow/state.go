@@ -1,0 +1,163 @@
+package follow
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"time"
+
+	"zlog/internal/input/fileio"
+	"zlog/internal/model/cluster"
+	"zlog/parser"
+)
+
+const (
+	stateSchema   = "zlog.state/v1"
+	maxStateBytes = 256 << 20
+)
+
+// state is the content of a state file.
+type state struct {
+	Schema  string          `json:"schema"`
+	Sources []*position     `json:"sources"`
+	History json.RawMessage `json:"story"` // an encoded cluster.Saved, which unlike the value is a snapshot
+	Ledger  *Ledger         `json:"ledger"`
+
+	// The events that Ledger has produced but that have not been delivered.
+	OutputEvents []Event `json:"undelivered_output,omitempty"`
+	HookEvents   []Event `json:"undelivered_hook,omitempty"`
+}
+
+// readState reads and validates a state file.
+func readState(name string) (*state, error) {
+	invalid := fmt.Errorf("%s is not a zlog state file; remove it or use another path", name)
+	info, err := os.Stat(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	if err == nil && (!info.Mode().IsRegular() || info.Size() > maxStateBytes) { // opening a pipe could block
+		return nil, invalid
+	}
+	data, err := fileio.ReadText(name, maxStateBytes)
+	if err != nil {
+		return nil, err
+	}
+	st := &state{}
+	if err := json.Unmarshal(data, st); err != nil {
+		return nil, fmt.Errorf("%w: %w", invalid, err)
+	}
+	if st.Schema != stateSchema {
+		return nil, fmt.Errorf("%s has schema %q, want %q; remove it to start over", name, st.Schema, stateSchema)
+	}
+	for _, p := range st.Sources {
+		if p != nil && (p.Offset < 0 || p.HeadLen < 0 || p.HeadLen > HeadSize) {
+			return nil, invalid
+		}
+	}
+	return st, nil
+}
+
+// restore continues from the state file, if it exists.
+func (s *Session) restore() error {
+	st, err := readState(s.cfg.StateFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	s.unprinted, s.heldBack = st.OutputEvents, st.HookEvents
+	if st.Ledger != nil && st.Ledger.Incidents != nil {
+		s.ledger = st.Ledger
+		s.ledger.RemoveNilIncidents()
+		set := s.cfg.Analysis.Rules
+		for _, sig := range set.Signatures {
+			for _, formerID := range sig.Aliases {
+				if set.Diagnosis(formerID) == nil {
+					s.ledger.MigrateRuleID(formerID, sig.ID)
+				}
+			}
+		}
+	}
+	if s.cfg.Store != nil { // the store still has the lines, so they are read again
+		return nil
+	}
+	var history cluster.Saved
+	if err := json.Unmarshal(st.History, &history); err != nil && st.History != nil {
+		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
+	}
+	addYears(st.Sources, history.Streams, s.cfg.Analysis.Limits.Calendar)
+	if err := s.reading.History.Restore(history); err != nil {
+		return fmt.Errorf("%s is damaged: %w; remove it to start over", s.cfg.StateFile, err)
+	}
+	s.sources.restore(st.Sources)
+	return nil
+}
+
+// addYears migrates the times of the journals that an earlier version saved as dates in 1970.
+func addYears(sources []*position, streams []cluster.SavedStream, calendar *parser.Calendar) {
+	for _, p := range sources {
+		if p == nil || p.Summary.Wrapper != "journald-short" && p.Summary.Wrapper != "syslog-3164" {
+			continue
+		}
+		times := []*time.Time{&p.Summary.First.Time, &p.Summary.Last.Time}
+		for i := range streams {
+			st := &streams[i]
+			if st.Source != p.Summary.Name {
+				continue
+			}
+			times = append(times, &st.First, &st.Last)
+			for _, m := range st.Matches {
+				if m != nil {
+					times = append(times, &m.Time, &m.Last)
+				}
+			}
+		}
+		for _, at := range times {
+			*at = calendar.AddYear(p.Summary.Name, *at)
+		}
+	}
+}
+
+// needsSave reports whether the state file is out of date.
+func (s *Session) needsSave() bool {
+	return s.cfg.StateFile != "" &&
+		(s.evaluatedAt.After(s.savedAt) || len(s.undeliveredHookEvents()) != len(s.saved.HookEvents))
+}
+
+// save writes the state file, if there is one.
+func (s *Session) save() {
+	if s.cfg.StateFile == "" {
+		return
+	}
+	st := state{Schema: stateSchema, Ledger: s.ledger, Sources: []*position{}}
+	history := cluster.Saved{Streams: []cluster.SavedStream{}}
+	if s.cfg.Store == nil {
+		history, st.Sources = s.reading.History.Save(), s.sources.positions()
+	}
+	var err error
+	if st.History, err = json.Marshal(history); err != nil {
+		s.savedAt = time.Now()
+		s.warnOnChange("--resume", err)
+		return
+	}
+	s.saved = st
+	s.saveUndeliveredEvents()
+}
+
+// saveUndeliveredEvents rewrites the last saved state with the events that are undelivered now.
+func (s *Session) saveUndeliveredEvents() {
+	if s.saved.Schema == "" {
+		return
+	}
+	s.saved.OutputEvents, s.saved.HookEvents = s.unprinted, s.undeliveredHookEvents()
+	s.savedAt = time.Now()
+	data, err := json.Marshal(s.saved)
+	if err == nil {
+		err = fileio.WritePrivate(s.cfg.StateFile, bytes.NewReader(data))
+	}
+	s.warnOnChange("--resume", err)
+}

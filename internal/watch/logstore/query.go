@@ -1,0 +1,85 @@
+package logstore
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"zlog/internal/pipeline/analysis"
+)
+
+const (
+	// MaxNodes limits the nodes of one diagnosis. More than that suggests a query that matches several clusters.
+	MaxNodes = 64
+
+	defaultSpan = 24 * time.Hour
+)
+
+// Query identifies the logs to read from a store.
+type Query struct {
+	Selection
+	Store Store
+	URL   string       // as the user wrote it, for messages
+	Warn  func(string) // receives problems that do not stop the query; may be nil
+}
+
+// SpanOf returns the time range to request for an analysis. Until defaults to now, and a relative Since counts back
+// from Until.
+func SpanOf(a *analysis.Analyzer, now time.Time) Span {
+	s := Span{To: a.Until.Resolve(time.Time{}, now)}
+	if s.To.IsZero() {
+		s.To = now
+	}
+	if s.From = a.Since.Resolve(time.Time{}, s.To); s.From.IsZero() {
+		s.From = s.To.Add(-defaultSpan)
+	}
+	return s
+}
+
+// String formats the span in UTC.
+func (s Span) String() string {
+	return s.From.UTC().Format(time.RFC3339) + " to " + s.To.UTC().Format(time.RFC3339)
+}
+
+// TryWithLabelFallback calls request, which returns its number of results. If the default node label yields none, Try
+// looks for a label that a common collector uses for the node, stores it in q.Label and calls request once more.
+func (q *Query) TryWithLabelFallback(ctx context.Context, request func(Selection) (int, error)) error {
+	if n, err := request(q.Selection); err != nil || n > 0 || q.Label != DefaultLabel {
+		return err
+	}
+	label, values, err := NodeLabel(ctx, q.Store, q.Selection)
+	if err != nil || label == "" {
+		return err
+	}
+	q.warnf("no logs have the label %q; identifying nodes by %s instead (%s)", q.Label, label, JoinFirst(values, 5))
+	q.Label = label
+	_, err = request(q.Selection)
+	return err
+}
+
+// checkNodeCount returns an error if the query matched no nodes or too many.
+func (q *Query) checkNodeCount(n int) error {
+	switch {
+	case n == 0 && q.Query != "":
+		return fmt.Errorf(
+			"%s has no logs matching %s with the label %q from %s; check --query, --node-label and --since",
+			q.URL,
+			q.Query,
+			q.Label,
+			q.Span,
+		)
+	case n == 0:
+		return fmt.Errorf("%s has no logs with the label %q from %s; check --node-label and --since",
+			q.URL, q.Label, q.Span)
+	case n > MaxNodes:
+		return fmt.Errorf("the query matches %d nodes, and the limit is %d; "+
+			"select one cluster with --query, or use zlog fleet", n, MaxNodes)
+	}
+	return nil
+}
+
+func (q *Query) warnf(format string, args ...any) {
+	if q.Warn != nil {
+		q.Warn(fmt.Sprintf(format, args...))
+	}
+}
