@@ -33,7 +33,8 @@ func (o *Outcome) Entities() []diagnosis.Entity {
 	}
 	ids := map[*inventory.Entity][]string{}
 	for i, e := range added {
-		if e, id := e.Resolve(), refs[i].ID; id != "" && id != e.Name && !slices.Contains(ids[e], id) {
+		e := e.Resolve()
+		if id := refs[i].ID; id != "" && id != e.Name && !slices.Contains(ids[e], id) {
 			ids[e] = append(ids[e], id)
 		}
 	}

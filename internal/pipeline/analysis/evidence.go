@@ -22,11 +22,14 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 	case file.Kind == evidence.KindUnknownForm:
 		file.Data = nil
 	case file.Kind == evidence.KindOtherList:
-		source.Notice, file.Data = evidence.OtherListNotice, nil
+		source.Notice = evidence.OtherListNotice
+		file.Data = nil
 	case file.Kind == evidence.KindSecret:
 		source.Notice = evidence.SecretNotice
 	case errors.Is(file.Err, evidence.ErrUnrelated):
-		source.Notice, file.Err, file.Data = "skipped: "+evidence.ErrUnrelated.Error(), nil, nil
+		source.Notice = "skipped: " + evidence.ErrUnrelated.Error()
+		file.Err = nil
+		file.Data = nil
 	case evidence.HasPrivateKey(file.Data):
 		source.Notice = "the private key in this file was ignored"
 	}
@@ -36,7 +39,8 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 		source.Lines = 1 + bytes.Count(bytes.TrimSuffix(file.Data, []byte("\n")), []byte("\n"))
 		source.Continuation = source.Lines
 		if file.Kind.CanShowHealth() {
-			source.Events, source.Continuation = 1, source.Lines-1
+			source.Events = 1
+			source.Continuation = source.Lines - 1
 		}
 	}
 	sess.evidenceSources = append(sess.evidenceSources, source)

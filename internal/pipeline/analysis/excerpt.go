@@ -17,7 +17,9 @@ const (
 // detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
 func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
-	records, warnings, span := 0, 0, time.Duration(0)
+	records := 0
+	warnings := 0
+	var span time.Duration
 	sessions := true // commands print little but errors, without any filter
 	for i := range sources {
 		s := &sources[i]
@@ -33,11 +35,13 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerp
 			x.To = s.Last
 		}
 	}
-	x.Filtered = records > 0 && warnings >= records && !sess.unfiltered && !sessions
+	onlyWarnings := records > 0 && warnings >= records
+	x.Filtered = onlyWarnings && !sess.unfiltered && !sessions
 	// A search for "error" also finds a few lines of lower levels.
 	mostlyWarnings := warnings*10 >= records*8
 	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan
-	if x.Lines == 0 || !short && !x.Filtered && (!mostlyWarnings || span >= event.Related) {
+	isSearchResult := x.Filtered || mostlyWarnings && span < event.Related
+	if x.Lines == 0 || !short && !isSearchResult {
 		return nil
 	}
 	return x
@@ -45,7 +49,7 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerp
 
 // hasOnlyWarnings reports whether every record of some sources is a warning or worse.
 func (sess *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
-	records, warnings := 0, 0
+	var records, warnings int
 	for i := range sources {
 		records += sources[i].Events
 		warnings += sess.countWarnings(&sources[i])

@@ -65,7 +65,8 @@ func (f *filter) applyTimeRange(r *diagnosis.Result) {
 		}
 	}
 	r.Filters.Since.Time, r.Filters.Until.Time = f.since, f.until
-	r.Filters.Empty = !first.IsZero() && (r.End().Before(f.since) || !f.until.IsZero() && f.until.Before(first))
+	startsAfterRange := !f.until.IsZero() && f.until.Before(first)
+	r.Filters.Empty = !first.IsZero() && (r.End().Before(f.since) || startsAfterRange)
 	if r.Filters.Empty {
 		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
 	} else if !f.since.IsZero() {
@@ -82,11 +83,16 @@ func (f *filter) apply(r *diagnosis.Result) {
 		}
 	}
 	q := &r.Filters
-	q.Node, q.Only, q.Skip, q.Ongoing = f.Node, slices.Clone(f.Only), slices.Clone(f.Skip), f.Ongoing
-	q.LeftOut, r.Diagnoses = len(r.Diagnoses)-len(kept), kept
+	q.Node = f.Node
+	q.Only = slices.Clone(f.Only)
+	q.Skip = slices.Clone(f.Skip)
+	q.Ongoing = f.Ongoing
+	q.LeftOut = len(r.Diagnoses) - len(kept)
+	r.Diagnoses = kept
 	r.Hidden.Files = []string{}
 	if f.Accepted != nil {
-		if f.Accepted.WithAliases(f.inventory.NodeName).Hide(r); r.Hidden.Diagnoses > 0 {
+		f.Accepted.WithAliases(f.inventory.NodeName).Hide(r)
+		if r.Hidden.Diagnoses > 0 {
 			rank.Findings(r.Diagnoses)
 		}
 	}

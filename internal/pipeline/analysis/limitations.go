@@ -45,12 +45,13 @@ func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches in
 // mostlyUnparsedCaveats reports input of which most lines were not parsed, naming the source if only one is affected.
 func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var names []string
-	unparsed, lines := 0, 0
+	var unparsed, lines int
 	for _, s := range sources {
 		// A finding can also rest on a line that no format parses, so a long source counts without any records.
 		if s.MostlyUnparsed() || s.Events == 0 && s.Unparsed > max(s.Continuation, maxExcerptRecords) {
 			names = append(names, filepath.Base(s.Name))
-			unparsed, lines = unparsed+s.Unparsed, lines+s.Lines
+			unparsed += s.Unparsed
+			lines += s.Lines
 		}
 	}
 	if len(names) == 0 {
@@ -97,9 +98,11 @@ func (sess *Session) unobservedCaveats(history *cluster.History) []diagnosis.Una
 	if len(logs) == 0 {
 		return nil
 	}
-	period, need := "the first lines", "a shorter part of the logs"
+	period := "the first lines"
+	need := "a shorter part of the logs"
 	if !until.IsZero() {
-		period, need = "the lines up to "+until.Format("2 Jan 15:04"), "a second run with --until"
+		period = "the lines up to " + until.Format("2 Jan 15:04")
+		need = "a second run with --until"
 	}
 	return []diagnosis.Unassessed{{
 		ID: diagnosis.Unobserved, Need: need,

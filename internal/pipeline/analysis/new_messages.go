@@ -44,10 +44,12 @@ func (a *Analyzer) addNewMessages(ctx context.Context, sources []*parser.Source,
 	for i := range o.Result.Diagnoses {
 		d := &o.Result.Diagnoses[i]
 		if d.Alarming() && d.Layer != "" && d.From.Sub(o.History.Begin()) > minBaseline+newBefore {
-			incidents, until = append(incidents, d), event.Later(until, d.From.Add(newAfter))
+			incidents = append(incidents, d)
+			until = event.Later(until, d.From.Add(newAfter))
 		}
 	}
-	size, isSelection := int64(0), a.Store != nil
+	var size int64
+	isSelection := a.Store != nil
 	for _, s := range o.Result.Sources {
 		size += s.Bytes
 		isSelection = isSelection || s.Copy || s.ReversedLines > 0
@@ -82,11 +84,14 @@ func (a *Analyzer) surveyMessages(
 				offset = history.OffsetOf(e.Source, e.Stream)
 			}
 			at := e.Time.Add(-offset)
-			if e.Time.IsZero() || at.After(until) || e.Program == "" || e.Lines > 1 || len(e.Text) > 4<<10 {
+			inRange := !e.Time.IsZero() && !at.After(until)
+			isShortLine := e.Lines <= 1 && len(e.Text) <= 4<<10
+			if !inRange || !isShortLine || e.Program == "" {
 				return
 			}
 			key := MessageType(e)
-			known, last := types[key], at
+			known := types[key]
+			last := at
 			if known != nil {
 				last = event.Later(known.last, at)
 				known.last = last
@@ -126,13 +131,14 @@ var values = regexp.MustCompile(`\[[^\]]*\]|\([^) ]*\)|=[^\s\[(]+`)
 
 // newAround returns the types that are new at an onset. The routine lines of a restart count as one.
 func newAround(types []*messageType, onset time.Time, history *cluster.History) (lines []diagnosis.Evidence) {
-	starting, hasBaseline := map[string]bool{}, map[string]bool{}
+	starting := map[string]bool{}
+	hasBaseline := map[string]bool{}
 	for _, n := range history.Nodes {
 		hasBaseline[n.Name] = onset.Sub(n.First) > newBefore+minBaseline
 	}
 	for _, t := range types {
-		if onset.Sub(t.at) > newBefore || t.at.Sub(onset) > newAfter || len(lines) == maxNewMessages ||
-			!hasBaseline[t.Node] {
+		nearOnset := onset.Sub(t.at) <= newBefore && t.at.Sub(onset) <= newAfter
+		if !nearOnset || len(lines) == maxNewMessages || !hasBaseline[t.Node] {
 			continue
 		}
 		if t.isIncidental(onset, history) {
@@ -162,13 +168,15 @@ func (t *messageType) isIncidental(onset time.Time, history *cluster.History) bo
 		start := history.NextStart(n.Name, t.at.Add(-reconnecting))
 		stops := stop != nil && t.at.Sub(stop.At) < event.Simultaneous
 		starts := !start.IsZero() && start.Sub(t.at) < event.Simultaneous
-		return n.Name != t.Node && (stops || starts && !isError)
+		isReaction := stops || starts && !isError
+		return n.Name != t.Node && isReaction
 	}
 	return isError && onset.Sub(t.at) > event.Nearby || slices.ContainsFunc(history.Nodes, restartsThen)
 }
 
 func (t *messageType) isPartOfRestart(history *cluster.History) bool {
-	start, stop := history.NextStart(t.Node, t.at.Add(-event.Nearby)), history.LastShutdown(t.Node, t.at.Add(1))
+	start := history.NextStart(t.Node, t.at.Add(-event.Nearby))
+	stop := history.LastShutdown(t.Node, t.at.Add(1))
 	starts := !start.IsZero() && start.Sub(t.at) < event.Simultaneous && t.level < event.LevelWarning
 	return starts || stop != nil && t.at.Sub(stop.At) < event.Simultaneous
 }

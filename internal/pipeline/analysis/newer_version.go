@@ -18,7 +18,8 @@ func newerVersionCaveats(nodes []diagnosis.Node) []diagnosis.Unassessed {
 		if _, err := fmt.Sscanf(n.Version, "v%d.%d", &a, &b); err != nil {
 			continue
 		}
-		if (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) && (a > major || a == major && b > minor) {
+		isNewer := a > major || a == major && b > minor
+		if isNewer && (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) {
 			major, minor = a, b
 		}
 	}

@@ -13,7 +13,8 @@ import (
 
 // buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
 func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
-	a, history := sess.analyzer, sess.buildHistory()
+	a := sess.analyzer
+	history := sess.buildHistory()
 	history.Plan.Annotate(all)
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
@@ -30,12 +31,14 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		filter.selectClient(sess.network)
 	}
 	clusters, whole := sess.buildScopes(history, all, unknown)
-	res.Excerpt, out.scopes = whole.Excerpt, clusters
+	res.Excerpt = whole.Excerpt
+	out.scopes = clusters
 
 	var missingLogs []diagnosis.Unassessed
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
 	sections.Go(func() {
-		res.Wanted, missingLogs = history.WantedInputs(), history.MissingLogLimitations()
+		res.Wanted = history.WantedInputs()
+		missingLogs = history.MissingLogLimitations()
 	})
 	decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
@@ -87,12 +90,14 @@ func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.U
 
 // addSourcesAndLimitations completes the list of sources, and adds everything that makes the input incomplete.
 func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
-	a, res := sess.analyzer, out.Result
+	a := sess.analyzer
+	res := out.Result
 	filtered := sess.filteredInputCaveats(res.Sources, len(out.History.Matches))
 	sess.appendEvidenceSources(res, out.Evidence)
 	for i := range res.Sources {
 		s := &res.Sources[i]
-		if out.ReadFailed = out.ReadFailed || s.Error != ""; s.Node == "" && !s.Evidence {
+		out.ReadFailed = out.ReadFailed || s.Error != ""
+		if s.Node == "" && !s.Evidence {
 			s.Node = out.History.NodeOf(s.Name, "")
 		}
 	}

@@ -77,7 +77,8 @@ func (sess *Session) readAll(
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
 			j := &readJob{source: sources[0], done: make(chan struct{})}
 			j.readAhead = j.source.Size() == 0 || j.source.Size() > fairShare*2/3
-			if j.share = 1; j.source.Size() > 0 {
+			j.share = 1
+			if j.source.Size() > 0 {
 				j.share = float64(j.source.Size()) / float64(total)
 			}
 			pending = append(pending, j)
@@ -87,7 +88,8 @@ func (sess *Session) readAll(
 			return stats
 		}
 		j := pending[0]
-		pending[0], pending = nil, pending[1:]
+		pending[0] = nil
+		pending = pending[1:]
 		<-j.done
 		if j.err != nil {
 			panic(j.err)

@@ -54,18 +54,22 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	if completeCalendar(a.Limits.Calendar, p.sources) && rewind() {
 		run(a.absoluteRange())
 	}
-	assumed, s := p.settled, p.settleTimeRange()
+	assumed := p.settled
+	s := p.settleTimeRange()
 	if a.Store == nil {
 		s.overlaps = streams.FindOverlaps(p.sources, &p.edges)
 		s.dumps = streams.FindSplitDumps(p.sources)
 	}
-	endMoved, startMoved := !s.to.Equal(assumed.to), a.ClipDials && !s.from.Equal(assumed.from)
+	endMoved := !s.to.Equal(assumed.to)
+	startMoved := a.ClipDials && !s.from.Equal(assumed.from)
 	clips := !s.to.IsZero() || a.ClipDials && !s.from.IsZero()
 	rejoins := s.overlaps.Any() || s.dumps.Any()
-	switch again := endMoved || startMoved || rejoins || clips && len(s.offsets) > 0; {
+	rangeMoved := endMoved || startMoved
+	clipsSkewedClocks := clips && len(s.offsets) > 0
+	switch again := rangeMoved || rejoins || clipsSkewedClocks; {
 	case again && rewind():
 		run(s)
-	case ctx.Err() == nil && (endMoved || startMoved):
+	case ctx.Err() == nil && rangeMoved:
 		return nil, errReadOnce
 	default:
 		s.overlaps = s.overlaps.Unremoved()
@@ -90,7 +94,8 @@ func completeCalendar(c *parser.Calendar, sources []diagnosis.Source) bool {
 	if c == nil {
 		return false
 	}
-	year, starts := statedYear(sources), streams.FindStarts(sources)
+	year := statedYear(sources)
+	starts := streams.FindStarts(sources)
 	if !year.IsZero() {
 		c.LearnYear(year)
 	}
@@ -117,8 +122,10 @@ func statedYear(sources []diagnosis.Source) time.Time {
 
 // settleTimeRange resolves Since and Until on the common clock of the lines that were added so far.
 func (sess *Session) settleTimeRange() settled {
-	a, s := sess.analyzer, sess.settled
-	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) && (!a.ClipDials || a.Since == timespec.Spec{}) {
+	a := sess.analyzer
+	s := sess.settled
+	clipsStart := a.ClipDials && a.Since != (timespec.Spec{})
+	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) && !clipsStart {
 		return s
 	}
 	history := sess.buildHistory()

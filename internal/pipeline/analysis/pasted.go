@@ -21,11 +21,14 @@ type smallInputRecorder struct {
 
 // add records a copy of e, unless the input has turned out not to be small.
 func (rec *smallInputRecorder) add(e *event.Event) {
-	if rec.overflow = rec.overflow || len(rec.events) == maxExcerptRecords; rec.overflow {
+	rec.overflow = rec.overflow || len(rec.events) == maxExcerptRecords
+	if rec.overflow {
 		return
 	}
 	c := *e
-	c.Marks, c.Marked, c.Fields = nil, false, slices.Clone(e.Fields)
+	c.Marks = nil
+	c.Marked = false
+	c.Fields = slices.Clone(e.Fields)
 	for _, s := range []*string{&c.Source, &c.Stream, &c.Msg, &c.Func, &c.File, &c.Text} {
 		*s = strings.Clone(*s)
 	}
@@ -46,7 +49,7 @@ func (rec *smallInputRecorder) merge(later *smallInputRecorder) {
 // retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
 // the strict outcome if that is already based on log records, or if nothing more is recognized.
 func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
-	lines, records, loose := 0, 0, 0
+	var lines, records, loose int
 	for i := range sources {
 		lines += sources[i].Lines - sources[i].Blank
 	}
@@ -56,7 +59,8 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 	events, joined := joinWrappedMessages(rec.events)
 	for i := range sources {
 		s := &sources[i]
-		if loose += s.Unparsed; s.Session || s.Wrapper == parser.WrapperKubernetesEvents {
+		loose += s.Unparsed
+		if s.Session || s.Wrapper == parser.WrapperKubernetesEvents {
 			loose += s.Continuation
 		}
 		if s.Format != parser.FormatSession {
@@ -64,13 +68,17 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		}
 	}
 	found := strict.Result.Verdict == diagnosis.Problem
-	if loose == 0 || found && records > 0 && len(joined) == 0 {
+	foundInRecords := found && records > 0
+	if loose == 0 || foundInRecords && len(joined) == 0 {
 		return strict
 	}
-	again, matcher := sess.analyzer.newSession(sess.settled), sess.analyzer.Rules.Matcher()
+	again := sess.analyzer.newSession(sess.settled)
+	matcher := sess.analyzer.Rules.Matcher()
 	pasted := map[event.Position]bool{}
 	for to := again; to != nil; to = to.trusted {
-		to.evidence, to.evidenceSources, to.pasted = sess.evidence, sess.evidenceSources, pasted
+		to.evidence = sess.evidence
+		to.evidenceSources = sess.evidenceSources
+		to.pasted = pasted
 		to.commands = sess.commands
 	}
 	recognized := map[string]int{}
@@ -80,8 +88,10 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		case !e.Loose || isProse(e):
 		case found && records > 0: // only the joined messages differ
 		case len(matcher.Match(e)) == 0:
-			e.Loose, e.Msg = false, unquote(e.Msg)
-			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
+			e.Loose = false
+			e.Msg = unquote(e.Msg)
+			e.Loose = len(matcher.Match(e)) == 0
+			if !e.Loose {
 				recognized[e.Source]++
 				pasted[event.Position{Source: e.Source, Line: e.Line}] = e.Program == "" // else its writer is known
 			}
@@ -112,13 +122,16 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 // recount counts the lines of s that were recognized as records, and those that were joined as continuations.
 func recount(s *diagnosis.Source, recognized, joined int) {
 	n := min(joined, s.Unparsed)
-	s.Continuation, s.Unparsed = s.Continuation+n, s.Unparsed-n
+	s.Continuation += n
+	s.Unparsed -= n
 	from := &s.Unparsed
 	if s.Session || s.Wrapper == parser.WrapperKubernetesEvents { // their output is not counted as unparsed
 		from = &s.Continuation
 	}
 	n = min(recognized, *from)
-	if s.Events, *from = s.Events+n, *from-n; n > 0 && s.Format == "" {
+	s.Events += n
+	*from -= n
+	if n > 0 && s.Format == "" {
 		s.Format = diagnosis.FormatPlainText
 	}
 }

@@ -91,7 +91,8 @@ func (o *Outcome) citedPod(d *diagnosis.Diagnosis) (pod evidence.Pod, ok bool) {
 		if !found || ok && cited != pod {
 			return evidence.Pod{}, false
 		}
-		pod, ok = cited, true
+		pod = cited
+		ok = true
 	}
 	return pod, ok
 }

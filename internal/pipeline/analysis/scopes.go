@@ -36,11 +36,13 @@ func (sess *Session) buildScopes(
 				return here
 			})
 			s := sess.newScope(p.History, p.Sources, p.View(), own)
-			s.Cluster, s.ClusterID = p.Name, p.ID
+			s.Cluster = p.Name
+			s.ClusterID = p.ID
 			scopes = append(scopes, s)
 		}
 		rest := sess.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
-		rest.History, rest.Blind = nil, history.MixedSources()
+		rest.History = nil
+		rest.Blind = history.MixedSources()
 		scopes = append(scopes, rest)
 	}
 	for _, g := range unknown {

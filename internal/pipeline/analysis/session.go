@@ -56,12 +56,16 @@ func (a *Analyzer) newSession(s settled) *Session {
 		return r
 	}
 	other := *a
-	other.Rules, other.TrustedRules = a.TrustedRules, nil
+	other.Rules = a.TrustedRules
+	other.TrustedRules = nil
 	r.trusted = other.newSingleSession(s)
 	r.trusted.commands = r.commands
 	// prefilter marks are valid for only one rule set
-	r.Options.Filter, r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = nil, false, false
-	first, second := r.AddEvent, r.trusted.AddEvent
+	r.Options.Filter = nil
+	r.Options.IncludeWarnings = false
+	r.Options.FilterMarksWarnings = false
+	first := r.AddEvent
+	second := r.trusted.AddEvent
 	r.AddEvent = func(e *event.Event) {
 		first(e)
 		second(e)
@@ -91,7 +95,8 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 	r.Options.Evidence = r.addEvidence
 	if !a.NoPrefilter {
 		r.Options.Filter = a.Rules.Prefilter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
-		r.Options.IncludeWarnings, r.Options.FilterMarksWarnings = true, true
+		r.Options.IncludeWarnings = true
+		r.Options.FilterMarksWarnings = true
 	}
 	r.settle(s)
 	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
@@ -114,7 +119,8 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			sess.warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
 		}
-		if !sess.to.IsZero() && sess.commonTime(e).After(sess.to) || sess.overlaps.IsRepeat(e) || isProse(e) {
+		afterRange := !sess.to.IsZero() && sess.commonTime(e).After(sess.to)
+		if afterRange || sess.overlaps.IsRepeat(e) || isProse(e) {
 			return
 		}
 		if sess.dumps.Any() {
@@ -126,10 +132,13 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			}
 		}
 		explained := false
-		traced, others, copies = traced[:0], others[:0], copies[:0]
+		traced = traced[:0]
+		others = others[:0]
+		copies = copies[:0]
 		for _, m := range matcher.Match(e) {
 			if record.IsTraced(m) {
-				if traced = append(traced, m); set.IsSuccess(m.Signature) {
+				traced = append(traced, m)
+				if set.IsSuccess(m.Signature) {
 					others = append(others, withEffect(m, ""))
 				}
 				continue

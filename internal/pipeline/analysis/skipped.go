@@ -13,7 +13,8 @@ import (
 // reportSkipped notes on each source what was not read or not checked. If that may hide a problem, it is a limitation
 // of the input.
 func (sess *Session) reportSkipped(out *Outcome) {
-	result, reasons := out.Result, skipReasons(out)
+	result := out.Result
+	reasons := skipReasons(out)
 	files := 0
 	for i := range result.Sources {
 		s := &result.Sources[i]
@@ -43,9 +44,12 @@ func (sess *Session) reportSkipped(out *Outcome) {
 // skipReasons returns, by source, why it was not read or a check on it could not run.
 func skipReasons(out *Outcome) map[string][]evidence.Reason {
 	sources := out.Result.Sources
-	reasons, listed, summary := map[string][]evidence.Reason{}, map[string]bool{}, ""
+	reasons := map[string][]evidence.Reason{}
+	listed := map[string]bool{}
+	summary := ""
 	for i := range sources {
-		if listed[sources[i].Name] = true; sources[i].Format == string(evidence.KindSummary) {
+		listed[sources[i].Name] = true
+		if sources[i].Format == string(evidence.KindSummary) {
 			summary = sources[i].Name
 		}
 	}
@@ -67,10 +71,12 @@ func unrecognizedSources(out *Outcome) []string {
 	var names []string
 	usable := false
 	for i := range out.Result.Sources {
-		switch s := &out.Result.Sources[i]; {
+		s := &out.Result.Sources[i]
+		readAsLog := !s.Evidence && s.Error == "" && len(s.Skipped) == 0
+		switch {
 		case s.UsableEvents() > 0:
 			usable = true
-		case !s.Evidence && s.Error == "" && len(s.Skipped) == 0 && s.Events+s.Unparsed > 0 && s.First.IsZero():
+		case readAsLog && s.Events+s.Unparsed > 0 && s.First.IsZero():
 			names = append(names, s.Name)
 		}
 	}

@@ -48,7 +48,8 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 		writer := o.History.NodeOf(l.Source, l.Stream)
 		for text := range l.Texts {
 			for _, ref := range o.Rules.Identifiers(text) {
-				address, owner := cmp.Or(ref.IP, ref.Host), owners[cmp.Or(ref.Name, ref.ID, writer)]
+				address := cmp.Or(ref.IP, ref.Host)
+				owner := owners[cmp.Or(ref.Name, ref.ID, writer)]
 				// An unknown client still shows that an address is shared.
 				counts := owner != nil || ref.Kind == string(inventory.Tunneler)
 				if counts && address != "" && !inventory.IsLoopback(address) {

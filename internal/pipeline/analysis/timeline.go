@@ -25,7 +25,9 @@ func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
 	}
 	since, until := o.Result.Filters.Since, o.Result.Filters.Until
 	events = slices.DeleteFunc(events, func(m diagnosis.Moment) bool {
-		return !m.Time.IsZero() && m.Time.Before(since.Time) || !until.IsZero() && m.Time.After(until.Time)
+		beforeRange := !m.Time.IsZero() && m.Time.Before(since.Time)
+		afterRange := !until.IsZero() && m.Time.After(until.Time)
+		return beforeRange || afterRange
 	})
 	if node != "" {
 		events = slices.DeleteFunc(events,
@@ -114,7 +116,8 @@ func (o *Outcome) involvedNodes(
 // unhostedServices returns the services that an occurrence of d affects, if it is of a kind that prevents binds.
 func unhostedServices(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) []string {
 	layer := rules.Layer(d.Layer)
-	if d.Impact == nil || !isReported(d, oc) || layer != rules.RaftLayer && layer != rules.BindLayer {
+	preventsBinds := layer == rules.RaftLayer || layer == rules.BindLayer
+	if d.Impact == nil || !isReported(d, oc) || !preventsBinds {
 		return nil
 	}
 	return d.Impact.Services

@@ -15,13 +15,16 @@ const maxWrappedLines = 12
 func joinWrappedMessages(events []event.Event) (out []event.Event, joined map[string]int) {
 	joined = map[string]int{}
 	for len(events) > 0 {
-		e, n := events[0], messageLength(events)
+		e := events[0]
+		n := messageLength(events)
 		for i := 1; i < n; i++ {
 			e.Text += " " + strings.TrimSpace(events[i].Text)
-			e.Msg, e.Lines = e.Text, e.Lines+events[i].Lines
+			e.Msg = e.Text
+			e.Lines += events[i].Lines
 			joined[e.Source]++
 		}
-		out, events = append(out, e), events[n:]
+		out = append(out, e)
+		events = events[n:]
 	}
 	return out, joined
 }
@@ -32,7 +35,9 @@ func joinWrappedMessages(events []event.Event) (out []event.Event, joined map[st
 //	addresses are invalid: [invalid advertise: 192.0.2.7:443,
 //	error: identity is not valid for provided host: [192.0.2.7]]
 func messageLength(events []event.Event) int {
-	n, depth, isError := 1, 0, rules.HasErrorPrefix(events[0].Text)
+	n := 1
+	depth := 0
+	isError := rules.HasErrorPrefix(events[0].Text)
 	for i := range events[:min(len(events), maxWrappedLines)] {
 		e := &events[i]
 		if !e.Loose || i > 0 && !directlyFollows(e, &events[i-1]) {
@@ -44,7 +49,8 @@ func messageLength(events []event.Event) int {
 		if depth > 0 {
 			continue // if they never close, the line was only cut short
 		}
-		if n = i + 1; !isError || !strings.HasSuffix(text, ",") && !strings.HasSuffix(text, ":") {
+		n = i + 1
+		if !isError || !strings.HasSuffix(text, ",") && !strings.HasSuffix(text, ":") {
 			break
 		}
 	}
