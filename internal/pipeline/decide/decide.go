@@ -43,7 +43,8 @@ func Run(in Input, r *diagnosis.Result) {
 	listed := make([][]*finding.Candidate, len(in.Clusters))
 	for i, s := range in.Clusters {
 		found, open := candidates.FromLogs(s)
-		listed[i], undecided = append(found, candidates.Doubts(s)...), append(undecided, open...)
+		listed[i] = append(found, candidates.Doubts(s)...)
+		undecided = append(undecided, open...)
 	}
 	report := in.Evidence.Check(candidates.LogsForChecks(in.Whole, slices.Concat(listed...)), time.Now)
 	checks := candidates.FromChecks(in.Whole, report.Outcomes)
@@ -65,7 +66,8 @@ func Run(in Input, r *diagnosis.Result) {
 	}
 
 	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
-	r.Signatures, r.NotAssessable = describe.Signatures(r, in.Clusters, found), mergeUndecided(undecided)
+	r.Signatures = describe.Signatures(r, in.Clusters, found)
+	r.NotAssessable = mergeUndecided(undecided)
 	in.Complete(r, report)
 
 	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, linked.All))
