@@ -37,10 +37,12 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 		})
 	}
 	addOpenQuestions(r, clusters)
-	if r.Reason = Reason(r); r.Reason == diagnosis.NothingFound {
+	r.Reason = Reason(r)
+	if r.Reason == diagnosis.NothingFound {
 		r.Reason = cmp.Or(weakest, r.Reason)
 	}
-	switch r.Verdict = r.Reason.Verdict(); {
+	r.Verdict = r.Reason.Verdict()
+	switch {
 	case r.Verdict != diagnosis.NotAssessable || unknown == nil:
 	case unknown.Severity == diagnosis.Warning:
 		r.Inconclusive = append(r.Inconclusive, *unknown)
@@ -80,10 +82,15 @@ func Reason(r *diagnosis.Result) diagnosis.Reason {
 
 // inputReason returns the reason if there is a problem or the input is unusable, and otherwise "".
 func inputReason(r *diagnosis.Result) diagnosis.Reason {
-	lines, records, failed, unreliable := 0, 0, false, false
+	lines := 0
+	records := 0
+	failed := false
+	unreliable := false
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		lines, records, failed = lines+s.Lines, records+s.UsableEvents(), failed || s.Error != ""
+		lines += s.Lines
+		records += s.UsableEvents()
+		failed = failed || s.Error != ""
 		unreliable = unreliable || s.MostlyUnparsed() || slices.Contains(s.Lost, parser.IncompleteLine)
 	}
 	isProblem := func(d diagnosis.Diagnosis) bool { return d.Severity.Rank() >= diagnosis.Warning.Rank() }
@@ -115,7 +122,8 @@ func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 		for _, c := range clusters {
 			r.Inconclusive = append(r.Inconclusive, c.Doubts...)
 		}
-		if x := r.Excerpt; len(r.Inconclusive) > 0 || x != nil && (x.Filtered || len(r.Unrecognized) > 0) {
+		lacksContext := r.Excerpt != nil && (r.Excerpt.Filtered || len(r.Unrecognized) > 0)
+		if len(r.Inconclusive) > 0 || lacksContext {
 			r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{
 				ID:     diagnosis.ShortExcerpt,
 				Reason: "the excerpt does not show whether its warnings and errors are harmless",
