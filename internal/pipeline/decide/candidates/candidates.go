@@ -35,7 +35,10 @@ func newCandidate(s *finding.Scope, kind finding.Kind, id string) *finding.Candi
 
 func fromRule(s *finding.Scope, e solve.Evaluation) *finding.Candidate {
 	c := newCandidate(s, finding.Rule, e.Rule.ID)
-	c.Rule, c.Subjects, c.Symptom, c.DependsOn = e.Rule, e.Subjects, e.Rule.Symptom, e.Rule.DependsOn
+	c.Rule = e.Rule
+	c.Subjects = e.Subjects
+	c.Symptom = e.Rule.Symptom
+	c.DependsOn = e.Rule.DependsOn
 	return c
 }
 
@@ -54,7 +57,8 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
 			continue
 		}
-		c.Signature, c.Symptom = sig, sig.Symptom
+		c.Signature = sig
+		c.Symptom = sig.Symptom
 		if op := s.Rules.Operation(sig.Operation); op != nil {
 			c.DependsOn = op.DependsOn
 		}
@@ -63,7 +67,8 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 				continue
 			}
 			if head := heads[m.Position()]; head != nil {
-				c.Stack, m = m, head
+				c.Stack = m
+				m = head
 			}
 			c.Lines = append(c.Lines, m)
 		}
@@ -142,7 +147,8 @@ func fromUnknown(s *finding.Scope) []*finding.Candidate {
 	for i := range s.Unknown {
 		if g := &s.Unknown[i]; !rules.IsStackDump(g.Text) {
 			c := newCandidate(s, finding.Unknown, g.ID())
-			c.Unknown, c.Lines = g, g.Ends()
+			c.Unknown = g
+			c.Lines = g.Ends()
 			c.FailedCommand = endsCommand(s, c.LastLine())
 			all = append(all, c)
 		}

@@ -56,7 +56,8 @@ func fromOutcome(s *finding.Scope, o *evidence.Outcome) *finding.Candidate {
 		return nil
 	}
 	c := fromRule(own, e)
-	c.Kind, c.Outcome = finding.Check, o
+	c.Kind = finding.Check
+	c.Outcome = o
 	return c
 }
 
