@@ -32,12 +32,15 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 	d.Title = "An error resembles a bug that " + cmp.Or(version, "this build") + " does not have"
 	d.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", bug.Issue)
-	d.Cause, d.Alternatives, d.Defect = "", []diagnosis.AlternativeCause{}, nil
+	d.Cause = ""
+	d.Alternatives = []diagnosis.AlternativeCause{}
+	d.Defect = nil
 	d.Remediation = []diagnosis.Step{
 		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
 	}
 	if m := bug.Unaffected; m != nil {
-		d.Title, d.Summary = cmp.Or(m.Title, d.Title), cmp.Or(m.Meaning, d.Summary)
+		d.Title = cmp.Or(m.Title, d.Title)
+		d.Summary = cmp.Or(m.Meaning, d.Summary)
 		d.Remediation[0].Do = cmp.Or(m.Remedy, d.Remediation[0].Do)
 	}
 }
@@ -45,7 +48,8 @@ func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string)
 // listPossibleBugs adds the bugs that an unknown version may have to a finding's possible causes.
 func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 	for _, sig := range bugs.Possible {
-		c, at := sig.AsPossibleCause(), len(d.Alternatives)
+		c := sig.AsPossibleCause()
+		at := len(d.Alternatives)
 		if sig == bugs.Likely {
 			at = 0
 		}
@@ -66,11 +70,14 @@ func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 // its steps follow those for the bug.
 func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) {
 	ordinary := *d
-	d.Title, d.Summary, d.Defect = bug.Title, bug.Summary, bug.Signature.Bug.ForReport()
-	d.References, d.Remediation = slices.Concat(bug.References, d.References), slices.Clone(bug.Steps)
+	d.Title = bug.Title
+	d.Summary = bug.Summary
+	d.Defect = bug.Signature.Bug.ForReport()
+	d.References = slices.Concat(bug.References, d.References)
+	d.Remediation = slices.Clone(bug.Steps)
 	addBugAndFix(d, bug.Signature.Bug, version)
 	d.Remediation = append(d.Remediation, ordinary.Remediation...)
 	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Check: ordinary.EstablishedCause()}
-	d.Cause, d.Alternatives = "The same message can also have an ordinary cause.",
-		slices.Insert(d.Alternatives, 0, other)
+	d.Cause = "The same message can also have an ordinary cause."
+	d.Alternatives = slices.Insert(d.Alternatives, 0, other)
 }

@@ -27,11 +27,13 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	first.Nodes = c.Outcome.Nodes[:1]
 	describeRule(d, &first, nodes)
 	d.Evidence = d.Evidence[:0]
-	sentences, described := []string{d.Summary}, 1
+	sentences := []string{d.Summary}
+	described := 1
 	for _, other := range c.JudgedOthers {
 		if other.Rule != nil {
 			var next diagnosis.Diagnosis
-			if describeRule(&next, finding.NewLinked(other), nodes); !slices.Contains(sentences, next.Summary) {
+			describeRule(&next, finding.NewLinked(other), nodes)
+			if !slices.Contains(sentences, next.Summary) {
 				sentences = append(sentences, next.Summary)
 			}
 			described++
@@ -58,7 +60,8 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 // ruledOut returns the checks that would have explained an unresolved finding, but passed for all of its nodes and
 // failed for no other.
 func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledOut {
-	if len(outcomes) == 0 || c.Status == diagnosis.Resolved || c.Kind == finding.Check || len(c.Nodes) == 0 {
+	isOpenLogFinding := c.Status != diagnosis.Resolved && c.Kind != finding.Check
+	if len(outcomes) == 0 || !isOpenLogFinding || len(c.Nodes) == 0 {
 		return nil
 	}
 	var out []diagnosis.RuledOut
@@ -67,18 +70,23 @@ func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledO
 		if rule == nil || !slices.Contains(rule.Explains, c.ID) && !slices.Contains(rule.Evidence, c.ID) {
 			continue
 		}
-		excluded, failed, nodes := diagnosis.RuledOut{ID: rule.ID, Title: rule.Title}, false, map[string]bool{}
+		excluded := diagnosis.RuledOut{ID: rule.ID, Title: rule.Title}
+		failed := false
+		nodes := map[string]bool{}
 		for _, o := range outcomes {
 			if string(o.Check) != name {
 				continue
 			}
-			if failed = failed || o.Failed; !o.Failed && slices.Contains(c.Nodes, o.Nodes[0]) {
-				if nodes[o.Nodes[0]] = true; excluded.Source == "" {
+			failed = failed || o.Failed
+			if !o.Failed && slices.Contains(c.Nodes, o.Nodes[0]) {
+				nodes[o.Nodes[0]] = true
+				if excluded.Source == "" {
 					excluded.Source, excluded.Line = o.Cited[0].Source, o.Cited[0].Line
 				}
 			}
 		}
-		if excluded.Nodes = textutil.SortedKeys(nodes); !failed && len(nodes) == len(c.Nodes) {
+		excluded.Nodes = textutil.SortedKeys(nodes)
+		if !failed && len(nodes) == len(c.Nodes) {
 			out = append(out, excluded)
 		}
 	}

@@ -68,8 +68,11 @@ func Alone(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 // One describes a candidate without regard to the others. nodes are those of all clusters.
 func One(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := *c.Outline()
-	d.Remediation, d.Confirm, d.Alternatives = []diagnosis.Step{}, []diagnosis.Confirm{}, []diagnosis.AlternativeCause{}
-	d.Explains, d.References = []string{}, []string{}
+	d.Remediation = []diagnosis.Step{}
+	d.Confirm = []diagnosis.Confirm{}
+	d.Alternatives = []diagnosis.AlternativeCause{}
+	d.Explains = []string{}
+	d.References = []string{}
 	d.Evidence = buildEvidenceOf(c.Scope, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
 	switch c.Kind {
@@ -89,7 +92,8 @@ func One(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	if c.Origin != nil && c.Kind == finding.Signature { // its cause is no longer an open question
 		d.Cause = d.EstablishedCause()
 	}
-	if d.Permanent = c.Unconfirmed && !restartCanCause(c); c.Unconfirmed && !d.Permanent {
+	d.Permanent = c.Unconfirmed && !restartCanCause(c)
+	if c.Unconfirmed && !d.Permanent {
 		d.Caveat = "The excerpt is too short to rule out a brief disruption, such as a restart."
 	}
 	quoteError(&d, c, nodes)
@@ -117,8 +121,10 @@ func restartCanCause(c *finding.Linked) bool {
 			return r.Passing
 		}
 		sig := cmp.Or(c.Signature, set.Signature(m.Signature))
-		return sig.IsHarmlessAfterRestart() ||
-			set.LayerOf(sig).IsConnection() && c.Symptom && !rules.HasAPIError(m.Text)
+		if sig.IsHarmlessAfterRestart() {
+			return true
+		}
+		return set.LayerOf(sig).IsConnection() && c.Symptom && !rules.HasAPIError(m.Text)
 	})
 }
 

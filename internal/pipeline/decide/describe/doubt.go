@@ -14,7 +14,9 @@ import (
 func describeDoubt(d *diagnosis.Diagnosis, c *finding.Linked) {
 	last := c.LastLine()
 	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, last.Capture)
-	d.Title, d.Summary, d.Cause = m.Title, m.Summary, c.Signature.HarmlessNote
+	d.Title = m.Title
+	d.Summary = m.Summary
+	d.Cause = c.Signature.HarmlessNote
 	d.References = append(d.References, c.Signature.References...)
 	for _, cause := range m.Causes {
 		if cause.Check != "" {
@@ -29,8 +31,8 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Linked) {
 		steps = []diagnosis.Step{{Do: m.Remedy}}
 	}
 	set := c.Scope.Rules
-	isNotice := c.Rule == nil && set.RetrySettings(c.Signature) == nil && c.Signature.Operation == "" &&
-		set.InnermostReason(last.Text) == nil
+	isAttempt := set.RetrySettings(c.Signature) != nil || c.Signature.Operation != ""
+	isNotice := c.Rule == nil && !isAttempt && set.InnermostReason(last.Text) == nil
 	if isNotice && len(steps) > 0 { // it says the same however long the log is
 		d.Remediation = steps
 		return
@@ -44,7 +46,8 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 	if len(steps) > 0 {
 		first := steps[0]
-		if set.SimplifyReadOnly(&first); first.ReadOnly { // a look at the system may settle it sooner than a longer log
+		set.SimplifyReadOnly(&first)
+		if first.ReadOnly { // a look at the system may settle it sooner than a longer log
 			d.Remediation = steps[:1:1]
 		}
 	}
@@ -82,10 +85,11 @@ func succeededLater(c *finding.Linked) bool {
 		successes = slices.Concat(successes, op.Success)
 	}
 	last := c.LastLine()
+	address := last.Capture("address")
 	return slices.ContainsFunc(successes, func(id string) bool {
 		return slices.ContainsFunc(c.Scope.Of(id), func(m *event.Match) bool {
-			return m.Node == last.Node && m.At.After(last.LastAt) &&
-				(last.Capture("address") == "" || strings.Contains(m.Text, last.Capture("address")))
+			laterOnSameNode := m.Node == last.Node && m.At.After(last.LastAt)
+			return laterOnSameNode && (address == "" || strings.Contains(m.Text, address))
 		})
 	})
 }

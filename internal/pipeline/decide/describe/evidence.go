@@ -44,7 +44,8 @@ func buildEvidenceOf(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]
 	index := map[event.Position]int{} // into out, of the line itself or the one that stands for it
 	compare := !slices.ContainsFunc(lists, func(list []*event.Match) bool { return len(list) > maxLinesCompared })
 	for _, list := range lists {
-		kinds, previous := lineKinds(s, list, compare), map[lineKind]int{}
+		kinds := lineKinds(s, list, compare)
+		previous := map[lineKind]int{}
 		quoted := chooseLines(list, kinds, times, maxEvidence/2-len(out))
 		for i, m := range list {
 			at, seen := index[m.Position()]
@@ -53,15 +54,18 @@ func buildEvidenceOf(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]
 				continue
 			case seen:
 			case len(out) < maxEvidence && quoted[m]:
-				at, out = len(out), append(out, newEvidence(s, m))
+				at = len(out)
+				out = append(out, newEvidence(s, m))
 				out[at].Message = kinds[i].message
 			default:
 				if at, seen = previous[kinds[i]]; !seen {
 					continue
 				}
-				out[at].Count, out[at].Last.Time = out[at].Count+m.Count, event.Later(out[at].Last.Time, m.Last)
+				out[at].Count += m.Count
+				out[at].Last.Time = event.Later(out[at].Last.Time, m.Last)
 			}
-			index[m.Position()], previous[kinds[i]] = at, at
+			index[m.Position()] = at
+			previous[kinds[i]] = at
 		}
 	}
 	return out
@@ -70,7 +74,8 @@ func buildEvidenceOf(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]
 // chooseLines returns a sample of the lines of each kind, and the latest of those that are the first of their kind in
 // an occurrence, up to limit.
 func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurrence, limit int) map[*event.Match]bool {
-	groups, occurrence := map[lineKind][]*event.Match{}, map[lineKind]int{}
+	groups := map[lineKind][]*event.Match{}
+	occurrence := map[lineKind]int{}
 	var firsts []*event.Match
 	for i, m := range lines {
 		k := kinds[i]
@@ -81,7 +86,8 @@ func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurre
 			groups[k] = append(groups[k], m)
 		}
 		if n := occurrenceOf(all, m); n > occurrence[k] {
-			firsts, occurrence[k] = append(firsts, m), n
+			firsts = append(firsts, m)
+			occurrence[k] = n
 		}
 	}
 	chosen := map[*event.Match]bool{}
@@ -98,7 +104,8 @@ func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurre
 
 // lineKinds returns the kind of each line. Unless compare is set, only signatures and nodes tell them apart.
 func lineKinds(s *finding.Scope, lines []*event.Match, compare bool) []lineKind {
-	kinds, messages := make([]lineKind, len(lines)), map[lineKind][]uint64{}
+	kinds := make([]lineKind, len(lines))
+	messages := map[lineKind][]uint64{}
 	if !compare {
 		for i, m := range lines {
 			kinds[i] = lineKind{signature: m.Signature, node: m.Node, primary: true}
@@ -107,12 +114,15 @@ func lineKinds(s *finding.Scope, lines []*event.Match, compare bool) []lineKind 
 	}
 	for i, text := range s.Read(lines...) {
 		k := lineKind{signature: lines[i].Signature, node: lines[i].Node, phrase: text.Phrase}
-		message, known := text.Message, messages[k]
+		message := text.Message
+		known := messages[k]
 		if len(known) < maxMessages && !slices.Contains(known, message) {
 			known = append(known, message)
 			messages[k] = known
 		}
-		k.message, k.primary, k.excess = message, message == known[0], !slices.Contains(known, message)
+		k.message = message
+		k.primary = message == known[0]
+		k.excess = !slices.Contains(known, message)
 		kinds[i] = k
 	}
 	return kinds
@@ -125,7 +135,8 @@ func newEvidence(s *finding.Scope, m *event.Match) diagnosis.Evidence {
 		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last}, Untimed: m.Untimed,
 	}
 	text := s.Read(m)[0]
-	e.Phrase, e.Message = text.Phrase, text.Message
+	e.Phrase = text.Phrase
+	e.Message = text.Message
 	if sig := s.Rules.Signature(m.Signature); sig != nil {
 		e.Label = sig.Title
 	}
@@ -154,7 +165,8 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 				d.Evidence = append(d.Evidence, line)
 			}
 			e := &d.Evidence[slices.IndexFunc(d.Evidence, same)]
-			e.Key, e.Count = e.Key || key, max(e.Count, line.Count)
+			e.Key = e.Key || key
+			e.Count = max(e.Count, line.Count)
 			e.Last.Time = event.Later(e.Last.Time, line.Last.Time)
 		}
 	}
@@ -176,7 +188,9 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 	shown := map[rules.Layer]bool{inc.Lead().Layer: true}
 	for _, f := range inc.Members {
-		if !shown[f.Layer] && !f.Vague && f.Of != c && len(shown) <= maxLayers && len(d.Evidence) < maxEvidence {
+		addsLayer := !shown[f.Layer] && !f.Vague && f.Of != c
+		hasRoom := len(shown) <= maxLayers && len(d.Evidence) < maxEvidence
+		if addsLayer && hasRoom {
 			shown[f.Layer] = true
 			add(f.Lines[0], false)
 		}
@@ -198,12 +212,14 @@ func quoteWithRepeats(c *finding.Linked, m *event.Match) []diagnosis.Evidence {
 	var similar []*event.Match
 	for _, line := range c.Scope.Of(first.Signature) {
 		if line.Node == first.Node && !seen[line.Position()] && isDuring(line, c.Incident) {
-			seen[line.Position()], similar = true, append(similar, line)
+			seen[line.Position()] = true
+			similar = append(similar, line)
 		}
 	}
 	for i, text := range c.Scope.Read(similar...) {
 		if text.Phrase == first.Phrase && text.Message == first.Message {
-			first.Count, first.Last.Time = first.Count+similar[i].Count, event.Later(first.Last.Time, similar[i].Last)
+			first.Count += similar[i].Count
+			first.Last.Time = event.Later(first.Last.Time, similar[i].Last)
 		}
 	}
 	return []diagnosis.Evidence{first}

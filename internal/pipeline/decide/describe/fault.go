@@ -20,31 +20,41 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	}
 	fault := c.Incident.Fault
 	text := c.Scope.Rules.FaultText(fault.ID)
-	summary, steps := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary), text.Steps.Get()
+	summary := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary)
+	steps := text.Steps.Get()
 	if after := text.ResolvedSteps.Get(); c.Status == diagnosis.Resolved && len(after) > 0 {
 		steps = after
 	}
-	if d.Headline = headline; fault.Reason != nil && summary == "" {
-		if summary, steps = fault.Reason.Meaning.Get(), fault.Reason.Steps.Get(); c.Kind == finding.Signature {
+	d.Headline = headline
+	if fault.Reason != nil && summary == "" {
+		summary = fault.Reason.Meaning.Get()
+		steps = fault.Reason.Steps.Get()
+		if c.Kind == finding.Signature {
 			summary = d.Summary
 		}
 	}
-	if d.Place = fault.Place.Names(); d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
+	d.Place = fault.Place.Names()
+	if d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
 		d.Dial = failingAt(d.Dial, d.Place)
 	}
-	if d.Cause = ""; summary != d.Summary {
+	d.Cause = ""
+	if summary != d.Summary {
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}
-	d.Alternatives, d.Confirm, d.AfterRecovery = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}, false
+	d.Alternatives = []diagnosis.AlternativeCause{}
+	d.Confirm = []diagnosis.Confirm{}
+	d.AfterRecovery = false
 	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, d.Place...)}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	}
-	d.Remediation, d.Defect = c.Scope.Rules.Steps(steps, value, at), nil
+	d.Remediation = c.Scope.Rules.Steps(steps, value, at)
+	d.Defect = nil
 	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
 		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
 	})
-	if d.Fault = text.Label(); fault.Observation {
+	d.Fault = text.Label()
+	if fault.Observation {
 		d.Place = nil
 	}
 	return true
@@ -57,7 +67,8 @@ func faultHeadline(c *finding.Linked) (string, rules.ValueFunc) {
 	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
 		return "", nil
 	}
-	text, values := c.Scope.Rules.FaultText(fault.ID), faultValues(c)
+	text := c.Scope.Rules.FaultText(fault.ID)
+	values := faultValues(c)
 	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
 	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value), value
 }
@@ -78,7 +89,8 @@ func failingAt(dials *diagnosis.DialIncident, place []string) *diagnosis.DialInc
 // faultValues returns the placeholders of the text of a fault.
 func faultValues(c *finding.Linked) map[string]string {
 	fault := c.Incident.Fault
-	ports, errors := map[string]bool{}, map[string]int{}
+	ports := map[string]bool{}
+	errors := map[string]int{}
 	values := map[string]string{
 		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
 		"subject": withKinds(c.Scope.Rules, fault.Place), "other-nodes": withKinds(c.Scope.Rules, fault.Others),
@@ -90,8 +102,9 @@ func faultValues(c *finding.Linked) map[string]string {
 		}
 		values["place"] = values["subject"]
 	}
-	if place := fault.Place.Sorted(); len(place) == 1 && place[0].Host != "" && !place[0].Logged &&
-		place[0].Host != place[0].Name { // without its log, the reader may not know where it runs
+	place := fault.Place.Sorted()
+	hostDiffers := len(place) == 1 && place[0].Host != "" && place[0].Host != place[0].Name
+	if hostDiffers && !place[0].Logged { // without its log, the reader may not know where it runs
 		values["subject"] += " (" + place[0].Host + ")"
 	}
 	if fault.Trigger != nil {
@@ -123,7 +136,8 @@ func faultValues(c *finding.Linked) map[string]string {
 	}
 	values["error"] = cmp.Or(values["error"], "no response")
 	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
-	if values["numbered-ports"] = values["ports"]; values["port"] != "" {
+	values["numbered-ports"] = values["ports"]
+	if values["port"] != "" {
 		values["numbered-ports"] += " (" + values["port"] + ")"
 	}
 	for _, e := range fault.Place.Sorted() {

@@ -44,7 +44,9 @@ func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
 
 // dialCounts returns how many dials failed, as " (42 of 50 traced)", or "" if that is not known for every service.
 func dialCounts(impact *diagnosis.Impact) string {
-	failed, all, complete := 0, 0, true
+	failed := 0
+	all := 0
+	complete := true
 	for _, tally := range impact.Dials {
 		failed += tally.Failed
 		all += tally.Dials
@@ -73,7 +75,8 @@ func failingAPIClients(c *finding.Linked) string {
 	clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)
 	for _, f := range c.Incident.Members[1:] {
 		op := c.Scope.Rules.Operation(f.Of.Operation())
-		if op == nil || !f.Observers.Meets(clients) || f.Layer != rules.APILayer || len(c.Scope.Nodes) < 2 || f.Vague {
+		namesAPIOperation := op != nil && f.Layer == rules.APILayer && !f.Vague
+		if !namesAPIOperation || !f.Observers.Meets(clients) || len(c.Scope.Nodes) < 2 {
 			continue
 		}
 		if len(clients) == 1 || !strings.Contains(op.Failure, " its ") {
@@ -93,8 +96,8 @@ func affectedHosts(d *diagnosis.Diagnosis, c *finding.Linked) string {
 	var names []string
 	text := d.Headline + " " + d.Summary + " " + d.Impact.Statement
 	for _, e := range d.Map.Elements {
-		if e.Role == diagnosis.MapHost && e.State == diagnosis.MapAffected && !evidence.ContainsWord(text, e.Name) &&
-			!c.Scope.Rules.IsGenericName(e.Name) {
+		isAffectedHost := e.Role == diagnosis.MapHost && e.State == diagnosis.MapAffected
+		if isAffectedHost && !evidence.ContainsWord(text, e.Name) && !c.Scope.Rules.IsGenericName(e.Name) {
 			names = append(names, e.Name)
 		}
 	}
@@ -106,7 +109,8 @@ func affectedHosts(d *diagnosis.Diagnosis, c *finding.Linked) string {
 
 // strandedClients says which tunnelers lost all of their edge routers.
 func strandedClients(c *finding.Linked) string {
-	n, names := len(c.Incident.Stranded), clientNames(c, c.Incident.Stranded)
+	n := len(c.Incident.Stranded)
+	names := clientNames(c, c.Incident.Stranded)
 	return names + pick(c, textutil.Plural(n, " has", " have"), " had") + " no edge router, so " +
 		textutil.Plural(n, "it", "they") + pick(c, " cannot", " could not") + " dial or host services."
 }
@@ -114,7 +118,8 @@ func strandedClients(c *finding.Linked) string {
 // connectedClients says which edge routers the affected tunnelers kept, and whether their dials succeeded. afterAPI is
 // set if the previous sentence names the clients of the API.
 func connectedClients(c *finding.Linked, impact *diagnosis.Impact, afterAPI bool) string {
-	n, subject := len(c.Incident.Connected), clientNames(c, c.Incident.Connected)
+	n := len(c.Incident.Connected)
+	subject := clientNames(c, c.Incident.Connected)
 	if afterAPI && maps.Equal(c.Incident.Connected, c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler)) {
 		subject = textutil.Plural(n, "It", "They")
 	}
@@ -146,14 +151,18 @@ func addCriticalConsequences(
 		for depth := 0; origin != nil && origin != c && depth < len(found); depth++ {
 			origin = origin.Origin
 		}
+		isCritical := effect.Kind == finding.Rule && effect.IsProblem() && effect.Rule.Severity == diagnosis.Critical
+		if origin != c || !isCritical {
+			continue
+		}
 		e := &all[i]
-		if origin != c || effect.Kind != finding.Rule || !effect.IsProblem() ||
-			effect.Rule.Severity != diagnosis.Critical ||
-			e.Status == diagnosis.Resolved && d.Status != diagnosis.Resolved || e.Headline == "" ||
-			c.Rule != nil && slices.Contains(c.Rule.Implies, effect.ID) {
+		endedEarlier := e.Status == diagnosis.Resolved && d.Status != diagnosis.Resolved
+		isImplied := c.Rule != nil && slices.Contains(c.Rule.Implies, effect.ID)
+		if endedEarlier || isImplied || e.Headline == "" {
 			continue
 		}
 		impact := *cmp.Or(d.Impact, &diagnosis.Impact{})
-		impact.Statement, d.Impact = strings.TrimSpace(e.Headline+". "+impact.Statement), &impact
+		impact.Statement = strings.TrimSpace(e.Headline + ". " + impact.Statement)
+		d.Impact = &impact
 	}
 }

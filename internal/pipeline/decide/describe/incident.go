@@ -40,7 +40,9 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 	if !describeFault(d, c, nodes) && c.Kind != finding.Unknown {
 		namePlace(d, c)
 	}
-	if r := inc.Lead().Reason; c.Kind == finding.Rule && inc.Fault == nil && r != nil && r.Owner == "operator" {
+	r := inc.Lead().Reason
+	isMisconfigured := r != nil && r.Owner == "operator"
+	if c.Kind == finding.Rule && inc.Fault == nil && isMisconfigured {
 		addConfigurationError(d, c, r)
 	}
 	titleOccurrencesByIncident(d, c)
@@ -51,14 +53,16 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 	narrowFault(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact
-		impact.Statement, d.Impact = impactStatement(c, &impact), &impact
+		impact.Statement = impactStatement(c, &impact)
+		d.Impact = &impact
 		impact.Statement = strings.TrimSpace(impact.Statement + " " + affectedHosts(d, c))
 	}
 }
 
 // addConfigurationError makes a mistake in the configuration, which the lines of a diagnosis report, its cause.
 func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Linked, r *rules.Reason) {
-	set, lines := c.Scope.Rules, c.Incident.Lead().Lines
+	set := c.Scope.Rules
+	lines := c.Incident.Lead().Lines
 	i := slices.IndexFunc(lines, func(m *event.Match) bool { return set.InnermostReason(m.Text) == r })
 	if i < 0 || c.Rule.Layer != "" { // a diagnosis with a layer of its own is about one cause already
 		return
@@ -70,7 +74,8 @@ func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Linked, r *rules.R
 		if hasStepFor(c.Rule, lines[i].Text) { // the rule knows what must happen before the mistake can be corrected
 			first, then = then, first
 		}
-		d.Cause, d.Remediation = m.Summary+" "+cause, slices.Concat(first, then)
+		d.Cause = m.Summary + " " + cause
+		d.Remediation = slices.Concat(first, then)
 		line := buildEvidence(c.Scope, lines[i:i+1])[0]
 		line.Key = true
 		d.Evidence = append(slices.DeleteFunc(d.Evidence, func(e diagnosis.Evidence) bool {
@@ -89,7 +94,8 @@ func hasStepFor(rule *rules.Diagnosis, line string) bool {
 
 // incidentValues returns the placeholders of a headline that are about an incident.
 func incidentValues(c *finding.Linked) rules.ValueFunc {
-	inc, lead := c.Incident, c.Incident.Lead()
+	inc := c.Incident
+	lead := c.Incident.Lead()
 	named := func(s inventory.Set) string { return listNames(s.Names()) }
 	return func(name string) string {
 		switch name {
@@ -120,7 +126,8 @@ func incidentValues(c *finding.Linked) rules.ValueFunc {
 
 // namePlace makes the headline of a finding name the entities that it is about.
 func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
-	lead, value := c.Incident.Lead(), incidentValues(c)
+	lead := c.Incident.Lead()
+	value := incidentValues(c)
 	if sig := c.Signature; sig != nil {
 		orCapture := func(name string) string { return cmp.Or(value(name), c.LastLine().Capture(name)) }
 		d.Headline = cmp.Or(fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), orCapture), d.Headline)
@@ -131,8 +138,9 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if d.Defect != nil {
 		return
 	}
-	if lead.Class == rules.Resource && lead.Reason != nil && c.Reason == nil && c.Kind == finding.Signature &&
-		c.Signature.Class == "" {
+	isResourceError := lead.Class == rules.Resource && lead.Reason != nil
+	titleOmitsError := c.Reason == nil && c.Kind == finding.Signature && c.Signature.Class == ""
+	if isResourceError && titleOmitsError {
 		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + lead.Reason.Summary
 	}
 	if d.Headline != "" && c.Kind == finding.Rule {
@@ -143,7 +151,8 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 		return
 	}
 	place := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend)).Names()
-	if lead.Own || len(place) == 0 || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
+	isAboutObservers := lead.Own || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth()
+	if isAboutObservers || len(place) == 0 {
 		place = lead.Observers.Names()
 	}
 	if routers := lead.Targets.OfKind(inventory.Router); !lead.Own && len(routers) > 0 &&
@@ -174,9 +183,9 @@ func unreachablePeers(c *finding.Linked, headline string) string {
 		}
 	}
 	names := peers.Names()
-	if c.Incident.Lead().Layer != rules.RaftLayer || c.Rule.Severity != diagnosis.Critical || len(names) == 0 ||
-		slices.ContainsFunc(slices.Concat(names, c.Nodes),
-			func(name string) bool { return strings.Contains(headline, name) }) {
+	isRaftOutage := c.Incident.Lead().Layer == rules.RaftLayer && c.Rule.Severity == diagnosis.Critical
+	inHeadline := func(name string) bool { return strings.Contains(headline, name) }
+	if !isRaftOutage || len(names) == 0 || slices.ContainsFunc(slices.Concat(names, c.Nodes), inHeadline) {
 		return ""
 	}
 	return " (" + listNames(names) + " unreachable)"

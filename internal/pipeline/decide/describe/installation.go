@@ -55,7 +55,8 @@ func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
 		c := &d.Confirm[i]
 		home, version := a.targetInstallation(c.Command, "", d.Nodes)
 		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
-		c.Command, c.Script = st.Command, ""
+		c.Command = st.Command
+		c.Script = ""
 	}
 	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 }
@@ -125,7 +126,8 @@ const maxEvidenceRead = 20
 func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *cluster.History) {
 	read := map[string]int{}
 	look := func(node, text string) {
-		if read[node]++; read[node] <= maxDetectionLines && a.installations[node].ID() == "" {
+		read[node]++
+		if read[node] <= maxDetectionLines && a.installations[node].ID() == "" {
 			a.installations[node] = a.detector.ByText(text)
 		}
 	}
@@ -152,7 +154,8 @@ func (a *stepAdapter) targetInstallation(command, machine string, about []string
 		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
 			same = append(same, n)
 		}
-		if one && (n.Kind == kind || kind == "") && slices.Contains(about, n.Name) {
+		kindMatches := n.Kind == kind || kind == ""
+		if one && kindMatches && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}
 	}

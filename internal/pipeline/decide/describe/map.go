@@ -15,15 +15,19 @@ func narrowFault(d *diagnosis.Diagnosis, c *finding.Linked) {
 	named := func(e diagnosis.MapElement) bool {
 		return e.State == diagnosis.MapFailed && evidence.ContainsWord(d.Headline, e.Name)
 	}
-	if d.Map == nil || c.Kind != finding.Rule || c.Incident.Fault != nil || c.Incident.Lead().Class != rules.Resource ||
-		!slices.ContainsFunc(d.Map.Elements, named) {
+	if d.Map == nil {
+		return
+	}
+	isResourceRule := c.Kind == finding.Rule && c.Incident.Lead().Class == rules.Resource
+	if !isResourceRule || c.Incident.Fault != nil || !slices.ContainsFunc(d.Map.Elements, named) {
 		return
 	}
 	m := *d.Map
 	m.Elements = slices.Clone(m.Elements)
 	for i, e := range m.Elements {
 		if e.State == diagnosis.MapFailed && !named(e) {
-			m.Elements[i].State, m.Elements[i].Error = diagnosis.MapAffected, ""
+			m.Elements[i].State = diagnosis.MapAffected
+			m.Elements[i].Error = ""
 		}
 	}
 	d.Map = &m

@@ -27,7 +27,8 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Linked) {
 		i := occurrenceOf(d.Occurrences, m)
 		lines[i] = append(lines[i], m)
 	}
-	titled, differ := slices.Clone(d.Occurrences), false
+	titled := slices.Clone(d.Occurrences)
+	differ := false
 	for i := range titled {
 		titled[i].Title = c.Signature.Title
 		if errors := commonErrors(c, lines[i]); len(errors) > 0 {
@@ -36,7 +37,8 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Linked) {
 		differ = differ || titled[i].Title != titled[0].Title
 	}
 	if differ {
-		d.Occurrences, d.SharedTitle = titled, c.Signature.Title
+		d.Occurrences = titled
+		d.SharedTitle = c.Signature.Title
 	}
 }
 
@@ -74,7 +76,8 @@ func hasSameCause(a, b *finding.Incident) bool {
 // has one.
 func headlineOf(c *finding.Linked, inc *finding.Incident) string {
 	other := *c
-	other.Incident, other.Status = inc, inc.Status
+	other.Incident = inc
+	other.Status = inc.Status
 	headline, _ := faultHeadline(&other)
 	if sig := c.Signature; headline == "" && sig != nil {
 		headline = fillComplete(pick(&other, sig.Headline, sig.ResolvedHeadline), incidentValues(&other))
@@ -89,7 +92,8 @@ func occurrenceOf(all []diagnosis.Occurrence, m *event.Match) int {
 
 // commonErrors returns the known errors that make up at least a tenth of some lines, the most frequent first.
 func commonErrors(c *finding.Linked, lines []*event.Match) []string {
-	counts, total := map[string]int{}, 0
+	counts := map[string]int{}
+	total := 0
 	for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesPerOccurrence {
 		if r := c.ReasonIn(lines[i]); r != nil {
 			counts[r.Summary] += lines[i].Count
@@ -104,7 +108,8 @@ func commonErrors(c *finding.Linked, lines []*event.Match) []string {
 // predatesLogs reports whether a repeated failure starts with the logs of all its nodes, give or take two repeats.
 func predatesLogs(c *finding.Linked) bool {
 	history := c.Scope.History
-	if history == nil || c.Count < 2 || !c.Last.After(c.From.Time) || c.From.IsZero() || len(c.Nodes) == 0 {
+	isRepeated := c.Count >= 2 && !c.From.IsZero() && c.Last.After(c.From.Time)
+	if history == nil || !isRepeated || len(c.Nodes) == 0 {
 		return false
 	}
 	interval := c.Last.Sub(c.From.Time) / time.Duration(c.Count-1)

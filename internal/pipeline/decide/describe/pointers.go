@@ -43,7 +43,8 @@ func (a *stepAdapter) affectedMember(st diagnosis.Step, about []string) (diagnos
 		return diagnosis.Node{}, false
 	}
 	n := a.nodes[i]
-	return n, n.Kind == diagnosis.Controller && (n.ID != "" || len(a.nodes) > 1) && rules.IsPlainName(n.Name)
+	namedAfterFile := n.ID == "" && len(a.nodes) == 1
+	return n, n.Kind == diagnosis.Controller && !namedAfterFile && rules.IsPlainName(n.Name)
 }
 
 // possibleTargets returns the nodes of the kind that a recipe acts on.

@@ -30,7 +30,9 @@ func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc 
 		if v := value(name); v != "" || dot <= 0 {
 			return v
 		}
-		switch controller, property := value(name[:dot]), name[dot+1:]; {
+		controller := value(name[:dot])
+		property := name[dot+1:]
+		switch {
 		case controller == "":
 			return ""
 		case property == "earlier-writes":
@@ -104,11 +106,12 @@ func possibleVersions(c *finding.Linked) []rules.VersionRange {
 // That directory would have revealed the image or the chart.
 func assumedInstallation(c *finding.Linked, nodes []diagnosis.Node) (in rules.DetectedInstallation) {
 	h := c.Scope.History
-	if c.Rule.DefaultInstallation == "" || h == nil ||
-		!slices.ContainsFunc(c.Nodes, func(name string) bool { return h.Property(name, "datadir") != "" }) ||
-		slices.ContainsFunc(nodes, func(n diagnosis.Node) bool {
-			return n.Kind == diagnosis.Controller && n.Installation != ""
-		}) {
+	if c.Rule.DefaultInstallation == "" || h == nil {
+		return in
+	}
+	namesDataDir := func(name string) bool { return h.Property(name, "datadir") != "" }
+	showsInstallation := func(n diagnosis.Node) bool { return n.Kind == diagnosis.Controller && n.Installation != "" }
+	if !slices.ContainsFunc(c.Nodes, namesDataDir) || slices.ContainsFunc(nodes, showsInstallation) {
 		return in
 	}
 	in, _ = c.Scope.Rules.InstallationDetector().ByID(c.Rule.DefaultInstallation)

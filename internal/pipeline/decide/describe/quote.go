@@ -36,8 +36,9 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Nod
 		program = cmp.Or(program, sig.Program)
 	}
 	who := identifyComponent(c.Scope.Rules, nodes, ev.Node, program, ev.Text)
+	isSymptom := c.Symptom || c.Signature != nil && c.Signature.Symptom
 	switch {
-	case f.Crash && (c.Symptom || c.Signature != nil && c.Signature.Symptom):
+	case f.Crash && isSymptom:
 		d.Headline = ""
 		d.Title = fmt.Sprintf("%s panicked: %s", who.headlineSubject(), rules.Shorten(f.Error, maxHeadlineErrorLen))
 	case c.Kind == finding.Rule:
@@ -56,13 +57,14 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Nod
 		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
 		d.Quotation = fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
 		isUnknown := c.Reason == nil && d.EstablishedCause() == "" && c.Signature.Wrapper(ev.Text) != ""
-		d.QuoteWhole = isUnknown && len(e.Msg) > maxEvidenceLen && len(f.Error) > maxEvidenceLen/2 &&
-			!rules.HasAPIError(ev.Text)
+		isLong := len(e.Msg) > maxEvidenceLen && len(f.Error) > maxEvidenceLen/2
+		d.QuoteWhole = isUnknown && isLong && !rules.HasAPIError(ev.Text)
 		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
 			d.Quotation = fmt.Sprintf(`The log shows "%s".`, quote)
 		}
 	}
-	d.Summary, d.Error = strings.TrimSpace(d.Quotation+" "+d.Summary), f.Error
+	d.Summary = strings.TrimSpace(d.Quotation + " " + d.Summary)
+	d.Error = f.Error
 	ev.Key = ev.Key || d.Quotation != "" &&
 		!slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
 }
@@ -104,19 +106,25 @@ var zitiFramePattern = textutil.LazyRegexp(`(?m)^(github\.com/openziti/\S+)\(.*\
 // that its rule matched, preferably with the error that the title names. It returns nil if no single line decides the
 // finding.
 func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Linked) (best *diagnosis.Evidence, parsed *event.Event) {
-	if len(d.Evidence) == 0 || c.Signature == nil && (c.Kind != finding.Rule || !c.Symptom) {
+	decidedByOneLine := c.Signature != nil || c.Kind == finding.Rule && c.Symptom
+	if len(d.Evidence) == 0 || !decidedByOneLine {
 		return nil, nil
 	}
 	const maxParsed = 4
 	hasReason := func(e diagnosis.Evidence) bool {
 		return e.Signature == d.ID && c.Scope.Rules.ReasonFor(c.Signature, e.Text) == c.Reason
 	}
-	n, anyError := 0, c.Signature == nil || c.Reason == nil || !slices.ContainsFunc(d.Evidence, hasReason)
+	n := 0
+	anyError := c.Signature == nil || c.Reason == nil || !slices.ContainsFunc(d.Evidence, hasReason)
 	for i := range slices.Backward(d.Evidence) {
-		if ev := &d.Evidence[i]; ev.Signature == d.ID && n < maxParsed && (anyError || hasReason(*ev)) {
+		if n == maxParsed {
+			break
+		}
+		if ev := &d.Evidence[i]; ev.Signature == d.ID && (anyError || hasReason(*ev)) {
 			n++
 			if e := finding.Parse(ev.Text); best == nil || e.Level > parsed.Level {
-				best, parsed = ev, e
+				best = ev
+				parsed = e
 			}
 		}
 	}

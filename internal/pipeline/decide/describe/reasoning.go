@@ -28,7 +28,8 @@ func describeReasoning(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 	shown := map[rules.Layer]bool{}
 	for _, f := range c.Incident.Members {
-		if !shown[f.Layer] && len(shown) < maxObservations && (!f.Vague || len(shown) == 0) {
+		isInformative := !shown[f.Layer] && (!f.Vague || len(shown) == 0)
+		if isInformative && len(shown) < maxObservations {
 			shown[f.Layer] = true
 			if text := observation(c, f); text != "" {
 				add(diagnosis.Observed, text, f.Lines[0])
@@ -41,7 +42,8 @@ func describeReasoning(d *diagnosis.Diagnosis, c *finding.Linked) {
 		var facts []string
 		var line *event.Match
 		for _, f := range a.Facts {
-			facts, line = append(facts, f.Text), cmp.Or(line, f.Line)
+			facts = append(facts, f.Text)
+			line = cmp.Or(line, f.Line)
 		}
 		switch because := strings.Join(facts, ", and "); {
 		case claim == "" || because == "" && a.Result != diagnosis.Supported:
@@ -67,7 +69,8 @@ func observation(c *finding.Linked, f *finding.Failure) string {
 	if sig == nil {
 		return ""
 	}
-	nodes, count := map[string]bool{}, 0
+	nodes := map[string]bool{}
+	count := 0
 	for _, m := range f.Lines {
 		if m.Signature == first.Signature {
 			nodes[m.Node] = true
@@ -89,7 +92,8 @@ func describeChanges(d *diagnosis.Diagnosis, c *finding.Linked) {
 	trigger := relatedChange(c)
 	for i := max(0, len(all)-maxChanges); i < len(all); i++ {
 		e := newEvidence(c.Scope, all[i].Line)
-		e.Label, e.Key = all[i].Description, all[i].Related
+		e.Label = all[i].Description
+		e.Key = all[i].Related
 		d.Changes = append(d.Changes, e)
 	}
 	if fault := c.Incident.Fault; fault != nil && fault.Trigger != nil {
@@ -124,7 +128,8 @@ func relatedChange(c *finding.Linked) (last *finding.Change) {
 
 func quoteTrigger(d *diagnosis.Diagnosis, c *finding.Linked, line *event.Match, note string) {
 	e := newEvidence(c.Scope, line)
-	e.Key, e.Note = true, note
+	e.Key = true
+	e.Note = note
 	d.Evidence = append(slices.DeleteFunc(d.Evidence,
 		func(o diagnosis.Evidence) bool { return o.Source == e.Source && o.Line == e.Line }), e)
 }

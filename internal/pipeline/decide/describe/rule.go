@@ -16,14 +16,17 @@ import (
 
 // describeRule fills in the headline, summary, cause and steps of a diagnosis rule.
 func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
-	rule, value := c.Rule, placeholderValues(c)
-	d.Title, d.Prevention = rule.Title, strings.TrimSpace(rule.Prevention)
+	rule := c.Rule
+	value := placeholderValues(c)
+	d.Title = rule.Title
+	d.Prevention = strings.TrimSpace(rule.Prevention)
 	d.Alternatives = append(d.Alternatives, rule.Alternatives.Get()...)
 	d.References = append(d.References, rule.References...)
 	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
 	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
 	if rule.ResolvedSummary != "" && d.Status == diagnosis.Resolved {
-		d.Summary, d.Cause = rules.Fill(rule.ResolvedSummary, value), ""
+		d.Summary = rules.Fill(rule.ResolvedSummary, value)
+		d.Cause = ""
 		d.Alternatives = []diagnosis.AlternativeCause{} // without a cause, they would read as open questions
 	}
 	labelEvidence(d, rule.Labels, value)
@@ -33,13 +36,15 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.N
 	}
 	steps := rule.Remedy.Get()
 	if after := rule.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Resolved {
-		steps, d.AfterRecovery = after, true
+		steps = after
+		d.AfterRecovery = true
 	}
 	d.Remediation = procedure(c, steps, value, evidenceContext(d, c, nodes), nodes)
 	for _, check := range rule.Confirm.Get() {
 		var ok bool
 		if check.Script, ok = rules.FillCommand(check.Command, value); ok {
-			check.Command, check.Expect = c.Scope.Rules.DefaultCommand(check.Script), rules.Fill(check.Expect, value)
+			check.Command = c.Scope.Rules.DefaultCommand(check.Script)
+			check.Expect = rules.Fill(check.Expect, value)
 			d.Confirm = append(d.Confirm, check)
 		}
 	}

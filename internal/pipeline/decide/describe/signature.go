@@ -16,7 +16,9 @@ import (
 
 // describeSignature fills in the title, summary, causes and steps of a finding that rests on one signature.
 func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
-	set, last, bug := c.Scope.Rules, c.LastLine(), c.Signature.Bug
+	set := c.Scope.Rules
+	last := c.LastLine()
+	bug := c.Signature.Bug
 	value := last.Capture
 	if c.Stack != nil {
 		value = func(name string) string { return cmp.Or(last.Capture(name), c.Stack.Capture(name)) }
@@ -28,9 +30,11 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	if trigger := relatedChange(c); trigger != nil {
 		at.Change = trigger.Line.Signature
 	}
-	reason, captured := c.Reason, value
+	reason := c.Reason
+	captured := value
 	if c.Preceding != nil { // it is about the same failure, and may be the only line that gives the reason
-		at.Text, reason = c.Preceding.Text+"\n"+at.Text, set.InnermostReason(c.Preceding.Text)
+		at.Text = c.Preceding.Text + "\n" + at.Text
+		reason = set.InnermostReason(c.Preceding.Text)
 	}
 	value = func(name string) string {
 		switch peer := peerOf(c); name {
@@ -47,11 +51,15 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	}
 	m := set.Describe(c.Signature, reason, at, value)
 	m.Steps = fitNodeVersion(m.Steps, c.Scope, last.Node)
-	d.Title, d.Summary, d.Defect = m.Title, m.Summary, bug.ForReport()
-	d.Remediation, d.References = append(d.Remediation, m.Steps...), append(d.References, m.References...)
+	d.Title = m.Title
+	d.Summary = m.Summary
+	d.Defect = bug.ForReport()
+	d.Remediation = append(d.Remediation, m.Steps...)
+	d.References = append(d.References, m.References...)
 	d.Cause, d.Alternatives = rules.SplitCauses(m)
 	if len(m.Causes) > 0 && m.Causes[0].Confirmed && c.Status != diagnosis.Resolved {
-		if d.Headline = fillComplete(m.Causes[0].Headline, value); d.Headline != "" {
+		d.Headline = fillComplete(m.Causes[0].Headline, value)
+		if d.Headline != "" {
 			d.Cause = "" // the headline states it
 			d.Alternatives = []diagnosis.AlternativeCause{}
 		}
@@ -59,7 +67,8 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	noteFrame(d, c.Signature)
 	if c.Preceding != nil && c.Preceding.Signature != "" { // addPrecedingUnknown quotes an unknown one
 		line := buildEvidence(c.Scope, []*event.Match{c.Preceding})[0]
-		line.Key, d.Evidence[0].Key = true, true
+		line.Key = true
+		d.Evidence[0].Key = true
 		d.Evidence = append(d.Evidence, line)
 	}
 	if len(m.Steps) == 0 && m.Remedy != "" {
@@ -83,17 +92,19 @@ func describeRepetition(d *diagnosis.Diagnosis, c *finding.Linked) {
 	set := c.Scope.Rules
 	// While a service is down every dial is an episode of its own, so their number says nothing about the outage.
 	// Neither does it if they are only a part of the occurrence that is reported.
-	if p := c.Recurrence; p != nil && (c.Pattern == diagnosis.Periodic ||
-		!set.IsOnDemand(c.Signature.Operation) && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related) {
+	p := c.Recurrence
+	coversOccurrence := p != nil && c.Until.Sub(c.From.Time) <= p.Last.Sub(p.From)+event.Related
+	isPeriodic := p != nil && c.Pattern == diagnosis.Periodic
+	if isPeriodic || coversOccurrence && !set.IsOnDemand(c.Signature.Operation) {
 		d.Summary = describeRecurrence(c) + " " + d.Summary
 	}
-	if p := c.Recurrence; p != nil && !p.NextSuccess.IsZero() && p.Last.Equal(c.Until.Time) {
+	if p != nil && !p.NextSuccess.IsZero() && p.Last.Equal(c.Until.Time) {
 		d.Summary += " The outage may have lasted until the next request, which succeeded at " +
 			p.NextSuccess.UTC().Format(time.RFC3339) + "."
 	}
 	// Nothing fails while nobody makes a request, so a silence is weak evidence of a recovery.
-	if o := c.Occurrences; len(o) > 1 && o[0].Until.Equal(o[0].Last.Time) && !c.Periodic &&
-		set.IsOnDemand(c.Signature.Operation) {
+	firstEndedInSilence := len(c.Occurrences) > 1 && c.Occurrences[0].Until.Equal(c.Occurrences[0].Last.Time)
+	if firstEndedInSilence && !c.Periodic && set.IsOnDemand(c.Signature.Operation) {
 		d.Summary += " No success was logged right after the first occurrence, so it may have lasted longer."
 	}
 	if c.AlsoFollows {
@@ -121,7 +132,9 @@ func peerOf(c *finding.Linked) (peer inventory.Entity) {
 
 // describeRecurrence describes how brief failures add up to a problem.
 func describeRecurrence(c *finding.Linked) string {
-	pattern, p, failure := c.Pattern, c.Recurrence, "The failure"
+	pattern := c.Pattern
+	p := c.Recurrence
+	failure := "The failure"
 	if n := len(c.Occurrences); n > 1 && !p.From.Before(c.Occurrences[n-1].From.Time) {
 		failure = "The last occurrence" // the status line counts the occurrences, and this their episodes
 	}

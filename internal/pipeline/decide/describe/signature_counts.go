@@ -14,7 +14,9 @@ import (
 // Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
 // them. A signature counts as explained only if it is in every cluster. r has the described findings.
 func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.Linked) []diagnosis.Signature {
-	by, during, quoted := map[string]*diagnosis.Signature{}, map[string]int{}, r.QuotedSignatures()
+	by := map[string]*diagnosis.Signature{}
+	during := map[string]int{}
+	quoted := r.QuotedSignatures()
 	incidents := slices.Concat(r.Incidents())
 	for _, s := range scopes {
 		explainedBy := explainers(s, found)
@@ -34,7 +36,8 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.L
 				}
 				by[sig.ID] = t
 			}
-			t.Count, t.Last.Time = t.Count+m.Count, event.Later(t.Last.Time, m.LastAt)
+			t.Count += m.Count
+			t.Last.Time = event.Later(t.Last.Time, m.LastAt)
 			t.Covered = t.Covered && isCovered(s, at, quoted)
 			if diagnosis.IncidentAt(incidents, m.At) != nil {
 				during[t.ID] += m.Count
@@ -69,7 +72,8 @@ func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
 	for _, step := range []int{-1, 1} {
 		for k := i + step; k >= 0 && k < len(s.Matches) && s.Matches[k].Position() == m.Position(); k += step {
 			other := s.Rules.Signature(s.Matches[k].Signature)
-			if quoted[other.ID] || isBug && other.Bug == nil && other.Severity != diagnosis.Info {
+			isOrdinaryProblem := other.Bug == nil && other.Severity != diagnosis.Info
+			if quoted[other.ID] || isBug && isOrdinaryProblem {
 				return true
 			}
 		}
@@ -90,9 +94,11 @@ func explainers(s *finding.Scope, found []*finding.Linked) map[string]string {
 	for _, c := range slices.SortedStableFunc(slices.Values(found), func(a, b *finding.Linked) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.ID, b.ID))
 	}) {
-		lines, listed := c.Lines, []string(nil)
+		lines := c.Lines
+		var listed []string
 		if c.Kind == finding.Rule && c.Scope == s {
-			lines, listed = c.AllLines(), c.Rule.Evidence
+			lines = c.AllLines()
+			listed = c.Rule.Evidence
 		} else if c.Kind != finding.Check {
 			continue
 		}

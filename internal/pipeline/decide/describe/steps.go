@@ -67,13 +67,16 @@ func finishSteps(d *diagnosis.Diagnosis, set *rules.Set, nodes []diagnosis.Node)
 		} else if set.MeansAffectedNode(place) && len(d.Nodes) > 1 {
 			place = listNames(d.Nodes)
 		}
-		if kind := set.RunOnKind(place); kind != "" && sameHost && len(d.Nodes) == 1 && slices.ContainsFunc(nodes,
-			func(n diagnosis.Node) bool { return n.Name == d.Nodes[0] && n.Kind == kind }) {
+		kind := set.RunOnKind(place)
+		onOneHost := sameHost && len(d.Nodes) == 1
+		isTarget := func(n diagnosis.Node) bool { return n.Name == d.Nodes[0] && n.Kind == kind }
+		if kind != "" && onOneHost && slices.ContainsFunc(nodes, isTarget) {
 			place = d.Nodes[0]
 		}
 		k := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == place })
+		hasNoID := k >= 0 && nodes[k].ID == ""
 		switch {
-		case len(nodes) < 2 && (k >= 0 && nodes[k].ID == "" || set.MeansAffectedNode(place)): // named after a file
+		case len(nodes) < 2 && (hasNoID || set.MeansAffectedNode(place)): // named after a file
 			st.Machine = rest
 			continue
 		case k >= 0 && set.IsGenericName(place):

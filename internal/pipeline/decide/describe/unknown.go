@@ -13,9 +13,11 @@ import (
 
 // describeUnknown describes a message that no rule matches, in the log's own words.
 func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
-	set, g := c.Scope.Rules, c.Unknown
+	set := c.Scope.Rules
+	g := c.Unknown
 	e := finding.Parse(g.Text)
-	f, program := rules.ParseFailure(e), cmp.Or(g.Program, e.Program)
+	f := rules.ParseFailure(e)
+	program := cmp.Or(g.Program, e.Program)
 	who := identifyComponent(set, nodes, g.Node, program, g.Text)
 	if len(g.Nodes) > 1 {
 		who.node = ""
@@ -30,7 +32,8 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 		verb = "logged a warning"
 	}
 	d.Title = fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, rules.Shorten(f.Error, maxHeadlineErrorLen))
-	d.Error, d.Role = f.Error, cmp.Or(c.Role, diagnosis.RootCause)
+	d.Error = f.Error
+	d.Role = cmp.Or(c.Role, diagnosis.RootCause)
 	d.Evidence = []diagnosis.Evidence{{
 		Source: g.Source, Line: g.Line, Time: g.First, Node: g.Node, Text: g.Text, Count: g.Count, Last: g.Last,
 		Untimed: g.Untimed,
@@ -43,7 +46,8 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(f.Error, ".")))
 	}
 	if m := set.DescribeUnknown(e, g.Text, program); m != nil {
-		sentences, d.Remediation = append(sentences, m.Summary), append(d.Remediation, m.Steps...)
+		sentences = append(sentences, m.Summary)
+		d.Remediation = append(d.Remediation, m.Steps...)
 		d.Cause, d.Alternatives = rules.SplitCauses(m)
 	} else if sig := set.SimilarSignature(g.Text, program); sig != nil {
 		sentences = append(sentences,
@@ -62,7 +66,8 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []diagnosis.Step) {
 	const maxSteps = 3
 	for _, st := range set.Describe(sig, nil, rules.LineContext{Text: text}, func(string) string { return "" }).Steps {
-		if st.Danger != "" || st.Recipe != nil || st.Impact != "" || len(steps) == maxSteps {
+		hasRisk := st.Danger != "" || st.Recipe != nil || st.Impact != ""
+		if hasRisk || len(steps) == maxSteps {
 			break
 		}
 		steps = append(steps, st)
@@ -75,8 +80,11 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 func addPrecedingUnknown(
 	d *diagnosis.Diagnosis, c *finding.Linked, dropped []*finding.Linked, nodes []diagnosis.Node,
 ) {
-	if c.Kind != finding.Signature || !c.IsProblem() || d.Defect != nil || rules.HasAPIError(c.Lines[0].Text) ||
-		c.Incident != nil && c.Incident.Fault != nil {
+	if c.Kind != finding.Signature || !c.IsProblem() {
+		return
+	}
+	hasKnownCause := d.Defect != nil || c.Incident != nil && c.Incident.Fault != nil
+	if hasKnownCause || rules.HasAPIError(c.Lines[0].Text) {
 		return
 	}
 	first := c.Lines[0]
@@ -86,8 +94,10 @@ func addPrecedingUnknown(
 		if u.Scope != c.Scope || !elsewhere && !first.Follows(m) {
 			continue
 		}
-		lead, who := One(u, nodes), identifyComponent(c.Scope.Rules, nodes, m.Node, u.Unknown.Program, m.Text)
-		if lead.Evidence[0].Key = m == c.Preceding; !lead.Evidence[0].Key {
+		lead := One(u, nodes)
+		who := identifyComponent(c.Scope.Rules, nodes, m.Node, u.Unknown.Program, m.Text)
+		lead.Evidence[0].Key = m == c.Preceding
+		if !lead.Evidence[0].Key {
 			d.Summary += fmt.Sprintf(` %s also logged "%s" as this began.`, who.sentenceSubject(),
 				strings.TrimRight(lead.Error, ". "))
 		}

@@ -16,7 +16,8 @@ func versionValues(c *finding.Linked) map[string]string {
 	if c.Scope.History == nil {
 		return nil
 	}
-	versionOf, runOn := c.Scope.History.ControllerVersions(), map[string][]string{}
+	versionOf := c.Scope.History.ControllerVersions()
+	runOn := map[string][]string{}
 	names := textutil.SortedKeys(versionOf)
 	for _, name := range names {
 		if version := versionOf[name]; version != "" {
@@ -33,6 +34,7 @@ func versionValues(c *finding.Linked) map[string]string {
 		return values
 	}
 	behind := slices.DeleteFunc(names, func(name string) bool { return versionOf[name] == newestFirst[0] })
-	values["newest-version"], values["behind"] = newestFirst[0], listNames(behind)
+	values["newest-version"] = newestFirst[0]
+	values["behind"] = listNames(behind)
 	return values
 }

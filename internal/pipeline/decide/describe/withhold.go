@@ -27,7 +27,8 @@ func withhold(before []diagnosis.Step, missing diagnosis.Step, home rules.Detect
 		}
 		notice = diagnosis.Step{Do: cmp.Or(missing.Purpose, recipe.Title)}
 		if last := len(before) - 1; last >= 0 && before[last].Command == "" && strings.HasSuffix(before[last].Do, ":") {
-			notice, before = before[last], before[:last] // it introduces the recipe
+			notice = before[last] // it introduces the recipe
+			before = before[:last]
 		}
 		notice.Do = appendSentence(strings.TrimSuffix(notice.Do, ":"),
 			"zlog has no complete procedure for this installation ("+home.ID()+
