@@ -79,9 +79,12 @@ func (c *Candidate) Operation() string {
 // candidate, or about a more general or more specific form of that operation.
 func (c *Candidate) IsControllerSideOf(o *Candidate) bool {
 	ours, theirs := c.Operation(), o.Operation()
-	return ours != "" && theirs != "" && c.Signature.Program == string(diagnosis.Controller) &&
-		o.Signature.Program != c.Signature.Program &&
-		(strings.HasPrefix(ours, theirs) || strings.HasPrefix(theirs, ours))
+	if ours == "" || theirs == "" {
+		return false
+	}
+	isController := c.Signature.Program == string(diagnosis.Controller)
+	sameOperation := strings.HasPrefix(ours, theirs) || strings.HasPrefix(theirs, ours)
+	return isController && o.Signature.Program != c.Signature.Program && sameOperation
 }
 
 func (c *Candidate) kind() Kind { return c.Kind }

@@ -80,7 +80,8 @@ func (c *Judged) AllLines() []*event.Match {
 
 // IsConclusiveBug reports whether c is a known bug whose lines have no other cause, whatever else is found.
 func (c *Judged) IsConclusiveBug() bool {
-	return c.Signature != nil && c.Signature.Bug != nil && c.Signature.Bug.IsConclusive() && !c.Bugs.RuledOut
+	isBug := c.Signature != nil && c.Signature.Bug != nil
+	return isBug && c.Signature.Bug.IsConclusive() && !c.Bugs.RuledOut
 }
 
 // IsProblem reports whether c is a problem, as opposed to information or a routine event.
@@ -90,7 +91,9 @@ func (c *Judged) IsProblem() bool {
 
 // SummarizeLines sets the count and the first and last times of c, and returns the nodes that logged its lines.
 func (c *Judged) SummarizeLines() []string {
-	c.First, c.Last, c.Count = diagnosis.Time{}, diagnosis.Time{}, 0
+	c.First = diagnosis.Time{}
+	c.Last = diagnosis.Time{}
+	c.Count = 0
 	nodes := map[string]bool{}
 	for _, m := range c.Lines {
 		if !m.At.IsZero() && c.First.IsZero() {

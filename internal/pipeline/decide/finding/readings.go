@@ -32,9 +32,11 @@ func (s *Scope) Read(lines ...*event.Match) []*rules.Reading {
 	out := make([]*rules.Reading, len(lines))
 	var unread []int
 	for i, m := range lines {
-		if out[i] = s.readings[keyOf(m)]; out[i] == nil {
+		out[i] = s.readings[keyOf(m)]
+		if out[i] == nil {
 			out[i] = &rules.Reading{}
-			s.readings[keyOf(m)], unread = out[i], append(unread, i)
+			s.readings[keyOf(m)] = out[i]
+			unread = append(unread, i)
 		}
 	}
 	panics.Each(len(unread), 1+len(unread)/linesPerReader, func() func(int) {
