@@ -39,7 +39,8 @@ func (j *judge) newAttribution(found []*finding.Judged) attribution {
 		}
 	}
 	for _, m := range j.Matches {
-		if c, address := a.lines[m.Position()], m.Capture("address"); c != nil && address != "" {
+		address := m.Capture("address")
+		if c := a.lines[m.Position()]; c != nil && address != "" {
 			a.add(similarityKey{m.Signature, m.Node, address}, c)
 		}
 	}
@@ -62,8 +63,10 @@ func (a attribution) explains(m *event.Match, depth int) bool {
 	during := func(c *finding.Judged) bool {
 		return covers(c) && diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
 	}
-	return a.lines[m.Position()] != nil && covers(a.lines[m.Position()]) ||
-		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, anyAddress}], during) ||
+	if c := a.lines[m.Position()]; c != nil && covers(c) {
+		return true
+	}
+	return slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, anyAddress}], during) ||
 		slices.ContainsFunc(a.similar[similarityKey{m.Signature, anyNode, anyAddress}], during) ||
 		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, m.Capture("address")}], during)
 }

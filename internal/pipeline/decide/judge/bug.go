@@ -36,9 +36,11 @@ func (j *judge) bugMatches() map[event.Position][]bugMatch {
 // judgeBugs compares the logged version with the known bugs that can cause the lines of c. An inconclusive bug is only
 // a possible explanation unless the version is known to have it.
 func (j *judge) judgeBugs(c *finding.Judged) {
-	version, bug := j.Node(c.LastLine().Node).Version, c.Signature.Bug
+	version := j.Node(c.LastLine().Node).Version
+	bug := c.Signature.Bug
 	if bug == nil {
-		if j.findBugs(c); c.Bugs.Confirmed == nil {
+		j.findBugs(c)
+		if c.Bugs.Confirmed == nil {
 			return
 		}
 		bug = c.Bugs.Confirmed.Bug
@@ -66,9 +68,11 @@ func (j *judge) findBugs(c *finding.Judged) {
 			continue
 		}
 		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
-		r, innermost := j.Rules.InnermostReason(x.Text), x.Capture(rules.InnermostCapture) != ""
+		r := j.Rules.InnermostReason(x.Text)
+		innermost := x.Capture(rules.InnermostCapture) != ""
 		sufficient := r != nil && r.Class.Layer() != "" // an expired certificate or an exhausted resource
-		if has && known && (x.sig.Bug.IsConclusive() || innermost && !sufficient) {
+		hasNoOtherCause := x.sig.Bug.IsConclusive() || innermost && !sufficient
+		if has && known && hasNoOtherCause {
 			c.Bugs.Confirmed = x.sig
 			return
 		}

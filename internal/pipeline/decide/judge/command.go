@@ -53,7 +53,8 @@ func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 // lastRun returns the last run of the same command that has an outcome.
 func lastRun(run *event.Match, runs []*event.Match) *event.Match {
 	for _, r := range runs {
-		if r.Source == run.Source && r.Text == run.Text && r.Line > run.Line && r.Capture(CommandOutcome) != "" {
+		isRerun := r.Source == run.Source && r.Text == run.Text && r.Line > run.Line
+		if isRerun && r.Capture(CommandOutcome) != "" {
 			run = r
 		}
 	}

@@ -36,7 +36,8 @@ func (j *judge) lifecycle(node string) *lifecycle {
 }
 
 func (j *judge) findLifecycles() map[string]*lifecycle {
-	all, stopped := map[string]*lifecycle{}, map[string]time.Time{}
+	all := map[string]*lifecycle{}
+	stopped := map[string]time.Time{}
 	for _, m := range j.Matches {
 		if m.At.IsZero() || m.Effect == "" && m.Silence < minSleep {
 			continue
@@ -98,9 +99,11 @@ func (l *lifecycle) splitAtIdle(e health.Outage) []health.Outage {
 			if m := e.Lines[0]; !m.LastAt.After(v.from) {
 				part.Last = event.Later(part.Last, m.LastAt)
 			}
-			part.Lines, e.Lines = append(part.Lines, e.Lines[0]), e.Lines[1:]
+			part.Lines = append(part.Lines, e.Lines[0])
+			e.Lines = e.Lines[1:]
 		}
-		if parts = append(parts, part); len(e.Lines) == 0 {
+		parts = append(parts, part)
+		if len(e.Lines) == 0 {
 			return parts
 		}
 		e.From = e.Lines[0].At
@@ -137,9 +140,11 @@ func newExpectedEventWindows(sv *judge, found []*finding.Judged) *expectedEventW
 		if !sv.isTolerable(f.At, f.LastAt) {
 			continue
 		}
-		all, v := x.restarts[f.Node], around(f.At, f.LastAt)
+		all := x.restarts[f.Node]
+		v := around(f.At, f.LastAt)
 		if n := len(all); n > 0 && !v.from.After(all[n-1].to) { // such as a second restart to install a snapshot
-			all, v.from = all[:n-1], all[n-1].from
+			v.from = all[n-1].from
+			all = all[:n-1]
 		}
 		x.restarts[f.Node] = append(all, v)
 	}

@@ -24,10 +24,12 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 	allRetried := j.Rules.RetrySettings(sig) != nil &&
 		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
 	for _, m := range ms {
-		harmless, timed := false, allRetried
+		harmless := false
+		timed := allRetried
 		for i := range all {
 			if holds[i](m) {
-				timed, harmless = timed || all[i].DependsOnEpisode(), harmless || !all[i].DependsOnEpisode()
+				timed = timed || all[i].DependsOnEpisode()
+				harmless = harmless || !all[i].DependsOnEpisode()
 			}
 		}
 		switch {

@@ -21,10 +21,13 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	brief := c.Last.Sub(c.First.Time) < event.Related
 	conclusive := slices.ContainsFunc(lines, func(m *event.Match) bool { return !j.Rules.CanBeHarmless(m.Signature) })
 	// A critical finding combines messages in a way that no restart does, even if each one is harmless alone.
-	if c.IsProblem() && c.Severity != diagnosis.Critical && brief && !conclusive {
-		c.Confidence, c.Unconfirmed = diagnosis.Possible, true
+	mayBeHarmless := c.Severity != diagnosis.Critical && brief && !conclusive
+	if c.IsProblem() && mayBeHarmless {
+		c.Confidence = diagnosis.Possible
+		c.Unconfirmed = true
 	}
-	if c.Count == 1 && len(event.Logged(lines...)) == 1 || brief && c.Confidence == diagnosis.Possible {
+	seenOnce := c.Count == 1 && len(event.Logged(lines...)) == 1
+	if seenOnce || brief && c.Confidence == diagnosis.Possible {
 		doubtOngoing(c)
 	}
 }
@@ -46,10 +49,12 @@ func doubtOngoing(c *finding.Judged) {
 func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 	c.Lines = slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
-		return !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since)) ||
-			slices.ContainsFunc(found, func(f *finding.Judged) bool { return isResolvedWith(m, f) })
+		isPast := !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since))
+		return isPast || slices.ContainsFunc(found, func(f *finding.Judged) bool { return isResolvedWith(m, f) })
 	})
-	c.Severity, c.Confidence, c.Status = c.Signature.Severity, diagnosis.Possible, diagnosis.UnknownStatus
+	c.Severity = c.Signature.Severity
+	c.Confidence = diagnosis.Possible
+	c.Status = diagnosis.UnknownStatus
 	c.Nodes = c.SummarizeLines()
 	return len(c.Lines) > 0
 }

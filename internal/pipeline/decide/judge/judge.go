@@ -70,7 +70,8 @@ func Checks(candidates []*finding.Candidate) []*finding.Judged {
 		nodes := map[string]bool{}
 		for _, one := range append([]*finding.Judged{c}, c.JudgedOthers...) {
 			if one.Rule != nil {
-				one.Best, one.Nodes = solutions(one)[0], one.Outcome.Nodes[:1]
+				one.Best = solutions(one)[0]
+				one.Nodes = one.Outcome.Nodes[:1]
 				one.Severity = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity)
 				one.Confidence = one.Best.Variant.Confidence
 			}

@@ -62,7 +62,7 @@ func withoutSuccess(episodes []health.Outage) []health.Outage {
 
 // maxEpisodesPerWindow returns the largest number of episodes that start within one window.
 func maxEpisodesPerWindow(episodes []health.Outage, window time.Duration) int {
-	largest, first := 0, 0
+	var largest, first int
 	for i, e := range episodes {
 		for e.From.Sub(episodes[first].From) > window {
 			first++
@@ -74,7 +74,8 @@ func maxEpisodesPerWindow(episodes []health.Outage, window time.Duration) int {
 
 // poissonTail returns the probability of at least n events when mean are expected.
 func poissonTail(mean float64, n int) float64 {
-	below, term := 0.0, math.Exp(-mean)
+	below := 0.0
+	term := math.Exp(-mean)
 	for k := range n {
 		below += term
 		term *= mean / float64(k+1)
@@ -107,7 +108,8 @@ func (j *retryJudge) findPersistent(
 		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > j.limit {
 			p := problem{Outage: o, pattern: diagnosis.Persistent, count: n}
 			if j.atHost && o.Until.Sub(o.Last) > event.Settled {
-				p.Until, p.nextSuccess = o.Last, o.Until
+				p.Until = o.Last
+				p.nextSuccess = o.Until
 			}
 			problems = append(problems, p)
 		} else {
@@ -125,8 +127,9 @@ func (j *retryJudge) findWidespread(episodes []health.Outage) (problems []proble
 		all := health.Merge(run)
 		span := all.Last.Sub(all.From)
 		rest := j.end.Sub(j.begin) - span
-		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.exceedsBackgroundNoise(&all) ||
-			float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours() {
+		hasEnoughData := len(run) >= minWidespreadLines && span > j.limit && rest >= span
+		atUsualRate := float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours()
+		if !hasEnoughData || !j.exceedsBackgroundNoise(&all) || atUsualRate {
 			brief = append(brief, run...)
 			continue
 		}
@@ -193,21 +196,25 @@ func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain [
 		return nil, 0
 	}
 	tolerance := min(max(period/50, time.Minute), 10*time.Minute)
-	length, previous := make([]int, len(episodes)), make([]int, len(episodes))
+	length := make([]int, len(episodes))
+	previous := make([]int, len(episodes))
 	best := 0
 	for i, e := range episodes {
-		length[i], previous[i] = 1, -1
+		length[i] = 1
+		previous[i] = -1
 		want := e.From.Add(-period)
 		k, _ := slices.BinarySearchFunc(episodes, health.Outage{From: want.Add(-tolerance)}, health.ByStart)
 		if k < i && episodes[k].From.Sub(want) <= tolerance {
-			length[i], previous[i] = length[k]+1, k
+			length[i] = length[k] + 1
+			previous[i] = k
 		}
 		if length[i] >= length[best] {
 			best = i
 		}
 	}
 	for i := best; i >= 0; i = previous[i] {
-		chain, among = append(chain, episodes[i]), best-i+1
+		chain = append(chain, episodes[i])
+		among = best - i + 1
 	}
 	slices.Reverse(chain)
 	return chain, among
@@ -215,25 +222,31 @@ func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain [
 
 // findRateIncrease returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
 func (j *retryJudge) findRateIncrease(episodes []health.Outage) int {
-	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
+	minEpisodes := minRisingEpisodes
+	minPerDay := float64(minRisingPerDay)
 	if j.onDemand { // each episode is a failed request, and there may be few requests
-		minEpisodes, minPerDay = minEpisodes*3/5, minPerDay/2
+		minEpisodes = minEpisodes * 3 / 5
+		minPerDay /= 2
 	}
-	best, bestScore := -1, 0.0
+	best := -1
+	bestScore := 0.0
 	for i := 0; i+minEpisodes <= len(episodes); i++ {
 		before := episodes[i].From.Sub(j.begin)
 		after := episodes[len(episodes)-1].Last.Sub(episodes[i].From)
-		if before <= 0 || after <= time.Hour || j.onDemand && before < demandBaseline {
+		lacksBaseline := before <= 0 || j.onDemand && before < demandBaseline
+		if lacksBaseline || after <= time.Hour {
 			continue
 		}
 		n := float64(len(episodes) - i)
-		rate, earlier := n/after.Hours(), float64(i+1)/before.Hours()
+		rate := n / after.Hours()
+		earlier := float64(i+1) / before.Hours()
 		if rate < rateFactor*earlier || rate*day.Hours() < minPerDay {
 			continue
 		}
 		// The change point with the highest likelihood.
 		if score := n*math.Log(rate) + float64(i)*math.Log(earlier); best < 0 || score > bestScore {
-			best, bestScore = i, score
+			best = i
+			bestScore = score
 		}
 	}
 	return best

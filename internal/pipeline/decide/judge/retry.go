@@ -43,7 +43,8 @@ type retryPolicy struct {
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
 	if a := s.Operation(sig.Operation); a != nil {
-		p.success, p.atHost = a.Success, p.onDemand && a.Layer == rules.BackendLayer
+		p.success = a.Success
+		p.atHost = p.onDemand && a.Layer == rules.BackendLayer
 	}
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
 		return p
@@ -52,7 +53,9 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	if r == nil {
 		return nil
 	}
-	p.limit, p.subject, p.once = cmp.Or(r.Limit.Duration, defaultLimit), r.Subject, r.Once
+	p.limit = cmp.Or(r.Limit.Duration, defaultLimit)
+	p.subject = r.Subject
+	p.once = r.Once
 	p.success = slices.Concat(p.success, r.Success)
 	p.provable = p.onDemand && len(r.Success) > 0
 	if r.Noise > 0 {
@@ -81,7 +84,9 @@ func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
 		}
 	}
 	if found && p.limit == 0 {
-		p.limit, p.once, p.rateOnly = defaultLimit, false, true
+		p.limit = defaultLimit
+		p.once = false
+		p.rateOnly = true
 	}
 	return found
 }
@@ -134,27 +139,31 @@ func (p retryPolicy) judge(
 	// A log reduced to warnings and errors has no success lines, so silence has to do.
 	j.minSilence = p.limit
 	if p.once && sv.HidesSuccesses(j.node) {
-		p.once, j.minSilence = false, event.Settled
+		p.once = false
+		j.minSilence = event.Settled
 	}
 	if sv.HidesSuccesses(j.node) && !sv.networkEnd.IsZero() && !p.onDemand { // it would have retried by then
 		j.minSilence = event.Nearby
 	}
 	j.familiar = len(health.SplitAtGaps(health.Failures(ms), seriesGap)) > familiarAfter
-	j.excess, j.proven = j.aboveNoise(ms, j.familiar), j.aboveNoise(ms, true)
+	j.excess = j.aboveNoise(ms, j.familiar)
+	j.proven = j.aboveNoise(ms, true)
 
 	var problems [][]problem
 	var brief []health.Outage
 	bySubject := groupBy(ms, p.subject)
 	for _, subject := range textutil.SortedKeys(bySubject) {
 		found, rest := j.judgeSubject(subject, bySubject[subject])
-		if brief = append(brief, rest...); len(found) > 0 {
+		brief = append(brief, rest...)
+		if len(found) > 0 {
 			problems = append(problems, found)
 		}
 	}
 	slices.SortStableFunc(brief, health.ByStart)
 	if len(bySubject) > 1 && !p.once {
 		var found []problem
-		if found, brief = j.findWidespread(brief); len(found) > 0 {
+		found, brief = j.findWidespread(brief)
+		if len(found) > 0 {
 			problems = append(problems, found)
 		}
 	}
@@ -183,7 +192,8 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	}
 	for _, series := range health.SplitAtGaps(episodes, gap) {
 		found, rest := j.judgeSeries(series, total)
-		problems, brief = append(problems, found...), append(brief, rest...)
+		problems = append(problems, found...)
+		brief = append(brief, rest...)
 	}
 	slow, brief := j.findLongTerm(brief)
 	problems = append(problems, slow...)
@@ -342,7 +352,7 @@ func (j *retryJudge) aboveNoise(ms []*event.Match, assumeRare bool) map[*event.M
 	for _, group := range groupBy(ms, j.noise.Same) {
 		quiet := j.end.Sub(group[len(group)-1].LastAt)
 		tooShort := !assumeRare && (j.end.Sub(j.begin) < window || quiet < window/10)
-		first, marked, count := 0, 0, 0
+		var first, marked, count int
 		for i, m := range group {
 			count += m.CountWithin(window)
 			for ; window > 0 && first < i && m.LastAt.Sub(group[first].At) > window; first++ {
@@ -371,7 +381,8 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 // successTimes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
 // subject. A line that names no subject is about all of them.
 func (j *judge) successTimes(ids, subject []string, m *event.Match) []time.Time {
-	own, anonymous := solve.SubjectKey(m, subject), solve.SubjectKey(&event.Match{Node: m.Node}, subject)
+	own := solve.SubjectKey(m, subject)
+	anonymous := solve.SubjectKey(&event.Match{Node: m.Node}, subject)
 	if own == anonymous {
 		return j.Times(ids, nil)[m.Node]
 	}

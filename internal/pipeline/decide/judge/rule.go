@@ -32,9 +32,12 @@ func (j *judge) judgeRule(c *finding.Judged) {
 	sols := solutions(c)
 	c.Best = bestSolution(sols, c)
 	variant := c.Best.Variant
-	c.Severity, c.Confidence = cmp.Or(variant.Severity, c.Rule.Severity), variant.Confidence
-	if c.Transient = cmp.Or(variant.Kind, c.Rule.Kind) == "transient"; !c.Transient && j.isBrief(c) {
-		c.Transient, c.Severity = true, diagnosis.Info
+	c.Severity = cmp.Or(variant.Severity, c.Rule.Severity)
+	c.Confidence = variant.Confidence
+	c.Transient = cmp.Or(variant.Kind, c.Rule.Kind) == "transient"
+	if !c.Transient && j.isBrief(c) {
+		c.Transient = true
+		c.Severity = diagnosis.Info
 	}
 	if c.Transient {
 		c.EndOccurrences()
@@ -42,12 +45,16 @@ func (j *judge) judgeRule(c *finding.Judged) {
 	j.assignNodes(c, sols)
 	var required, previous []*event.Match
 	for _, a := range sols {
-		required, previous = append(required, withoutPrefix(a.Evidence, previous)...), a.Evidence
+		required = append(required, withoutPrefix(a.Evidence, previous)...)
+		previous = a.Evidence
 	}
 	c.Lines = event.Logged(required...)
 	c.SummarizeLines()
-	if j.collectSupport(c); c.Transient && c.Rule.Layer != "" && (j.keptFailing(c.Supporting) || j.leftNoPath(c)) {
-		c.Transient, c.Severity = false, diagnosis.Error
+	j.collectSupport(c)
+	interruptsLayer := c.Transient && c.Rule.Layer != ""
+	if interruptsLayer && (j.keptFailing(c.Supporting) || j.leftNoPath(c)) {
+		c.Transient = false
+		c.Severity = diagnosis.Error
 	}
 }
 
@@ -69,7 +76,9 @@ func (j *judge) keptFailing(lines []*event.Match) bool {
 	errors := 0
 	for _, m := range lines {
 		if sig := j.Rules.Signature(m.Signature); sig != nil && sig.Severity.Rank() >= diagnosis.Error.Rank() {
-			first, last, errors = cmp.Or(first, m.At), event.Later(last, m.LastAt), errors+m.Count
+			first = cmp.Or(first, m.At)
+			last = event.Later(last, m.LastAt)
+			errors += m.Count
 		}
 	}
 	return errors >= minErrors && last.Sub(first) > 2*event.Related
@@ -105,8 +114,10 @@ func ruleOccurrences(c *finding.Judged) [][]diagnosis.Occurrence {
 		var previous []*event.Match
 		for _, a := range p.Solutions {
 			var e health.Outage
-			if e.From, e.Last = a.Span(); c.Rule.Retried != nil {
-				e.Lines, previous = withoutPrefix(a.Required, previous), a.Required
+			e.From, e.Last = a.Span()
+			if c.Rule.Retried != nil {
+				e.Lines = withoutPrefix(a.Required, previous)
+				previous = a.Required
 			}
 			if !e.From.IsZero() {
 				failures = append(failures, e)
@@ -179,7 +190,8 @@ func removeSolutions(c *finding.Judged, times []diagnosis.Occurrence, nodes map[
 		p.Solutions = slices.DeleteFunc(p.Solutions, func(a *solve.Solution) bool {
 			from, to := a.Span()
 			there := func(m *event.Match) bool { return nodes[m.Node] }
-			return (len(a.Evidence) == 0 || slices.ContainsFunc(a.Evidence, there)) &&
+			onNodes := len(a.Evidence) == 0 || slices.ContainsFunc(a.Evidence, there)
+			return onNodes &&
 				(from.IsZero() || diagnosis.AnyOverlaps(times, from.Add(-event.Related), to.Add(event.Related)))
 		})
 	}
@@ -200,7 +212,8 @@ const maxBriefPerDay = 4
 // isBrief reports whether every occurrence of c recovered within its rule's limit, no day had more than maxBriefPerDay
 // of them, and the logs continue long enough to show that. If the logs end too soon to tell, it marks c as provisional.
 func (j *judge) isBrief(c *finding.Judged) bool {
-	if c.Rule.Retried == nil || c.Rule.Retried.Limit.Duration == 0 || len(c.Occurrences) == 0 || j.End == nil {
+	hasLimit := c.Rule.Retried != nil && c.Rule.Retried.Limit.Duration != 0
+	if !hasLimit || len(c.Occurrences) == 0 || j.End == nil {
 		return false
 	}
 	end := j.End("")
@@ -223,12 +236,15 @@ func (j *judge) isBrief(c *finding.Judged) bool {
 
 // bestSolution returns the most confident solution, preferring those in the occurrence that c reports.
 func bestSolution(sols []*solve.Solution, c *finding.Judged) *solve.Solution {
-	best, now := sols[0], false
+	best := sols[0]
+	now := false
 	reported := slices.IndexFunc(c.Occurrences, func(o diagnosis.Occurrence) bool { return o.From == c.From })
 	for _, a := range sols {
 		here := reported >= 0 && c.Occurrences[reported].Overlaps(a.Span())
-		if here && !now || here == now && a.Variant.Confidence.Rank() > best.Variant.Confidence.Rank() {
-			best, now = a, here
+		winsTie := here == now && a.Variant.Confidence.Rank() > best.Variant.Confidence.Rank()
+		if here && !now || winsTie {
+			best = a
+			now = here
 		}
 	}
 	return best
@@ -250,16 +266,19 @@ func (j *judge) assignNodes(c *finding.Judged, sols []*solve.Solution) {
 		c.Nodes = append(c.Nodes, o.Nodes...)
 	}
 	slices.Sort(c.Nodes)
-	if c.Nodes = slices.Compact(c.Nodes); len(c.Nodes) == 0 { // no line has a time
+	c.Nodes = slices.Compact(c.Nodes)
+	if len(c.Nodes) == 0 { // no line has a time
 		c.Nodes = j.blamedNodes(sols)
 	}
 }
 
 // blamedNodes returns the nodes that the solutions' variants blame or, if none is known, all nodes that they involve.
 func (j *judge) blamedNodes(sols []*solve.Solution) []string {
-	blamed, others := map[string]bool{}, map[string]bool{}
+	blamed := map[string]bool{}
+	others := map[string]bool{}
 	for _, a := range sols {
-		to, nodes := blamed, a.Nodes()
+		to := blamed
+		nodes := a.Nodes()
 		if len(a.Variant.Blame) > 0 {
 			to = others
 		}
@@ -301,5 +320,6 @@ func (j *judge) collectSupport(c *finding.Judged) {
 			}
 		}
 	}
-	c.Recoveries, c.Supporting = event.Logged(c.Recoveries...), event.Logged(c.Supporting...)
+	c.Recoveries = event.Logged(c.Recoveries...)
+	c.Supporting = event.Logged(c.Supporting...)
 }

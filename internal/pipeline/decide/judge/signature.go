@@ -31,12 +31,16 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 				func(m *event.Match) bool { return known.explains(m, depth) })
 		}
 		hasRule := slices.ContainsFunc(found, func(f *finding.Judged) bool { return f.ID == c.ID })
-		if !hasRule && (c.Signature.IsFinding() || c.FailedCommand) && j.judgeSignature(c, lines, true) {
+		if hasRule {
+			continue
+		}
+		isReportable := c.Signature.IsFinding() || c.FailedCommand
+		if isReportable && j.judgeSignature(c, lines, true) {
 			if c.FailedCommand && c.Severity == diagnosis.Info {
 				c.Severity = diagnosis.Warning
 			}
 			out = append(out, c)
-		} else if !hasRule {
+		} else {
 			dismissed = append(dismissed, c)
 		}
 	}
@@ -67,7 +71,8 @@ type problems struct {
 // judgeSignature reports whether some of the lines are a problem and, if so, makes them the lines of c. Unless
 // mayBeHarmless is set, all of them are.
 func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHarmless bool) bool {
-	sig, policy := c.Signature, newRetryPolicy(j.Rules, c.Signature)
+	sig := c.Signature
+	policy := newRetryPolicy(j.Rules, c.Signature)
 	var p problems
 	byNode := map[string][]*event.Match{}
 	for _, m := range lines {
@@ -89,12 +94,17 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	if len(p.lines) == 0 {
 		return false
 	}
-	c.Lines, c.Retried = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime), p.retried
+	c.Lines = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime)
+	c.Retried = p.retried
 	c.Nodes = c.SummarizeLines()
-	c.Severity, c.Confidence, c.Reason = sig.Severity, diagnosis.Likely, c.ReasonIn(c.LastLine())
+	c.Severity = sig.Severity
+	c.Confidence = diagnosis.Likely
+	c.Reason = c.ReasonIn(c.LastLine())
 	c.SetOccurrences(p.occurrences...)
-	c.Stale, c.Periodic = j.isStale(c), p.periodic
-	c.Lasting = p.confirmed && p.retried && policy.once && c.Status == diagnosis.Ongoing && j.Excerpt == nil
+	c.Stale = j.isStale(c)
+	c.Periodic = p.periodic
+	confirmedOngoing := p.confirmed && c.Status == diagnosis.Ongoing && j.Excerpt == nil
+	c.Lasting = confirmedOngoing && p.retried && policy.once
 	if !p.confirmed {
 		c.ProvisionalAt = p.provisionalAt
 	}
@@ -119,7 +129,8 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 		successes = j.Times(op.Success, nil)[ms[0].Node]
 	}
 	_, end := j.Span(ms[0].Node)
-	p.lines, p.confirmed = append(p.lines, ms...), true
+	p.lines = append(p.lines, ms...)
+	p.confirmed = true
 	p.occurrences = append(p.occurrences,
 		health.PersistentOccurrences(health.Failures(ms), successes, len(successes) > 0, end))
 }
@@ -129,7 +140,8 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	p.retried = p.retried || len(ms) > 0
 	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
 		if !policy.harmlessUntimed(j, ms[0], n) {
-			p.lines, p.confirmed = append(p.lines, ms[0]), true
+			p.lines = append(p.lines, ms[0])
+			p.confirmed = true
 		}
 	}
 	if len(ms) == 0 {
@@ -143,7 +155,8 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 		var place []diagnosis.Occurrence
 		for i := range list {
 			one := &list[i]
-			p.lines, place = append(p.lines, one.Lines...), append(place, one.Occurrence())
+			p.lines = append(p.lines, one.Lines...)
+			place = append(place, one.Occurrence())
 			if one.provisional {
 				_, end := j.Span(ms[0].Node)
 				p.provisionalAt = event.Later(p.provisionalAt, end)
@@ -178,8 +191,9 @@ func (j *judge) isStale(c *finding.Judged) bool {
 func (j *judge) judgeControllerSide(dismissed, found []*finding.Judged) []*finding.Judged {
 	return slices.DeleteFunc(dismissed, func(c *finding.Judged) bool {
 		var symptoms []*event.Match
+		mayBeCause := !c.Symptom && c.Signature.Severity != diagnosis.Info
 		for _, f := range found {
-			if f.Symptom && !c.Symptom && c.Signature.Severity != diagnosis.Info && c.IsControllerSideOf(&f.Candidate) {
+			if f.Symptom && mayBeCause && c.IsControllerSideOf(&f.Candidate) {
 				symptoms = append(symptoms, f.Lines...)
 			}
 		}

@@ -16,10 +16,17 @@ const minRecurrences = 10
 // during the log and recurs to its end.
 func (j *judge) judgeUnknown(c *finding.Judged) {
 	g := c.Unknown
-	c.Severity, c.Confidence, c.Status = diagnosis.Warning, diagnosis.Possible, diagnosis.UnknownStatus
-	c.Nodes, c.Count, c.First, c.From, c.Last = g.Nodes, g.Count, g.First, g.First, g.Last
+	c.Severity = diagnosis.Warning
+	c.Confidence = diagnosis.Possible
+	c.Status = diagnosis.UnknownStatus
+	c.Nodes = g.Nodes
+	c.Count = g.Count
+	c.First = g.First
+	c.From = g.First
+	c.Last = g.Last
 	if g.Severity >= event.LevelError {
-		c.Severity, c.Exits = diagnosis.Error, c.FailedCommand || j.endsProcess(g)
+		c.Severity = diagnosis.Error
+		c.Exits = c.FailedCommand || j.endsProcess(g)
 		if j.recursToEnd(g) {
 			c.Status = diagnosis.Ongoing
 		}
@@ -32,9 +39,13 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 
 // endsProcess reports whether the error is fatal, or is the last thing that one of OpenZiti's commands printed.
 func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
+	if g.Severity >= event.LevelFatal {
+		return true
+	}
 	last := j.Source(g.End.Source)
-	ours := g.Program != "" || g.Loose && (last.UsableEvents() > 0 || j.Rules.ProgramIn(g.Text) != "")
-	return g.Severity >= event.LevelFatal || ours && rules.HasErrorPrefix(g.Text) && g.End.Line >= last.Lines-last.Blank
+	isOurPlainOutput := func() bool { return g.Loose && (last.UsableEvents() > 0 || j.Rules.ProgramIn(g.Text) != "") }
+	ours := g.Program != "" || isOurPlainOutput()
+	return ours && rules.HasErrorPrefix(g.Text) && g.End.Line >= last.Lines-last.Blank
 }
 
 // recursToEnd reports whether the error began well after the start of the log and was still recurring at its end.
@@ -44,7 +55,8 @@ func (j *judge) recursToEnd(g *rules.UnknownGroup) bool {
 		begin.Time, end.Time = j.History.LoggedSpan(g.Node)
 	}
 	span := g.Last.Sub(g.First.Time)
-	if g.First.IsZero() || begin.IsZero() || g.Count < minRecurrences || span < defaultLimit {
+	untimed := g.First.IsZero() || begin.IsZero()
+	if untimed || g.Count < minRecurrences || span < defaultLimit {
 		return false
 	}
 	// An error that has always occurred at this rate leaves gaps of a few intervals at either end of the log.
