@@ -19,9 +19,11 @@ func (n *network) blame(g *group) *finding.Fault {
 		return nil
 	}
 	fault := n.explain(g)
+	if !fromHistory(lead) {
+		return fault
+	}
 	// A rule about one node's view stands, unless it misses that all nodes have that view.
-	if fromHistory(lead) &&
-		(fault == nil || fault.Place.Meets(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0) {
+	if fault == nil || fault.Place.Meets(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0 {
 		g.Arguments = nil
 		return nil
 	}
@@ -34,7 +36,8 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 	base.edges, base.class = edgesOf(g)
 	located, outbound := n.locate(base.edges, base.class)
 	if lead := g.Lead(); lead.Layer.IsConnection() && (!lead.Own || outbound) {
-		base.located, base.outbound = located, outbound
+		base.located = located
+		base.outbound = outbound
 	}
 	g.Arguments = nil
 	for _, x := range explanations {
@@ -42,7 +45,8 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 		if argument == nil || found != nil && argument.Result != diagnosis.Refuted {
 			continue
 		}
-		if g.Arguments = append(g.Arguments, *argument); argument.Result == diagnosis.Supported {
+		g.Arguments = append(g.Arguments, *argument)
+		if argument.Result == diagnosis.Supported {
 			found = argument.Fault
 		}
 	}
@@ -72,7 +76,8 @@ func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 		pair
 		minute time.Time
 	}
-	votes, seen := map[errorKind]int{}, map[moment]bool{}
+	votes := map[errorKind]int{}
+	seen := map[moment]bool{}
 	for _, e := range edges {
 		if m := (moment{pair{e.Observer, e.Target, e.Class}, e.Line.At.Truncate(time.Minute)}); !seen[m] {
 			seen[m] = true
@@ -89,7 +94,8 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 	closed := inventory.Set{} // its first failure is no timeout, which can take many minutes to be noticed
 	for _, e := range edges {
 		if at := first[e.Target]; at.IsZero() || e.Line.At.Before(at) {
-			first[e.Target], closed[e.Target] = e.Line.At, e.Class == "" || e.Class == rules.Refused
+			first[e.Target] = e.Line.At
+			closed[e.Target] = e.Class == "" || e.Class == rules.Refused
 		}
 		last[e.Target] = event.Later(last[e.Target], e.Line.LastAt)
 	}

@@ -30,7 +30,8 @@ func (n *network) findChanges(g *group) {
 	failing := n.Dials.FailureReasons(g.start, g.last)
 	failing[stepsOfLayer[lead.Layer]] = true
 	// A network error, and a node that is down, are not due to the data model.
-	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !fromHistory(lead)
+	hasKnownCause := g.Fault != nil || lead.Class != "" || lead.Own
+	isOpen := !hasKnownCause && !fromHistory(lead)
 	for _, c := range n.Dials.Changes(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
 		isLate := c.Line.At.Sub(g.start) > event.Simultaneous && !c.IsLocal // a restart begins with the shutdown
 		if isLate || n.Node(c.Line.Node).Name == "" {
@@ -43,8 +44,8 @@ func (n *network) findChanges(g *group) {
 			hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
 			related = hasBefore && involved[n.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, involved)
 		case c.Service != "": // its config has the address of its backend, so it can also cause a network error there
-			related = related && (isOpen || lead.Layer == rules.BackendLayer) &&
-				g.Services[n.Inventory.Find(inventory.Service, c.Service)]
+			mayBeCause := isOpen || lead.Layer == rules.BackendLayer
+			related = related && mayBeCause && g.Services[n.Inventory.Find(inventory.Service, c.Service)]
 		default:
 			related = related && isOpen
 		}
@@ -57,9 +58,11 @@ func (n *network) findChanges(g *group) {
 func canFollowLocalChange(g *group, involved inventory.Set) bool {
 	nodes := involved.OfKind(inventory.Controller, inventory.Router, inventory.Tunneler)
 	lead := g.Lead()
-	if g.Fault != nil && (g.Fault.Trigger != nil || len(g.Fault.Edges) > 0 && g.Fault.Edges[0].Class == rules.Silence) {
+	hasTrigger := g.Fault != nil && g.Fault.Trigger != nil
+	losesPackets := g.Fault != nil && len(g.Fault.Edges) > 0 && g.Fault.Edges[0].Class == rules.Silence
+	if hasTrigger || losesPackets || lead.Class == rules.Silence {
 		return false
 	}
-	return len(nodes) == 1 && lead.Class != rules.Silence && lead.Layer != rules.BackendLayer &&
-		!isClusterRule(lead.Of) && !(lead.Own && len(health.Attempts(lead.Lines)) < 2)
+	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !isClusterRule(lead.Of)
+	return isLocal && (!lead.Own || len(health.Attempts(lead.Lines)) >= 2)
 }

@@ -23,17 +23,21 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 		}
 		return e
 	}
-	left, nodes := map[pair]bool{}, inventory.Set{}
+	left := map[pair]bool{}
+	nodes := inventory.Set{}
 	for _, e := range edges {
 		left[pair{pooled(e.Observer, e.Target), pooled(e.Target, e.Observer), e.Class}] = true
 		nodes.Add(e.Observer, e.Target)
 	}
-	found, suspects := inventory.Set{}, append(nodes.Sorted(), nil)
+	found := inventory.Set{}
+	suspects := append(nodes.Sorted(), nil)
 	for len(left) > 0 {
-		best, highest := suspects[0], -1.0
+		best := suspects[0]
+		highest := -1.0
 		for _, e := range suspects {
 			if s := n.suspicion(e, left); s > highest {
-				best, highest = e, s
+				best = e
+				highest = s
 			}
 		}
 		maps.DeleteFunc(left, func(p pair, _ bool) bool { return p.from == best || p.to == best })
@@ -51,11 +55,14 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 // target, which also wins a tie. The controllers count for less the more nodes use them without complaint. The score
 // is -1 if no connection involves the node.
 func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
-	peers, involved, targeted := map[*inventory.Entity]bool{}, false, false
+	peers := map[*inventory.Entity]bool{}
+	involved := false
+	targeted := false
 	for p := range left {
 		involved = involved || p.from == e || p.to == e
 		if p.to == e {
-			peers[p.from], targeted = true, targeted || p.class != ""
+			peers[p.from] = true
+			targeted = targeted || p.class != ""
 		} else if p.from == e && p.class != rules.Refused {
 			peers[p.to] = true
 		}

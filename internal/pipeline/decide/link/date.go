@@ -21,7 +21,8 @@ func (n *network) date(g *group) {
 	g.From.Time = g.start
 	for _, f := range datedMembers(g.Members) { // they are displaced only if all are
 		if jump := n.clockCorrection(f); jump > 0 {
-			g.From.Time, in.Last = g.start.Add(-jump), g.last.Add(-jump)
+			g.From.Time = g.start.Add(-jump)
+			in.Last = g.last.Add(-jump)
 			in.ClockCorrected = true
 		}
 	}
@@ -43,7 +44,8 @@ func (n *network) observe(g *group) *health.Incident {
 	if g.Fault != nil {
 		var last time.Time
 		for _, e := range g.Fault.Edges {
-			in.Cause, last = append(in.Cause, e.Line), event.Later(last, e.Line.LastAt)
+			in.Cause = append(in.Cause, e.Line)
+			last = event.Later(last, e.Line.LastAt)
 		}
 		in.CauseRestored = slices.ContainsFunc(n.restorations(g.Fault.Edges), last.Before)
 	}

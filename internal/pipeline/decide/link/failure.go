@@ -65,7 +65,8 @@ func (n *network) place(m *event.Match, text *rules.Reading) *reading {
 		r.class = r.reason.Class
 	}
 	if sig := n.Rules.Signature(m.Signature); sig != nil {
-		r.layer, r.class = n.Rules.LayerOf(sig), cmp.Or(sig.Class, r.class)
+		r.layer = n.Rules.LayerOf(sig)
+		r.class = cmp.Or(sig.Class, r.class)
 	}
 	for _, ref := range r.refs {
 		r.entities = append(r.entities, n.Inventory.Add(ref, m.Node))
@@ -81,7 +82,8 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 			runs = append(runs, &finding.Failure{Of: c, Start: o.From.Time})
 		}
 		f := runs[len(runs)-1]
-		f.Occurrences, f.Last = append(f.Occurrences, o), event.Later(f.Last, o.Last.Time)
+		f.Occurrences = append(f.Occurrences, o)
+		f.Last = event.Later(f.Last, o.Last.Time)
 	}
 	supporting := c.Supporting
 	if c.Kind == finding.Rule && c.Rule.Layer == rules.TrustLayer { // probes fail their handshakes all day
@@ -106,7 +108,8 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 		if !isClusterRule(c) && final(f).Status != diagnosis.Resolved { // any of its lines shows that it goes on
 			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
 		}
-		if n.characterize(f); !f.OnDemand && !isClusterRule(c) && dropStrayLines(f) {
+		n.characterize(f)
+		if !f.OnDemand && !isClusterRule(c) && dropStrayLines(f) {
 			n.characterize(f)
 		}
 	}
@@ -121,18 +124,21 @@ func dropStrayLines(f *finding.Failure) bool {
 	mayDrop := 0
 	for i := 1; i < len(f.Lines); i++ {
 		if gap := f.Lines[i].At.Sub(f.Lines[i-1].LastAt); gap > event.Simultaneous {
-			if gaps = append(gaps, gap); len(gaps) <= maxStrayAttempts {
+			gaps = append(gaps, gap)
+			if len(gaps) <= maxStrayAttempts {
 				mayDrop = i
 			}
 		}
 	}
-	if slices.Sort(gaps); len(gaps) < minGaps {
+	slices.Sort(gaps)
+	if len(gaps) < minGaps {
 		return false
 	}
 	for i := min(mayDrop, len(f.Lines)/strayShare); i > 0; i-- {
 		first := f.Lines[i].At
 		if first.Sub(f.Lines[i-1].LastAt) > max(lag, strayGap*gaps[len(gaps)/2]) && first.After(f.Start) {
-			f.Start, f.Lines = first, f.Lines[i:]
+			f.Start = first
+			f.Lines = f.Lines[i:]
 			f.Occurrences = slices.Clone(f.Occurrences)
 			for len(f.Occurrences) > 1 && f.Occurrences[0].Last.Before(first) {
 				f.Occurrences = f.Occurrences[1:]
@@ -146,8 +152,11 @@ func dropStrayLines(f *finding.Failure) bool {
 
 // characterize sets the layer, the error, the observers, the targets and the edges of a failure.
 func (n *network) characterize(f *finding.Failure) {
-	c, dial := f.Of, n.dialOf(f.Of)
-	f.Observers, f.Targets, f.Edges = inventory.Set{}, inventory.Set{}, nil
+	c := f.Of
+	dial := n.dialOf(f.Of)
+	f.Observers = inventory.Set{}
+	f.Targets = inventory.Set{}
+	f.Edges = nil
 	for _, o := range f.Occurrences {
 		for _, name := range o.Nodes {
 			f.Observers.Add(n.Inventory.Node(name))
@@ -156,7 +165,8 @@ func (n *network) characterize(f *finding.Failure) {
 	blamed := len(f.Observers) > 0
 	votes := map[errorKind]int{}
 	for _, m := range f.Lines {
-		observer, r := n.Inventory.Node(m.Node), n.readings[m]
+		observer := n.Inventory.Node(m.Node)
+		r := n.readings[m]
 		if !blamed {
 			f.Observers.Add(observer)
 		}
@@ -169,7 +179,9 @@ func (n *network) characterize(f *finding.Failure) {
 		addTargets(f, observer, m, r)
 	}
 	kind := mostTelling(votes)
-	f.Class, f.Reason, f.Layer = kind.class, kind.reason, n.layerOf(f)
+	f.Class = kind.class
+	f.Reason = kind.reason
+	f.Layer = n.layerOf(f)
 	if f.Layer.Depth() >= rules.BindLayer.Depth() { // routers and controllers only pass the error of a dial on
 		f.Targets = f.Targets.Without(f.Targets.OfKind(inventory.Controller))
 		if len(f.Targets.OfKind(inventory.Service)) > 0 {
@@ -179,18 +191,19 @@ func (n *network) characterize(f *finding.Failure) {
 	if dial != nil {
 		f.Targets = inventory.Union(f.Targets, n.failedHops(dial))
 	}
-	f.OnDemand = f.Layer.Depth() >= rules.BackendLayer.Depth() && c.Operation() != "" || dial != nil ||
-		n.Rules.IsOnDemand(c.Operation())
-	f.Vague = c.Symptom && (f.Reason == nil || len(f.Targets) == 0) || c.Kind == finding.Unknown
-	if own := f.Class.Layer(); own != "" && own.Depth() < f.Layer.Depth() &&
-		(c.Kind != finding.Rule || f.Class == rules.Resource) {
+	isDialOperation := f.Layer.Depth() >= rules.BackendLayer.Depth() && c.Operation() != ""
+	f.OnDemand = isDialOperation || dial != nil || n.Rules.IsOnDemand(c.Operation())
+	isSpecific := f.Reason != nil && len(f.Targets) > 0
+	f.Vague = c.Symptom && !isSpecific || c.Kind == finding.Unknown
+	errorDecidesLayer := c.Kind != finding.Rule || f.Class == rules.Resource
+	if own := f.Class.Layer(); errorDecidesLayer && own != "" && own.Depth() < f.Layer.Depth() {
 		f.Layer = own
 	}
-	f.Own = f.Layer.Depth() <= rules.ProcessLayer.Depth() || f.Class == rules.Trust && f.Reason != nil &&
-		f.Reason.Owner == "self"
-	f.Displaced = !n.to.IsZero() &&
-		(f.Last.Sub(n.to) > 3*lag || n.from.Sub(f.Last) > 24*time.Hour && n.isOffPeriod(f)) ||
-		n.clockCorrection(f) > 0
+	isOwnTrustError := f.Class == rules.Trust && f.Reason != nil && f.Reason.Owner == "self"
+	f.Own = f.Layer.Depth() <= rules.ProcessLayer.Depth() || isOwnTrustError
+	isAhead := !n.to.IsZero() && f.Last.Sub(n.to) > 3*lag
+	isBehind := !n.to.IsZero() && n.from.Sub(f.Last) > 24*time.Hour && n.isOffPeriod(f)
+	f.Displaced = isAhead || isBehind || n.clockCorrection(f) > 0
 }
 
 // addTargets adds the entities in one line of an observer to a failure, with an edge to each that is a peer.
@@ -211,9 +224,13 @@ func addTargets(f *finding.Failure, observer *inventory.Entity, m *event.Match, 
 
 // clockCorrection returns how far the clock of the only observer of f was set back just as f ended, or 0.
 func (n *network) clockCorrection(f *finding.Failure) time.Duration {
+	if len(f.Observers) != 1 || len(n.Nodes) < 2 {
+		return 0
+	}
 	for _, gap := range n.Source(f.Lines[0].Source).Gaps {
-		if jump := gap.From.Sub(gap.To.Time); jump > lag && gap.From.Sub(f.Last).Abs() <= lag &&
-			len(f.Observers) == 1 && len(n.Nodes) > 1 && !fromHistory(f) {
+		jump := gap.From.Sub(gap.To.Time)
+		setBackAtEnd := jump > lag && gap.From.Sub(f.Last).Abs() <= lag
+		if setBackAtEnd && !fromHistory(f) {
 			return jump
 		}
 	}

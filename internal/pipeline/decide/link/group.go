@@ -33,8 +33,8 @@ func newGroup(members ...*finding.Failure) *group {
 		if exits && f.Start.Sub(onset) > together && !f.Displaced { // it was restarted into the outage
 			return false
 		}
-		return f.Start.Sub(onset) <= lag || f.Own || f.OnDemand || f.Displaced ||
-			f.Layer.Depth() <= rules.RaftLayer.Depth()
+		mayShowLate := f.Own || f.OnDemand || f.Layer.Depth() <= rules.RaftLayer.Depth()
+		return f.Start.Sub(onset) <= lag || mayShowLate || f.Displaced
 	})
 	lead := members[max(i, 0)]
 	if i := slices.IndexFunc(members, func(f *finding.Failure) bool { return saysWhy(f, lead) }); i >= 0 {
@@ -110,15 +110,20 @@ func (g *group) explains(effect *group) int {
 		return byOrigin
 	}
 	// The history has decided what the problems of a cluster have to do with each other.
-	if fromHistory(lead) && fromHistory(cause) && !lead.Own && cause.Observers.Meets(lead.Observers) &&
-		cause.Start.Sub(lead.Start).Abs() <= event.Simultaneous {
-		return byEntity
+	if fromHistory(lead) && fromHistory(cause) {
+		simultaneous := cause.Start.Sub(lead.Start).Abs() <= event.Simultaneous
+		if !lead.Own && cause.Observers.Meets(lead.Observers) && simultaneous {
+			return byEntity
+		}
+		return 0
 	}
-	if lead.Of.IsConclusiveBug() || fromHistory(lead) && (fromHistory(cause) || !cause.Own || !shared) {
+	dependsOnFailedNode := cause.Own && shared
+	if lead.Of.IsConclusiveBug() || fromHistory(lead) && !dependsOnFailedNode {
 		return 0
 	}
 	// An effect never precedes its cause, unless the cause shows only on demand or the effect was noticed first.
-	noticedFirst := lead.Vague || shared && (lead.Own || timesOutLater(cause, lead))
+	isEarlySign := shared && (lead.Own || timesOutLater(cause, lead))
+	noticedFirst := lead.Vague || isEarlySign
 	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !noticedFirst {
 		return 0
 	}
@@ -130,8 +135,9 @@ func (g *group) explains(effect *group) int {
 func timesOutLater(cause, sign *finding.Failure) bool {
 	const retransmissions = 20 * time.Minute
 	persists := final(sign).Status == diagnosis.Ongoing || final(sign).Until.After(cause.Start)
-	return cause.Layer == rules.ControlLayer && sign.Layer == rules.ControlLayer && cause.Class == rules.Silence &&
-		persists && cause.Start.Sub(sign.Start) <= retransmissions
+	isControlTimeout := cause.Layer == rules.ControlLayer && cause.Class == rules.Silence
+	isRecentSign := sign.Layer == rules.ControlLayer && cause.Start.Sub(sign.Start) <= retransmissions
+	return isControlTimeout && isRecentSign && persists
 }
 
 // dependence returns how strongly the layers, entities and onsets of two groups that overlap in time suggest that g
@@ -151,9 +157,11 @@ func (g *group) dependence(effect *group, shared bool) int {
 		return byEntity * btoi(sameOutage && g.core.Meets(lead.Observers))
 	}
 	// No node connects to a tunneler, so its failure cannot break the connections of another.
-	local := !shared && lead.Layer.IsConnection() && len(g.core) > 0 &&
+	isOtherConnection := !shared && lead.Layer.IsConnection()
+	local := isOtherConnection && len(g.core) > 0 &&
 		len(g.core.OfKind(inventory.Tunneler, inventory.Service)) == len(g.core)
-	if (local || isIndependent(cause.Layer, lead.Layer) && !onset) && !sameOutage {
+	unrelated := local || isIndependent(cause.Layer, lead.Layer) && !onset
+	if unrelated && !sameOutage {
 		return 0
 	}
 	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
@@ -162,8 +170,8 @@ func (g *group) dependence(effect *group, shared bool) int {
 // cameAndWent reports whether a failure that names no target began more than a day into g, and ended while g went on.
 func (g *group) cameAndWent(effect *group) bool {
 	lead := effect.Lead()
-	return !lead.Vague && len(lead.Targets) == 0 && effect.start.Sub(g.start) > 24*time.Hour &&
-		g.last.Sub(effect.end()) > lag
+	isWellInside := effect.start.Sub(g.start) > 24*time.Hour && g.last.Sub(effect.end()) > lag
+	return !lead.Vague && len(lead.Targets) == 0 && isWellInside
 }
 
 // end returns when the last failure of g ended, or a time after all logs if one has not.
@@ -202,8 +210,9 @@ func (g *group) endsWith(effect *group) bool {
 	if effect.Lead().Layer == rules.LinkLayer { // links need no session
 		return false
 	}
-	return effect.last.Sub(effect.start) > together && effect.start.After(g.start) &&
-		g.last.Sub(effect.last).Abs() <= event.Nearby && final(g.Lead()).Status == diagnosis.Resolved
+	isLasting := effect.last.Sub(effect.start) > together
+	endedTogether := g.last.Sub(effect.last).Abs() <= event.Nearby && final(g.Lead()).Status == diagnosis.Resolved
+	return isLasting && effect.start.After(g.start) && endedTogether
 }
 
 // isIndependent reports whether a layer works regardless of an earlier one. The API does not carry links, links do not
@@ -236,8 +245,8 @@ func (g *group) fits(effect *finding.Failure) bool {
 		unreachable := slices.ContainsFunc(g.Members,
 			func(f *finding.Failure) bool { return f.Class != "" && f.Layer.Depth() <= rules.APILayer.Depth() })
 		expired := unexplained && unreachable && len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
-		return ((effect.OnDemand || unexplained) && isDown || expired) &&
-			len(g.core.OfKind(inventory.Controller)) > 0
+		unserved := isDown && (effect.OnDemand || unexplained)
+		return (unserved || expired) && len(g.core.OfKind(inventory.Controller)) > 0
 	}
 	return false
 }
@@ -255,11 +264,14 @@ func groupFailures(all []*finding.Failure) []*group {
 			continue
 		}
 		if f.Start.Sub(end) > lag {
-			done, period = append(done, merge(period)...), nil
+			done = append(done, merge(period)...)
+			period = nil
 		}
-		period, end = append(period, g), event.Later(end, g.end())
+		period = append(period, g)
+		end = event.Later(end, g.end())
 	}
-	if done = append(done, merge(period)...); len(displaced) > 0 {
+	done = append(done, merge(period)...)
+	if len(displaced) > 0 {
 		return merge(append(done, displaced...))
 	}
 	return done
@@ -272,15 +284,18 @@ func merge(groups []*group) []*group {
 		slices.SortStableFunc(groups, func(a, b *group) int { return precedence(a.Lead(), b.Lead()) })
 		before := len(groups)
 		for e := 1; e < len(groups); e++ {
-			best, strongest := -1, threshold-1
+			best := -1
+			strongest := threshold - 1
 			for c, cause := range groups[:e] {
 				if strength := cause.explains(groups[e]); strength > strongest {
-					best, strongest = c, strength
+					best = c
+					strongest = strength
 				}
 			}
 			if best >= 0 {
 				groups[best] = newGroup(slices.Concat(groups[best].Members, groups[e].Members)...)
-				groups, e = slices.Delete(groups, e, e+1), e-1
+				groups = slices.Delete(groups, e, e+1)
+				e--
 			}
 		}
 		if len(groups) == before {

@@ -14,26 +14,30 @@ import (
 // findImpact finds the services that an incident affects, or that dials kept working.
 func (n *network) findImpact(g *group) {
 	g.Services = inventory.Set{}
-	failed, observers := false, inventory.Set{}
+	failed := false
+	observers := inventory.Set{}
 	for _, f := range g.Members {
 		maps.Copy(g.Services, f.Targets.OfKind(inventory.Service))
 		failed = failed || f.OnDemand
 		maps.Copy(observers, f.Observers)
 	}
 	if n.Dials != nil && g.Lead().Layer.IsConnection() {
-		linksDown, end := g.Lead().Layer == rules.LinkLayer, event.Earlier(g.end(), g.last.Add(lag))
+		linksDown := g.Lead().Layer == rules.LinkLayer
+		end := event.Earlier(g.end(), g.last.Add(lag))
 		for _, name := range n.Dials.ServicesCutOff(observers.Names(), linksDown, g.start, end) {
 			g.Services.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, ""))
 		}
 	}
-	g.Working = n.Dials != nil && !failed && len(g.Services) == 0 && g.last.Sub(g.start) > event.Nearby &&
-		n.Dials.AllSucceeded(g.start, g.last)
+	affectsServices := failed || len(g.Services) > 0
+	canTell := n.Dials != nil && g.last.Sub(g.start) > event.Nearby
+	g.Working = !affectsServices && canTell && n.Dials.AllSucceeded(g.start, g.last)
 	n.findRemainingRouters(g)
 }
 
 // findRemainingRouters finds out whether the tunnelers that lost a controller or a router still had an edge router.
 func (n *network) findRemainingRouters(g *group) {
-	g.Stranded, g.Connected = inventory.Set{}, inventory.Set{}
+	g.Stranded = inventory.Set{}
+	g.Connected = inventory.Set{}
 	settled := g.start.Add(event.Nearby) // by then, every connection that the fault breaks has closed
 	if n.Dials == nil || !g.last.After(settled) {
 		return
@@ -45,7 +49,8 @@ func (n *network) findRemainingRouters(g *group) {
 		case ok && len(ever) == 0:
 			g.Stranded.Add(e)
 		case ok && len(always) > 0:
-			same = same && slices.Equal(always, ever) && (len(g.Connected) == 0 || slices.Equal(always, g.Routers))
+			matchesOthers := len(g.Connected) == 0 || slices.Equal(always, g.Routers)
+			same = same && slices.Equal(always, ever) && matchesOthers
 			g.Connected.Add(e)
 			g.Routers = always
 		}

@@ -18,8 +18,9 @@ import (
 // consequence. It returns the findings that remain, and a summary of those that were only interruptions.
 func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, *diagnosis.Interruptions) {
 	problems := keep(all, func(c *finding.Linked) bool {
-		return (c.IsProblem() || isPlanned(c)) && len(c.Occurrences) > 0 && len(c.Lines) > 0 &&
-			(c.Kind != finding.Unknown || len(c.Explains) == 0 && !c.Exits)
+		isLoggedDisruption := (c.IsProblem() || isPlanned(c)) && len(c.Lines) > 0
+		isUnknownCause := c.Kind == finding.Unknown && (len(c.Explains) > 0 || c.Exits)
+		return isLoggedDisruption && len(c.Occurrences) > 0 && !isUnknownCause
 	})
 	if every(problems, isPlanned) {
 		return all, nil
@@ -42,7 +43,8 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	var incidents []*group
 	for _, g := range groups {
 		n.findImpact(g)
-		if n.date(g); n.isInterruption(g) || every(g.Members, n.isStray) {
+		n.date(g)
+		if n.isInterruption(g) || every(g.Members, n.isStray) {
 			brief = brief.Merge(interruption(g))
 		} else {
 			incidents = append(incidents, g)
@@ -87,7 +89,8 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 // foldLinkOutage makes a link outage that ended a consequence, if it began only during an incident in which the same
 // routers failed to establish links. On its own it is a routine event.
 func foldLinkOutage(c *finding.Linked, incidents []*group) {
-	if !c.Transient || c.Kind != finding.Rule || c.Rule.Layer != rules.LinkLayer || c.Origin != nil {
+	isLinkOutage := c.Kind == finding.Rule && c.Rule.Layer == rules.LinkLayer
+	if !c.Transient || !isLinkOutage || c.Origin != nil {
 		return
 	}
 	onSameRouter := func(f *finding.Failure) bool {
@@ -97,7 +100,8 @@ func foldLinkOutage(c *finding.Linked, incidents []*group) {
 	for _, g := range incidents {
 		beganDuring := func(o diagnosis.Occurrence) bool { return g.Overlaps(o.From.Time, o.From.Add(together)) }
 		if len(c.Occurrences) > 0 && every(c.Occurrences, beganDuring) && slices.ContainsFunc(g.Members, onSameRouter) {
-			c.Transient, c.Origin = false, g.finding()
+			c.Transient = false
+			c.Origin = g.finding()
 			c.Origin.Explains = append(c.Origin.Explains, c.ID)
 			return
 		}
@@ -110,8 +114,11 @@ func (n *network) mergeByFault(groups []*group) []*group {
 	for _, g := range groups {
 		g.Fault = n.blame(g)
 		i := slices.IndexFunc(out, func(o *group) bool {
-			return g.Fault != nil && g.Fault.Equal(o.Fault) &&
-				(g.Lead().Displaced || g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag)
+			if g.Fault == nil || !g.Fault.Equal(o.Fault) {
+				return false
+			}
+			overlaps := g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag
+			return g.Lead().Displaced || overlaps
 		})
 		if i < 0 {
 			out = append(out, g)
@@ -126,7 +133,8 @@ func (n *network) mergeByFault(groups []*group) []*group {
 // isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade
 // does. It is a problem only if something else fails because of it.
 func isPlanned(c *finding.Linked) bool {
-	return c.Transient && c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer && c.Duration() > lag
+	isRaftRule := c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer
+	return c.Transient && isRaftRule && c.Duration() > lag
 }
 
 func interruption(g *group) *diagnosis.Interruptions {
@@ -168,7 +176,8 @@ func narrow(c *finding.Linked, lines []*event.Match) {
 // Its lines in other incidents are left to those. severities are those of the candidates on their own.
 func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagnosis.Severity) {
 	main := reported(led)
-	c.Incident, c.Transient = &main.Incident, false
+	c.Incident = &main.Incident
+	c.Transient = false
 	var occurrences []diagnosis.Occurrence
 	own := map[*event.Match]bool{}
 	for _, g := range led {
@@ -186,7 +195,8 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 		}
 		f := g.Lead()
 		sameTimes := g.start.Equal(f.Start) && len(f.Occurrences) == 1 && g.Until.Equal(final(f).Until.Time)
-		if g.Status == final(f).Status && (sameTimes || len(g.Members) == 1 && !f.Own) {
+		leadSpansIncident := sameTimes || len(g.Members) == 1 && !f.Own
+		if g.Status == final(f).Status && leadSpansIncident {
 			occurrences = append(occurrences, f.Occurrences...)
 		} else {
 			g.Nodes = final(f).Nodes
@@ -197,13 +207,18 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 		len(lines) > 0 {
 		narrow(c, lines)
 	}
-	c.Occurrences, c.Status, c.From, c.Until = occurrences, main.Status, main.From, main.Until
+	c.Occurrences = occurrences
+	c.Status = main.Status
+	c.From = main.From
+	c.Until = main.Until
 	if main.Schedule != nil && c.Status == diagnosis.Ongoing {
-		c.Pattern, c.From.Time, c.Recurrence = diagnosis.Periodic, main.Schedule.Since, nil
+		c.Pattern = diagnosis.Periodic
+		c.From.Time = main.Schedule.Since
+		c.Recurrence = nil
 	}
 	c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
-	if c.Origin != nil && !c.Origin.Transient && c.Origin.Kind != finding.Check && c.Origin.Kind != finding.Unknown &&
-		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }) {
+	followsKnownLogFinding := c.Origin != nil && !isCheckOrUnknown(c.Origin)
+	if followsKnownLogFinding && !c.Origin.Transient && main.hasFailureOf(c.Origin) {
 		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
 		c.Origin = nil
 	}
@@ -230,13 +245,14 @@ func coverIncidents(c *finding.Linked, led []*group) {
 			c.Last.Time = event.Later(c.Last.Time, end)
 		}
 		for _, f := range g.Members {
-			if c.Kind != finding.Signature || f.Of.Kind != finding.Signature || f.Layer != g.Lead().Layer ||
-				g.Lead().Own {
+			bothSignatures := c.Kind == finding.Signature && f.Of.Kind == finding.Signature
+			if !bothSignatures || f.Layer != g.Lead().Layer || g.Lead().Own {
 				continue // a rule counts what it is about, such as restarts
 			}
 			for _, m := range f.Lines {
 				if !counted[m.Position()] {
-					counted[m.Position()], c.Count = true, c.Count+m.Count
+					counted[m.Position()] = true
+					c.Count += m.Count
 				}
 			}
 		}
@@ -246,8 +262,7 @@ func coverIncidents(c *finding.Linked, led []*group) {
 // follow makes a candidate that leads no incident a consequence, and ends its occurrences with their incidents.
 func follow(c *finding.Linked, in []*group) {
 	main := reported(in)
-	direct := c.Origin != nil && (c.Origin.Kind == finding.Check || c.Origin.Kind == finding.Unknown ||
-		slices.ContainsFunc(main.Members, func(f *finding.Failure) bool { return f.Of == c.Origin }))
+	direct := c.Origin != nil && (isCheckOrUnknown(c.Origin) || main.hasFailureOf(c.Origin))
 	for o := main.finding(); o != nil && !direct; o = o.Origin {
 		direct = o == c // the lead is a consequence of c in another incident
 	}
@@ -273,4 +288,14 @@ func follow(c *finding.Linked, in []*group) {
 		c.SetOccurrences(occurrences)
 		c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
 	}
+}
+
+// isCheckOrUnknown reports whether c is a failed check or an error that no signature matches.
+func isCheckOrUnknown(c *finding.Linked) bool {
+	return c.Kind == finding.Check || c.Kind == finding.Unknown
+}
+
+// hasFailureOf reports whether one of the members of g belongs to c.
+func (g *group) hasFailureOf(c *finding.Linked) bool {
+	return slices.ContainsFunc(g.Members, func(f *finding.Failure) bool { return f.Of == c })
 }

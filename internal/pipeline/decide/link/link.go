@@ -49,13 +49,15 @@ func Run(judged []*finding.Judged) Result {
 	var scopes []*finding.Scope
 	byScope := map[*finding.Scope][]*finding.Linked{}
 	for _, c := range found {
-		if byScope[c.Scope] = append(byScope[c.Scope], c); len(byScope[c.Scope]) == 1 {
+		byScope[c.Scope] = append(byScope[c.Scope], c)
+		if len(byScope[c.Scope]) == 1 {
 			scopes = append(scopes, c.Scope)
 		}
 	}
 	for _, s := range scopes {
 		kept, brief := linkIncidents(s, byScope[s])
-		out.Found, out.Interruptions = append(out.Found, kept...), out.Interruptions.Merge(brief)
+		out.Found = append(out.Found, kept...)
+		out.Interruptions = out.Interruptions.Merge(brief)
 	}
 	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
 	for _, c := range finding.OfKind(out.Found, finding.Check) {
@@ -76,13 +78,15 @@ func Run(judged []*finding.Judged) Result {
 func assignRoles(all []*finding.Linked) {
 	roots := map[*finding.Linked]bool{}
 	for _, c := range all {
-		if c.Kind == finding.Rule || c.Kind == finding.Check || c.IsConclusiveBug() || c.Incident != nil &&
-			(c.Incident.Fault != nil || c.Incident.Lead().Class == rules.Resource) {
+		namesCause := c.Kind == finding.Rule || c.Kind == finding.Check || c.IsConclusiveBug()
+		incidentHasCause := c.Incident != nil && (c.Incident.Fault != nil || c.Incident.Lead().Class == rules.Resource)
+		if namesCause || incidentHasCause {
 			roots[cmp.Or(c.Origin, c)] = true
 		}
 	}
 	for _, c := range all {
-		switch c.Role = diagnosis.Contributing; {
+		c.Role = diagnosis.Contributing
+		switch {
 		case c.Transient:
 			c.Role = diagnosis.Transient
 		case c.Origin != nil:
@@ -103,9 +107,12 @@ func assignRoles(all []*finding.Linked) {
 
 // lastFailedCommand returns c or, if c ended a command, the last error of its session. The user got past the others.
 func lastFailedCommand(c *finding.Linked, all []*finding.Linked) *finding.Linked {
+	if !c.FailedCommand {
+		return c
+	}
 	for _, o := range all {
-		if c.FailedCommand && o.FailedCommand && o.Role == c.Role && o.LastLine().Source == c.LastLine().Source &&
-			o.LastLine().Line > c.LastLine().Line && o.Past() == c.Past() {
+		isComparable := o.FailedCommand && o.Role == c.Role && o.Past() == c.Past()
+		if isComparable && o.LastLine().Source == c.LastLine().Source && o.LastLine().Line > c.LastLine().Line {
 			c = o
 		}
 	}
@@ -117,9 +124,12 @@ func firstLogged(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 	for _, o := range all {
 		untimed := c.First.IsZero() && o.First.IsZero() && len(c.Lines) > 0
 		equal := o.Role == c.Role && o.Kind == c.Kind && o.Severity == c.Severity
+		if !untimed || !equal {
+			continue
+		}
 		// A line that can be harmless is not, if an error follows it at once.
-		if untimed && equal && (o.Confidence == c.Confidence || o.Unconfirmed && !o.Symptom) &&
-			slices.ContainsFunc(o.Lines, c.Lines[0].Follows) {
+		asConfident := o.Confidence == c.Confidence || o.Unconfirmed && !o.Symptom
+		if asConfident && slices.ContainsFunc(o.Lines, c.Lines[0].Follows) {
 			c = o
 		}
 	}
@@ -155,13 +165,16 @@ func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
 // effect. An inferred relation makes effect and its consequences part of the incident that cause belongs to.
 func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool) {
 	if declared {
-		cause.Explains, effect.Origin = append(cause.Explains, effect.ID), cmp.Or(effect.Origin, cause)
+		cause.Explains = append(cause.Explains, effect.ID)
+		effect.Origin = cmp.Or(effect.Origin, cause)
 		return
 	}
 	cause = cmp.Or(cause.Origin, cause)
 	for _, c := range all {
-		if c != cause && (c == effect || c.Origin == effect && !c.Transient) {
-			c.Origin, cause.Explains = cause, append(cause.Explains, c.ID)
+		followsEffect := c.Origin == effect && !c.Transient
+		if c != cause && (c == effect || followsEffect) {
+			c.Origin = cause
+			cause.Explains = append(cause.Explains, c.ID)
 			effect.Explains = slices.DeleteFunc(effect.Explains, func(id string) bool { return id == c.ID })
 		}
 	}
@@ -172,13 +185,20 @@ func dateCheck(c *finding.Linked, all []*finding.Linked) {
 	c.Status = diagnosis.UnknownStatus
 	for _, d := range all {
 		if slices.Contains(c.Explains, d.ID) && !d.First.IsZero() && d.Kind != finding.Check {
-			c.First, c.Last, c.From, c.Status, c.Count = d.First, d.Last, d.From, d.Status, d.Count
-			c.Occurrences, c.Supporting = slices.Clone(d.Occurrences), d.Lines
+			c.First = d.First
+			c.Last = d.Last
+			c.From = d.From
+			c.Status = d.Status
+			c.Count = d.Count
+			c.Occurrences = slices.Clone(d.Occurrences)
+			c.Supporting = d.Lines
 			return
 		}
 	}
 	for _, m := range c.Lines {
-		c.First.Time, c.Last.Time, c.Count = cmp.Or(c.First.Time, m.Time), m.Last, c.Count+m.Count
+		c.First.Time = cmp.Or(c.First.Time, m.Time)
+		c.Last.Time = m.Last
+		c.Count += m.Count
 	}
 }
 

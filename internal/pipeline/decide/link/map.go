@@ -70,13 +70,18 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 	for _, e := range f.Targets.OfKind(inventory.Service).Sorted() {
 		m.add(e, diagnosis.MapAffected)
 	}
+	failsAtCore := func(e finding.Edge) bool {
+		touchesCore := core[e.Observer] || core[e.Target]
+		return touchesCore && (n.isWarning(e.Line.Signature) || isLoss(e))
+	}
 	for _, e := range f.Edges {
-		if e.Class != "" || (core[e.Observer] || core[e.Target]) && (n.isWarning(e.Line.Signature) || isLoss(e)) {
+		if e.Class != "" || failsAtCore(e) {
 			m.fail(e.Observer, e.Target, e.Reason, e.Line.Count)
 		}
 	}
 	for _, line := range f.Lines {
-		r, observer := n.readings[line], n.Inventory.Node(line.Node)
+		r := n.readings[line]
+		observer := n.Inventory.Node(line.Node)
 		if r == nil || !n.isWarning(line.Signature) {
 			continue
 		}
@@ -112,8 +117,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 	end := g.End()
 	for i := 0; len(g.Services) > 0 && i < len(n.Matches) && !n.Matches[i].At.After(end); i++ {
 		line := n.Matches[i]
-		if line.LastAt.Before(g.start) || read[line.Node] >= maxClientLinesRead ||
-			!n.isWarning(line.Signature) || n.Rules.LayerOf(n.Rules.Signature(line.Signature)) != rules.DialLayer {
+		if line.LastAt.Before(g.start) || read[line.Node] >= maxClientLinesRead || !n.isDialWarning(line.Signature) {
 			continue
 		}
 		client := n.Inventory.Find(inventory.Tunneler, line.Node)
@@ -127,12 +131,18 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 	}
 }
 
+// isDialWarning reports whether a signature is a warning or an error at the dial layer.
+func (n *network) isDialWarning(id string) bool {
+	return n.isWarning(id) && n.Rules.LayerOf(n.Rules.Signature(id)) == rules.DialLayer
+}
+
 // isWitness reports whether a node only reports the failure of another: a controller that loses a router, a router or
 // controller that passes on the error of a dial, or a host whose backend fails.
 func isWitness(e *inventory.Entity, f *finding.Failure) bool {
 	relays := e.Kind == inventory.Controller || e.Kind == inventory.Router
-	return relays && f.Layer.Depth() >= rules.BindLayer.Depth() || f.Layer == rules.BackendLayer ||
-		e.Kind == inventory.Controller && (f.Layer == rules.ControlLayer || f.Layer == rules.LinkLayer)
+	passesErrorOn := relays && f.Layer.Depth() >= rules.BindLayer.Depth()
+	losesRouter := e.Kind == inventory.Controller && (f.Layer == rules.ControlLayer || f.Layer == rules.LinkLayer)
+	return losesRouter || passesErrorOn || f.Layer == rules.BackendLayer
 }
 
 // isWarning reports whether the lines of a signature say that something failed.
@@ -176,7 +186,8 @@ func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) (failed []*i
 		}
 		state := diagnosis.MapRelated
 		// The initiating router and the controller usually only enforce a policy.
-		if hop.State == diagnosis.StepFailed && hop.Role != "controller" && (hop.Role != "router" || i > 1) {
+		enforcesPolicy := hop.Role == "controller" || hop.Role == "router" && i <= 1
+		if hop.State == diagnosis.StepFailed && !enforcesPolicy {
 			failed = append(failed, e)
 		}
 		if hop.Role == "client" || hop.State == diagnosis.StepFailed && hop.Role != "server" {
@@ -235,7 +246,8 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 			}
 		}
 	case g.Fault != nil:
-		place, reason = g.Fault.Place.Sorted(), g.Fault.Reason
+		place = g.Fault.Place.Sorted()
+		reason = g.Fault.Reason
 	case lead.Own:
 		place = lead.Observers.Sorted()
 	case len(dialed) > 0:
@@ -246,7 +258,8 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 			place = lead.Observers.Sorted()
 		}
 	case fromHistory(lead):
-		place, reason = n.mapCluster(m, g), nil
+		place = n.mapCluster(m, g)
+		reason = nil
 	}
 	for _, e := range place {
 		if element := m.add(e, diagnosis.MapFailed); element != nil && reason != nil {
@@ -266,19 +279,26 @@ func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 	stopped := inventory.Set{}
 	for _, s := range views.New(n.History, nil).StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {
 		e := controller(s.Node)
-		if e != nil && m.isCutOff(e) && (s.Role == "gone" || s.Role == "stopped") {
+		isDown := s.Role == "gone" || s.Role == "stopped"
+		if e != nil && m.isCutOff(e) && isDown {
 			stopped.Add(e)
 		}
 		for _, l := range s.Links {
-			if peer := controller(l.Peer); l.Kind == diagnosis.RaftPeer && l.Up == "yes" &&
-				(g.Lead().Observers[e] || g.Lead().Observers[peer]) {
+			peer := controller(l.Peer)
+			isConnectedPeer := l.Kind == diagnosis.RaftPeer && l.Up == "yes"
+			if isConnectedPeer && (g.Lead().Observers[e] || g.Lead().Observers[peer]) {
 				m.connect(e, peer, diagnosis.MapRelated)
 			}
 		}
 	}
-	if len(stopped) > 0 || m.hasFailing(diagnosis.RaftConnection) || g.Lead().Layer != rules.RaftLayer ||
-		g.Lead().Of.Rule.Severity != diagnosis.Critical && len(g.Lead().Observers) == 1 {
+	if len(stopped) > 0 || m.hasFailing(diagnosis.RaftConnection) {
 		return stopped.Sorted()
 	}
-	return g.Lead().Observers.Sorted()
+	lead := g.Lead()
+	observersAtFault := lead.Layer == rules.RaftLayer &&
+		(lead.Of.Rule.Severity == diagnosis.Critical || len(lead.Observers) != 1)
+	if !observersAtFault {
+		return stopped.Sorted()
+	}
+	return lead.Observers.Sorted()
 }

@@ -70,8 +70,9 @@ func (m *mapBuilder) add(e *inventory.Entity, state diagnosis.MapState) *diagnos
 
 // connect adds a connection with both of its ends, and returns it. It returns nil if there can be no such connection.
 func (m *mapBuilder) connect(from, to *inventory.Entity, state diagnosis.MapState) *mapConnection {
-	if from, to = from.Resolve(), to.Resolve(); from == nil || to == nil || from == to || from.Name == "" ||
-		to.Name == "" {
+	from, to = from.Resolve(), to.Resolve()
+	isNamed := func(e *inventory.Entity) bool { return e != nil && e.Name != "" }
+	if !isNamed(from) || !isNamed(to) || from == to {
 		return nil
 	}
 	if connectionKinds[[2]inventory.Kind{from.Kind, to.Kind}] == "" || m.connections[ends{to, from}] != nil {
@@ -138,15 +139,17 @@ func (m *mapBuilder) addDependencies() {
 		for _, p := range providers.Sorted() {
 			m.connect(p, service, diagnosis.MapRelated)
 			for _, router := range p.Providers().Sorted() {
-				if e := m.elements[router]; len(p.Providers()) == 1 ||
-					e != nil && (service.Providers()[router] || e.State == diagnosis.MapFailed) {
+				e := m.elements[router]
+				isInvolved := e != nil && (service.Providers()[router] || e.State == diagnosis.MapFailed)
+				if isInvolved || len(p.Providers()) == 1 {
 					m.connect(p, router, diagnosis.MapRelated)
 				}
 			}
 		}
 	}
 	for at := range m.dials {
-		if len(m.clients) == 0 && m.elements[at.from] != nil && m.elements[at.to] != nil && m.connections[at] == nil {
+		hasBothEnds := m.elements[at.from] != nil && m.elements[at.to] != nil
+		if len(m.clients) == 0 && hasBothEnds && m.connections[at] == nil {
 			m.connections[at] = &mapConnection{kind: diagnosis.DialConnection, state: diagnosis.MapFailed}
 		}
 	}
@@ -167,7 +170,8 @@ func (m *mapBuilder) roleOf(e *inventory.Entity, hosts inventory.Set) diagnosis.
 
 // hostsAndServices returns the tunnelers that host a service, and the services that a node with a log hosts.
 func (m *mapBuilder) hostsAndServices() (hosts, services inventory.Set) {
-	hosts, services = inventory.Set{}, inventory.Set{}
+	hosts = inventory.Set{}
+	services = inventory.Set{}
 	for service := range m.inventory.Services() {
 		for host := range service.Providers().OfKind(inventory.Tunneler) {
 			hosts.Add(host)
@@ -195,7 +199,8 @@ func (m *mapBuilder) build() *diagnosis.IncidentMap {
 	for _, role := range diagnosis.MapRoles {
 		for _, e := range involved {
 			if element := m.elements[e]; m.roleOf(e, hosts) == role {
-				element.Role, index[e] = role, len(out.Elements)
+				element.Role = role
+				index[e] = len(out.Elements)
 				out.Elements = append(out.Elements, *element)
 			}
 		}

@@ -19,8 +19,8 @@ func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 		coincide := 0
 		for _, turn := range turns {
 			coincide += btoi(slices.ContainsFunc(all, func(o *finding.Failure) bool {
-				separate := o.Last.Sub(o.Start) < f.Last.Sub(f.Start)/time.Duration(len(turns))
-				return separate && o.Of != f.Of && o.Start.Sub(turn.Last) <= lag && turn.Start.Sub(o.Last) <= lag
+				separate := o.Of != f.Of && o.Last.Sub(o.Start) < f.Last.Sub(f.Start)/time.Duration(len(turns))
+				return separate && o.Start.Sub(turn.Last) <= lag && turn.Start.Sub(o.Last) <= lag
 			}))
 		}
 		if len(turns) < 2 || 2*coincide <= len(turns) {
@@ -46,7 +46,8 @@ func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
 			turns = append(turns, &finding.Failure{Of: f.Of, Start: m.At})
 		}
 		turn := turns[len(turns)-1]
-		turn.Lines, turn.Last = append(turn.Lines, m), event.Later(turn.Last, m.LastAt)
+		turn.Lines = append(turn.Lines, m)
+		turn.Last = event.Later(turn.Last, m.LastAt)
 	}
 	for i, turn := range turns {
 		o := final(f)

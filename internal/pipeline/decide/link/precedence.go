@@ -45,7 +45,8 @@ func breadth(f *finding.Failure) int {
 // namesTargetAndError reports whether f says both what fails and how. That a dial timed out says neither, because any
 // node on its path may be the one that did not answer.
 func namesTargetAndError(f *finding.Failure) bool {
-	return len(f.Targets) > 0 && f.Class != "" && (f.Layer != rules.DialLayer || f.Class != rules.Silence)
+	isDialTimeout := f.Layer == rules.DialLayer && f.Class == rules.Silence
+	return len(f.Targets) > 0 && f.Class != "" && !isDialTimeout
 }
 
 // standing places a failure among the layers, which have the even numbers.
@@ -63,16 +64,24 @@ func standing(f *finding.Failure) int {
 
 // givesReasonForRejection reports whether a controller says why it rejects the requests that a client fails to make.
 func givesReasonForRejection(f *finding.Failure) bool {
-	return f.Layer == rules.APILayer && f.Of.Kind == finding.Signature && len(f.Of.Explains) > 0 &&
-		len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
+	givesReason := f.Of.Kind == finding.Signature && len(f.Of.Explains) > 0
+	return f.Layer == rules.APILayer && givesReason && seenOnlyByControllers(f)
+}
+
+// seenOnlyByControllers reports whether every observer of f is a controller.
+func seenOnlyByControllers(f *finding.Failure) bool {
+	return len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
 }
 
 // saysWhy reports whether f gives the reason for a symptom of the same node, although it is at a later layer or at
 // none.
 func saysWhy(f, symptom *finding.Failure) bool {
 	c := f.Of
-	return isSymptomOf(c, symptom.Of) && !f.OnDemand && f.Observers.Meets(symptom.Observers) &&
-		f.Start.Sub(symptom.Start) <= event.Nearby && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
+	if !isSymptomOf(c, symptom.Of) || f.OnDemand {
+		return false
+	}
+	accompanies := f.Observers.Meets(symptom.Observers) && f.Start.Sub(symptom.Start) <= event.Nearby
+	return accompanies && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
 }
 
 // originOf follows the relations that explain a failure to the first of their causes among some failures. A resource

@@ -163,14 +163,16 @@ func keptRunning(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
 		history := h.n.History
-		start, line := history.NextStart(node, from), history.NextLine(node, from)
+		start := history.NextStart(node, from)
+		line := history.NextLine(node, from)
 		stop := history.LastShutdown(node, from)
+		loggedBeforeRestart := line != nil && (start.IsZero() || start.Sub(line.At) > event.Nearby)
 		switch {
 		case !history.Observed(node, from) || !history.EndOf(node).After(from):
 			return notObserved.because(nil, "the log of %s does not cover the incident", node)
 		case stop != nil && history.NextStart(node, stop.At).Equal(start):
 			return no.because(stop, "%s had shut down", node)
-		case line != nil && line.At.Before(to) && (start.IsZero() || start.Sub(line.At) > event.Nearby):
+		case loggedBeforeRestart && line.At.Before(to):
 			return yes.because(line, "%s kept logging", node)
 		case h.n.HidesSuccesses(node):
 			return notObserved.because(nil, "the log of %s has only warnings and errors", node)
@@ -185,7 +187,8 @@ func keptRunning(h *hypothesis) answer {
 func fellSilent(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
-		line, end := h.n.History.NextLine(node, h.g.start.Add(-event.Simultaneous)), h.n.History.EndOf(node)
+		line := h.n.History.NextLine(node, h.g.start.Add(-event.Simultaneous))
+		end := h.n.History.EndOf(node)
 		switch {
 		case line != nil && line.At.Before(to):
 			return no.because(line, "%s kept logging", node)
@@ -198,18 +201,21 @@ func fellSilent(h *hypothesis) answer {
 
 // worksOtherwise asks whether the node kept running or, without its log, kept its control channels.
 func worksOtherwise(h *hypothesis) answer {
-	a, layers := keptRunning(h), layersAt(h.Place, h.edges)
+	a := keptRunning(h)
+	layers := layersAt(h.Place, h.edges)
+	if a.is != notObserved || layers[rules.RaftLayer] {
+		return a
+	}
 	watched := len(h.n.Inventory.Nodes().OfKind(inventory.Controller)) > 0
 	if len(h.Place.OfKind(inventory.Controller)) > 0 {
 		watched = len(h.n.Inventory.Nodes().OfKind(inventory.Router)) > 0
 	}
-	if a.is == notObserved && watched && !layers[rules.RaftLayer] && !layers[rules.ControlLayer] {
+	if watched && !layers[rules.ControlLayer] {
 		return yes.because(nil, "no control channel of %s was lost", names(h.Place))
 	}
 	controllers := h.n.Inventory.Nodes().OfKind(inventory.Controller)
 	clients := h.unaffected(h.n.Inventory.Nodes().OfKind(inventory.Tunneler).Sorted())
-	if a.is == notObserved && maps.Equal(controllers, h.Place) && !layers[rules.APILayer] && !layers[rules.RaftLayer] &&
-		len(clients) > 0 {
+	if maps.Equal(controllers, h.Place) && !layers[rules.APILayer] && len(clients) > 0 {
 		return yes.because(nil, "%s logged no failure to reach the API", names(clients))
 	}
 	return a
@@ -251,7 +257,9 @@ func reconnected(h *hypothesis) answer {
 	const minReconnects = 2
 	seen := map[ends]bool{}
 	for _, e := range h.Edges {
-		between, at, count := ends{e.Observer, e.Target}, e.Line.At, 0
+		between := ends{e.Observer, e.Target}
+		at := e.Line.At
+		count := 0
 		for ; !seen[between] && count < minReconnects; count++ {
 			at = h.n.History.NextConnect(e.Observer.Name, e.Target.Name, at)
 			if at.IsZero() || h.g.last.Sub(at) < event.Nearby {
@@ -259,7 +267,8 @@ func reconnected(h *hypothesis) answer {
 			}
 			at = at.Add(event.Nearby)
 		}
-		if seen[between] = true; count == minReconnects {
+		seen[between] = true
+		if count == minReconnects {
 			return yes.because(nil, "%s and %s reconnected in between", e.Observer.Name, e.Target.Name)
 		}
 	}

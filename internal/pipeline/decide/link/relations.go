@@ -38,16 +38,19 @@ var relations = []relation{
 
 // reportsSymptom holds if a rule about the same nodes lists a symptom as its evidence. A crash is then reported once.
 func reportsSymptom(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Rule && effect.Kind == finding.Signature && effect.Symptom &&
-		slices.Contains(cause.Rule.Evidence, effect.ID) &&
-		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
+	isSymptom := effect.Kind == finding.Signature && effect.Symptom
+	isListed := isSymptom && cause.Kind == finding.Rule && slices.Contains(cause.Rule.Evidence, effect.ID)
+	return isListed && every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
 }
 
 // namesCauseOfSameLine holds if a signature says why a line was logged, and a rule only reports it. "The controller
 // crashed" adds nothing once the cause of the crash is known.
 func namesCauseOfSameLine(cause, effect *finding.Linked) bool {
-	if cause.Kind != finding.Signature || effect.Kind != finding.Rule || cause.Conditional ||
-		!cause.IsConclusiveBug() && !effect.Symptom {
+	if cause.Kind != finding.Signature || effect.Kind != finding.Rule {
+		return false
+	}
+	saysMore := cause.IsConclusiveBug() || effect.Symptom
+	if cause.Conditional || !saysMore {
 		return false
 	}
 	lines := map[event.Position]bool{}
@@ -59,15 +62,19 @@ func namesCauseOfSameLine(cause, effect *finding.Linked) bool {
 
 // declares holds if a rule lists another under explains, and covers all of its occurrences.
 func declares(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Rule && effect.Kind == finding.Rule &&
-		slices.Contains(cause.Rule.Explains, effect.ID) &&
-		!(cause.Transient && cause.Rule.Retried != nil) && covers(cause, effect)
+	if cause.Kind != finding.Rule || effect.Kind != finding.Rule {
+		return false
+	}
+	recoveredOnRetry := cause.Transient && cause.Rule.Retried != nil
+	return slices.Contains(cause.Rule.Explains, effect.ID) && !recoveredOnRetry && covers(cause, effect)
 }
 
 // includes holds if a rule that nothing explains already tells of another, such as the crashes that cost a quorum.
 func includes(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Rule && effect.Kind == finding.Rule && cause.Origin == nil &&
-		slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
+	if cause.Kind != finding.Rule || effect.Kind != finding.Rule {
+		return false
+	}
+	return cause.Origin == nil && slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
 }
 
 // covers reports whether every occurrence of effect is near an occurrence of cause.
@@ -79,8 +86,9 @@ func covers(cause, effect *finding.Linked) bool {
 
 // isSymptomOf reports whether both are signatures, of which only cause says why something failed.
 func isSymptomOf(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Signature && effect.Kind == finding.Signature && effect.Symptom && !cause.Symptom &&
-		!effect.IsConclusiveBug()
+	namesCause := cause.Kind == finding.Signature && !cause.Symptom
+	isSymptom := effect.Kind == finding.Signature && effect.Symptom
+	return namesCause && isSymptom && !effect.IsConclusiveBug()
 }
 
 // failsDependencyOfSymptom holds if a symptom was logged only while an operation that it depends on was failing on the
@@ -91,7 +99,8 @@ func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
 	}
 	first, last := map[string]time.Time{}, map[string]time.Time{}
 	for _, m := range cause.Lines {
-		first[m.Node], last[m.Node] = cmp.Or(first[m.Node], m.At), m.LastAt
+		first[m.Node] = cmp.Or(first[m.Node], m.At)
+		last[m.Node] = m.LastAt
 	}
 	return every(effect.Lines, func(m *event.Match) bool {
 		return !first[m.Node].IsZero() && !m.At.Before(first[m.Node]) && !m.LastAt.After(last[m.Node].Add(event.Nearby))
@@ -106,8 +115,8 @@ func coincidesWithSymptom(cause, effect *finding.Linked) bool {
 
 // coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.
 func coincidesThroughSymptom(cause, effect *finding.Linked) bool {
-	return cause.Origin != nil && cause.Symptom && isSymptomOf(cause.Origin, effect) &&
-		alwaysCoincide(cause, effect, false)
+	isExplainedSymptom := cause.Origin != nil && cause.Symptom
+	return isExplainedSymptom && isSymptomOf(cause.Origin, effect) && alwaysCoincide(cause, effect, false)
 }
 
 // alwaysCoincide reports whether each line of effect coincides with one of cause. Lines that were too brief to be part
@@ -131,9 +140,10 @@ func alwaysCoincide(cause, effect *finding.Linked, onAnyNode bool) bool {
 
 // isIndependentProblem reports whether c is a known problem that nothing explains.
 func isIndependentProblem(c *finding.Linked) bool {
-	return c.Origin == nil && c.IsProblem() && len(c.Lines) > 0 &&
-		(c.Kind == finding.Rule || c.Kind == finding.Signature) &&
-		(!c.Conditional || len(c.Explains) > 0)
+	isKnown := c.Kind == finding.Rule || c.Kind == finding.Signature
+	standsAlone := c.Origin == nil && (!c.Conditional || len(c.Explains) > 0)
+	isLoggedProblem := c.IsProblem() && len(c.Lines) > 0
+	return isKnown && standsAlone && isLoggedProblem
 }
 
 // isVague reports whether c names no cause: its rule is a symptom, and its first line has no error of its own.
@@ -163,22 +173,30 @@ func accountsForUnknown(cause, effect *finding.Linked) bool {
 
 // precedesVagueSymptom holds if an unknown error was logged directly before a problem that names no cause.
 func precedesVagueSymptom(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Unknown && cause.Severity == diagnosis.Error && isIndependentProblem(effect) &&
-		slices.ContainsFunc(cause.Lines, effect.Lines[0].Follows) && isVague(effect)
+	isUnknownError := cause.Kind == finding.Unknown && cause.Severity == diagnosis.Error
+	if !isUnknownError || !isIndependentProblem(effect) {
+		return false
+	}
+	return slices.ContainsFunc(cause.Lines, effect.Lines[0].Follows) && isVague(effect)
 }
 
 // spansClusterOf holds if a rule about several clusters lists, as its evidence, what one of their nodes logged later.
 // A command that fails because the clusters are separate is then reported after that condition.
 func spansClusterOf(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Rule && cause.Scope != effect.Scope &&
-		slices.Contains(cause.Rule.Evidence, effect.ID) &&
-		textutil.Intersect(cause.Nodes, effect.Nodes) && !effect.First.Before(cause.First.Time)
+	if cause.Kind != finding.Rule || cause.Scope == effect.Scope {
+		return false
+	}
+	isListed := slices.Contains(cause.Rule.Evidence, effect.ID)
+	return isListed && textutil.Intersect(cause.Nodes, effect.Nodes) && !effect.First.Before(cause.First.Time)
 }
 
 // checkExplains holds if the rule of a failed check lists an unresolved finding about something that it examined.
 func checkExplains(cause, effect *finding.Linked) bool {
-	return cause.Kind == finding.Check && effect.Status != diagnosis.Resolved && cause.Origin != effect &&
-		(slices.Contains(cause.Rule.Explains, effect.ID) || slices.Contains(cause.Rule.Evidence, effect.ID)) &&
+	if cause.Kind != finding.Check || effect.Status == diagnosis.Resolved || cause.Origin == effect {
+		return false
+	}
+	isListed := slices.Contains(cause.Rule.Explains, effect.ID) || slices.Contains(cause.Rule.Evidence, effect.ID)
+	return isListed &&
 		(textutil.Intersect(cause.Nodes, effect.Nodes) || slices.ContainsFunc(effect.AllLines(), cause.Examined))
 }
 
@@ -187,7 +205,8 @@ func accountsForState(cause, effect *finding.Linked) bool {
 	isSymptom := effect.Kind == finding.Check && effect.Rule.Symptom
 	isCurrent := cause.Kind != finding.Check && cause.Status == diagnosis.Ongoing && !cause.Transient
 	isAtBackend := cause.Signature != nil && cause.Scope.Rules.LayerOf(cause.Signature) == rules.BackendLayer
-	return isSymptom && isCurrent && !isAtBackend &&
+	canDisconnect := isCurrent && !isAtBackend
+	return isSymptom && canDisconnect &&
 		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
 }
 

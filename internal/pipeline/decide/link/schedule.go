@@ -26,7 +26,8 @@ func findSchedules(groups []*group) {
 		}
 		schedule := scheduleOf(turns)
 		for i := 0; schedule != nil && i < len(turns); i++ {
-			turns[i].Schedule, turns[i].lastTurn = schedule, turns[len(turns)-1]
+			turns[i].Schedule = schedule
+			turns[i].lastTurn = turns[len(turns)-1]
 		}
 	}
 }

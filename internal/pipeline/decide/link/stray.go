@@ -19,12 +19,16 @@ func (n *network) isInterruption(g *group) bool {
 	if !isProvisional(g) || final(g.Lead()).Status == diagnosis.Resolved {
 		return false
 	}
+	if g.Status == diagnosis.Resolved {
+		return true
+	}
 	passing := every(g.Members, func(f *finding.Failure) bool {
-		served := len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers) // not a user's own failed attempt
-		return isIncoming(f) || (f.Vague || f.OnDemand) && (served || f.Layer != rules.APILayer)
+		isUsersOwnAttempt := f.Layer == rules.APILayer && !seenOnlyByControllers(f)
+		mayBeTransient := (f.Vague || f.OnDemand) && !isUsersOwnAttempt
+		return isIncoming(f) || mayBeTransient
 	})
-	return g.Status == diagnosis.Resolved ||
-		passing && g.last.Sub(g.start) <= event.Nearby && n.End != nil && n.End("").Sub(g.last) > event.Related
+	wasBrief := passing && g.last.Sub(g.start) <= event.Nearby
+	return wasBrief && n.End != nil && n.End("").Sub(g.last) > event.Related
 }
 
 // isProvisional reports whether an incident alarms only because the logs end too soon to show that it is brief.
@@ -42,10 +46,14 @@ func isRequest(f *finding.Failure) bool { return f.OnDemand || f.Vague || isInco
 
 func isFewRequests(f *finding.Failure) bool {
 	const maxRequests = 3
+	isRetriedRequest := f.Of.Retried && isRequest(f) && !f.Own
+	recurs := f.Of.Periodic || f.Of.Pattern != ""
+	if !isRetriedRequest || recurs {
+		return false
+	}
 	// Dials that fail far apart can be an outage of a rarely used service. Rejected logins cannot.
-	areLogins := f.Layer == rules.APILayer && len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
-	return f.Of.Retried && isRequest(f) && !f.Own && !f.Of.Periodic && f.Of.Pattern == "" &&
-		(areLogins || f.Last.Sub(f.Start) <= event.Nearby) && len(health.Attempts(f.Lines)) <= maxRequests
+	areLogins := f.Layer == rules.APILayer && seenOnlyByControllers(f)
+	return (areLogins || f.Last.Sub(f.Start) <= event.Nearby) && len(health.Attempts(f.Lines)) <= maxRequests
 }
 
 // isStray reports whether f is a few requests at the end of a long log, such as a mistyped password. They can be part

@@ -55,19 +55,24 @@ func host(h *hypothesis) *finding.Fault {
 func reporters(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
 	for _, f := range h.g.Members {
-		if f.Layer != lead.Layer || f.Reason == nil || h.n.Rules.FaultText(f.Reason.ID) == nil || fromHistory(lead) {
+		namesFault := f.Layer == lead.Layer && f.Reason != nil && h.n.Rules.FaultText(f.Reason.ID) != nil
+		if !namesFault || fromHistory(lead) {
 			continue
 		}
 		fault := &finding.Fault{ID: f.Reason.ID, Reason: f.Reason, Place: inventory.Set{}}
 		isOwn := f.Reason.Owner == "self"
 		for _, m := range f.Lines {
+			r := h.n.readings[m]
+			hasReason := r != nil && r.reason == f.Reason
 			// Every hop passes on the error of a dial.
-			if r := h.n.readings[m]; r != nil && r.reason == f.Reason && (r.layer != rules.DialLayer || !isOwn) {
+			if hasReason && (r.layer != rules.DialLayer || !isOwn) {
 				fault.Place.Add(h.n.Inventory.Node(m.Node))
 			}
 		}
 		if !isOwn {
-			fault.Place, fault.Others, fault.Edges = lead.Targets, fault.Place, lead.Edges
+			fault.Others = fault.Place
+			fault.Place = lead.Targets
+			fault.Edges = lead.Edges
 		}
 		if len(fault.Place) > 0 {
 			return fault
