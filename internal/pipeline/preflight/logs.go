@@ -23,7 +23,8 @@ func (logs logChecker) check(candidate string) (joiner string, checks []diagnosi
 	if j == nil {
 		return "", nil
 	}
-	members := slices.DeleteFunc(slices.Clone(logs.Nodes), func(n *cluster.Node) bool { return n == j || !cluster.IsController(n) })
+	members := slices.DeleteFunc(slices.Clone(logs.Nodes),
+		func(n *cluster.Node) bool { return n == j || !cluster.IsController(n) })
 	return j.Name, []diagnosis.Check{
 		logs.checkUninitialized(j, members), checkIDs(j, members), logs.checkClusterIDs(j, members),
 		checkVersions(j, members),
@@ -78,7 +79,8 @@ func dataOriginOf(n *cluster.Node) dataOrigin {
 				h.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
-			if h.blank != nil && h.own == nil && (m.Effect == effect.LogShort || m.Capture("leader") != "") {
+			isUninitialized := h.blank != nil && h.own == nil
+			if isUninitialized && (m.Effect == effect.LogShort || m.Capture("leader") != "") {
 				h.joined = m
 			}
 		}
@@ -91,12 +93,14 @@ func dataOriginOf(n *cluster.Node) dataOrigin {
 func (logs logChecker) leaderHasDataOf(n *cluster.Node, members []*cluster.Node) bool {
 	own := dataOriginOf(n).own
 	had, known := n.LastIndex(n.Last)
-	if !known || n.State == "leader" || own != nil && own.Effect != effect.Configured {
+	hasOwnData := own != nil && own.Effect != effect.Configured
+	if !known || n.State == "leader" || hasOwnData {
 		return false
 	}
 	for _, o := range members {
-		if has, known := o.LastIndex(o.Last); o.State == "leader" && known && has >= had && logs.HaveInteracted(o, n) &&
-			!logs.InDifferentClusters(o, n) {
+		has, known := o.LastIndex(o.Last)
+		isUpToDateLeader := o.State == "leader" && known && has >= had
+		if isUpToDateLeader && logs.HaveInteracted(o, n) && !logs.InDifferentClusters(o, n) {
 			return true
 		}
 	}
@@ -220,8 +224,8 @@ func (logs logChecker) checkAddress(j *cluster.Node, members []*cluster.Node) di
 // laterConnection returns a later connection to j from the node whose dial failed.
 func (logs logChecker) laterConnection(failed *event.Match, j *cluster.Node) *event.Match {
 	for _, m := range logs.Matches {
-		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&
-			m.Capture("peer") == j.ID {
+		connectedLater := m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At)
+		if connectedLater && m.Capture("peer") == j.ID {
 			return m
 		}
 	}
@@ -274,7 +278,8 @@ func (logs logChecker) checkHealth(members []*cluster.Node) diagnosis.Check {
 		return c.OK("The cluster has a leader, %s.", leader)
 	case !slices.ContainsFunc(members, func(m *cluster.Node) bool { return !m.IsWaitingToJoin() }):
 		return c.Problem("preflight-initialize-one", "There is no cluster to join: every controller is uninitialized.")
-	case !slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.IsWaitingToJoin() || m.State != "stopped" }):
+	case !slices.ContainsFunc(members,
+		func(m *cluster.Node) bool { return m.IsWaitingToJoin() || m.State != "stopped" }):
 		return c.Unknown("preflight-list-members", "Every member's log ends with its shutdown.")
 	}
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")

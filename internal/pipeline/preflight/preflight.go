@@ -38,7 +38,8 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 	joiner := findJoiner(o, name)
 	switch {
 	case joiner != nil:
-		result.Joiner, result.Checks = joiner.Name, checkJoiner(o, joiner)
+		result.Joiner = joiner.Name
+		result.Checks = checkJoiner(o, joiner)
 	case name != "":
 		return nil, fmt.Errorf("--joiner %s: no such node; the input has %s", name,
 			cmp.Or(textutil.And(controllers(o)), "no controller"))
@@ -89,14 +90,16 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 	for _, c := range o.Evidence.CheckJoin(joiner) {
 		if c.Failure != nil {
 			if d := decide.FailedCheck(o.Rules, c.Failure); d != nil {
-				c.Label, c.Steps = d.Summary, d.Remediation
+				c.Label = d.Summary
+				c.Steps = d.Remediation
 			}
 		}
 		fromFiles = append(fromFiles, c.Check)
 	}
 	var checks []diagnosis.Check
 	for _, name := range order {
-		files, logs := filterChecksByName(fromFiles, name), filterChecksByName(fromLogs, name)
+		files := filterChecksByName(fromFiles, name)
+		logs := filterChecksByName(fromLogs, name)
 		if statePrecedence(logs) > statePrecedence(files) || statePrecedence(logs) == statePrecedence(files) &&
 			joiner.Source == "" {
 			files = logs
