@@ -50,7 +50,8 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	for _, d := range summary.Findings(current.Result) {
 		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) || c.continues(&e, d) }
 		known := slices.ContainsFunc(earlier.Diagnoses, same)
-		if !known && (d.Last.After(c.earlierEnd) || isFromEvidence(d)) && d.Status != diagnosis.Resolved {
+		isRecent := d.Last.After(c.earlierEnd) || isFromEvidence(d)
+		if !known && isRecent && d.Status != diagnosis.Resolved {
 			f.New = append(f.New, diagnosis.FollowUpFinding{
 				ID:     d.ID,
 				Title:  summary.Title(d),
@@ -66,8 +67,10 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 // currentName returns the name of an earlier node in the current logs, or "" if its log is missing. If both runs have
 // a single node and one of them has no ID, they are assumed to be the same.
 func (c *comparison) currentName(earlier *diagnosis.Node) string {
-	inv, nodes := c.current.History.Inventory, c.current.Result.Nodes
-	if len(nodes) == 1 && len(c.earlier.Nodes) == 1 && (nodes[0].ID == "" || earlier.ID == "") {
+	inv := c.current.History.Inventory
+	nodes := c.current.Result.Nodes
+	singleNode := len(nodes) == 1 && len(c.earlier.Nodes) == 1
+	if singleNode && (nodes[0].ID == "" || earlier.ID == "") {
 		return nodes[0].Name
 	}
 	return cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, ""))
@@ -85,10 +88,12 @@ func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
 		out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
 		switch lead.Status {
 		case diagnosis.Ongoing:
-			out.Status, out.Line = diagnosis.StillPresent, latestEvidence(lead)
+			out.Status = diagnosis.StillPresent
+			out.Line = latestEvidence(lead)
 			return out
 		case diagnosis.Resolved:
-			out.Status, out.Line = diagnosis.Fixed, c.firstLineAfterResolution(lead)
+			out.Status = diagnosis.Fixed
+			out.Line = c.firstLineAfterResolution(lead)
 			return out
 		}
 	}
@@ -126,7 +131,8 @@ func (c *comparison) logOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFindin
 			nodes = append(nodes, name)
 		}
 	}
-	since, recurrence := lastSeen(d), c.latestRecurrence(d, nodes)
+	since := lastSeen(d)
+	recurrence := c.latestRecurrence(d, nodes)
 	if recurrence != nil {
 		since = lastSeen(recurrence)
 		if recurrence.Status == diagnosis.Resolved {
@@ -137,27 +143,33 @@ func (c *comparison) logOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFindin
 	line, expected := c.findRecoveryLine(d, nodes, since)
 	rule := c.rules.Diagnosis(d.ID)
 	// The end of another problem that shares a symptom does not replace the rule's own proof of recovery.
-	if recurrence != nil && recurrence.Status == diagnosis.Resolved && recurrence.ID != d.ID &&
-		rule != nil && len(rule.ResolvedBy) > 0 {
+	otherProblemEnded := recurrence != nil && recurrence.Status == diagnosis.Resolved && recurrence.ID != d.ID
+	definesRecovery := rule != nil && len(rule.ResolvedBy) > 0
+	if otherProblemEnded && definesRecovery {
 		recurrence = nil
 	}
 	switch {
 	// A success between two crashes is no recovery, and the analysis of the newer logs has weighed it.
 	case recurrence != nil && recurrence.Status == diagnosis.Ongoing:
-		out.Status, out.Line = diagnosis.StillPresent, latestEvidence(recurrence)
+		out.Status = diagnosis.StillPresent
+		out.Line = latestEvidence(recurrence)
 	case line != nil:
 		if rule != nil && rule.RecoveryLabel != "" {
 			line.Label = rules.Capitalize(rule.RecoveryLabel)
 		}
-		out.Status, out.Line = diagnosis.Fixed, line
+		out.Status = diagnosis.Fixed
+		out.Line = line
 	case recurrence != nil && recurrence.Status != diagnosis.Resolved:
-		out.Status, out.Line = diagnosis.StillPresent, latestEvidence(recurrence)
+		out.Status = diagnosis.StillPresent
+		out.Line = latestEvidence(recurrence)
 	case recurrence != nil && recurrence.Until.After(c.earlierEnd):
-		out.Status, out.Line = diagnosis.Fixed, c.firstLineAfterResolution(recurrence)
+		out.Status = diagnosis.Fixed
+		out.Line = c.firstLineAfterResolution(recurrence)
 	case d.Status == diagnosis.Resolved || recurrence != nil:
 		out.Status = diagnosis.AlreadyResolved
 	default:
-		out.Status, out.Wait = diagnosis.TooEarly, c.verificationAdvice(d, nodes, expected)
+		out.Status = diagnosis.TooEarly
+		out.Wait = c.verificationAdvice(d, nodes, expected)
 	}
 	return out
 }
@@ -169,8 +181,10 @@ func (c *comparison) latestRecurrence(d *diagnosis.Diagnosis, nodes []string) *d
 	for i := range c.current.Result.Diagnoses {
 		candidate := &c.current.Result.Diagnoses[i]
 		sharesNode := slices.ContainsFunc(candidate.Nodes, func(n string) bool { return slices.Contains(nodes, n) })
-		if c.sameProblem(d, candidate) && lastSeen(candidate).After(since) && (len(d.Nodes) == 0 || sharesNode) {
-			latest, since = candidate, lastSeen(candidate)
+		samePlace := len(d.Nodes) == 0 || sharesNode
+		if c.sameProblem(d, candidate) && lastSeen(candidate).After(since) && samePlace {
+			latest = candidate
+			since = lastSeen(candidate)
 		}
 	}
 	return latest

@@ -17,9 +17,11 @@ func (c *comparison) evidenceOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpF
 	out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
 	check := evidence.Check(d.ID)
 	if failure := c.current.Evidence.Failure(check); failure != nil {
-		out.Status, out.Line = diagnosis.StillPresent, citedLine(&failure.Cited[0])
+		out.Status = diagnosis.StillPresent
+		out.Line = citedLine(&failure.Cited[0])
 	} else if cited := c.current.Evidence.Recovery(check, d.Nodes); cited != nil {
-		out.Status, out.Line = diagnosis.Fixed, citedLine(cited)
+		out.Status = diagnosis.Fixed
+		out.Line = citedLine(cited)
 	} else if out = c.logOutcome(d); out.Status == diagnosis.TooEarly {
 		out.Wait = "Include current copies of the configurations, certificates and lists that the earlier report used."
 	}

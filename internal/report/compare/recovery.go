@@ -64,7 +64,8 @@ func (c *comparison) canResolveFromAnyNode(id string) bool {
 func (c *comparison) mentionPredicate(d *diagnosis.Diagnosis) func(string) bool {
 	return func(value string) bool {
 		isNode := func(n diagnosis.Node) bool {
-			return slices.Contains(d.Nodes, n.Name) && (value == n.Name || value == n.ID || value == n.Address)
+			identifies := value == n.Name || value == n.ID || value == n.Address
+			return identifies && slices.Contains(d.Nodes, n.Name)
 		}
 		inLine := func(e diagnosis.Evidence) bool { return strings.Contains(e.Text, value) }
 		return value != "" && (slices.ContainsFunc(c.earlier.Nodes, isNode) || slices.ContainsFunc(d.Evidence, inLine))
@@ -75,8 +76,8 @@ func (c *comparison) mentionPredicate(d *diagnosis.Diagnosis) func(string) bool 
 func (c *comparison) firstLineAfterResolution(d *diagnosis.Diagnosis) *diagnosis.Evidence {
 	var first *event.Match
 	for _, m := range c.current.History.Matches {
-		if slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time) &&
-			(first == nil || m.Time.Before(first.Time)) {
+		followsResolution := slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time)
+		if followsResolution && (first == nil || m.Time.Before(first.Time)) {
 			first = m
 		}
 	}
