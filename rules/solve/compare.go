@@ -65,7 +65,8 @@ func (c *comparison) holds(got string) bool {
 func inPipeSeparatedList(text, list string) bool {
 	for more := true; more; {
 		var one string
-		if one, list, more = strings.Cut(list, "|"); one == text {
+		one, list, more = strings.Cut(list, "|")
+		if one == text {
 			return true
 		}
 	}

@@ -89,7 +89,8 @@ func (l *Logs) Times(ids, same []string) map[string][]time.Time {
 		}
 		for _, m := range matches {
 			v := SubjectKey(m, same)
-			if out[v] = append(out[v], m.At); !m.LastAt.Equal(m.At) {
+			out[v] = append(out[v], m.At)
+			if !m.LastAt.Equal(m.At) {
 				out[v] = append(out[v], m.LastAt)
 			}
 			for _, r := range m.Repeats {

@@ -30,7 +30,8 @@ func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*ev
 	sv := newSolver(NewLogs(set, *c))
 	steps := recoverySteps(set, e.ID)
 	for i := range steps {
-		st, of := steps[i], rules.Terms{}
+		st := steps[i]
+		of := rules.Terms{}
 		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t rules.Term) bool {
 			hasReference := strings.ContainsAny(t.Value, "${")
 			if hasReference {
@@ -39,8 +40,9 @@ func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*ev
 			return hasReference
 		})
 		for _, m := range sv.candidates(&st, st.See, &Solution{}) {
-			if m.At.After(e.Since) && (st.At == "" || slices.Contains(e.Nodes, m.Node)) &&
-				!slices.ContainsFunc(of, func(t rules.Term) bool { return !e.Mentions(m.Capture(t.Name)) }) {
+			followsFinding := m.At.After(e.Since) && (st.At == "" || slices.Contains(e.Nodes, m.Node))
+			isUnmentioned := func(t rules.Term) bool { return !e.Mentions(m.Capture(t.Name)) }
+			if followsFinding && !slices.ContainsFunc(of, isUnmentioned) {
 				lines = append(lines, m)
 			}
 		}

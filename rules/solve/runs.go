@@ -71,8 +71,11 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 		return splitAtPauses(ms, st)
 	}
 	var out [][]*event.Match
-	count, nodes, end := 0, map[string]int{}, 0 // totals for ms[i:end]
-	begin, until := 0, 0                        // bounds of the current run
+	// count and nodes are the totals for ms[i:end].
+	count := 0
+	nodes := map[string]int{}
+	end := 0
+	begin, until := 0, 0 // bounds of the current run
 	for i, first := range ms {
 		for end < len(ms) && ms[end].At.Sub(first.At) <= st.In.Duration {
 			count += ms[end].CountWithin(st.In.Duration)
@@ -89,7 +92,8 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 			until = end
 		}
 		count -= first.CountWithin(st.In.Duration)
-		if nodes[first.Node]--; nodes[first.Node] == 0 {
+		nodes[first.Node]--
+		if nodes[first.Node] == 0 {
 			delete(nodes, first.Node)
 		}
 	}
@@ -102,9 +106,11 @@ func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
 // splitAtPauses splits the matches at long pauses. It returns nil unless they total at least st.Times lines from at
 // least st.Nodes nodes.
 func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
-	count, nodes := 0, map[string]bool{}
+	count := 0
+	nodes := map[string]bool{}
 	var out [][]*event.Match
-	begin, last := 0, time.Time{}
+	begin := 0
+	var last time.Time
 	for i, m := range ms {
 		count += m.Count
 		nodes[m.Node] = true

@@ -92,8 +92,11 @@ func (s *Solution) checkpoint() checkpoint {
 
 // restore undoes everything that was bound since the checkpoint.
 func (s *Solution) restore(to checkpoint) {
-	s.nodes, s.vars, s.named = s.nodes[:to.nodes], s.vars[:to.vars], s.named[:to.named]
-	s.Evidence, s.Required = s.Evidence[:to.evidence], s.Required[:to.required]
+	s.nodes = s.nodes[:to.nodes]
+	s.vars = s.vars[:to.vars]
+	s.named = s.named[:to.named]
+	s.Evidence = s.Evidence[:to.evidence]
+	s.Required = s.Required[:to.required]
 }
 
 // clone returns a copy that later calls to extend and restore do not affect.

@@ -42,7 +42,10 @@ func newSolver(l *Logs) *solver {
 
 // solve returns the solutions of a variant, and the reasons why any part of the search was inconclusive.
 func (s *solver) solve(v *rules.Variant) ([]*Solution, []string) {
-	s.variant, s.found, s.missing, s.shareLimit = v, nil, nil, maxSolutions
+	s.variant = v
+	s.found = nil
+	s.missing = nil
+	s.shareLimit = maxSolutions
 	clear(s.timelines)
 	clear(s.runs)
 	s.resetBudget()
@@ -58,9 +61,11 @@ const searchLimitReason = "the search hit its limit because too many lines match
 
 // resetBudget restores the budget for a new search.
 func (s *solver) resetBudget() {
-	s.tries, s.checks = maxTries, maxChecks
+	s.tries = maxTries
+	s.checks = maxChecks
 	if s.variants > maxFullSearches {
-		s.tries, s.checks = max(1, maxTries*maxFullSearches/s.variants), max(1, maxChecks*maxFullSearches/s.variants)
+		s.tries = max(1, maxTries*maxFullSearches/s.variants)
+		s.checks = max(1, maxChecks*maxFullSearches/s.variants)
 	}
 }
 
@@ -88,7 +93,8 @@ func (s *solver) search(i int, a *Solution) {
 	try := func(m *event.Match) bool {
 		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
 		overflow := last && len(s.found) >= s.shareLimit-1 && len(st.Bind) == 0
-		if overflow && !together && len(alike) > 0 && m.Node != alike[0].Node {
+		keepsOneNode := overflow && !together
+		if keepsOneNode && len(alike) > 0 && m.Node != alike[0].Node {
 			return true
 		}
 		if together || overflow {
@@ -99,7 +105,8 @@ func (s *solver) search(i int, a *Solution) {
 		if i == 0 {
 			s.limitSolutionsPerMatch(s.countMatches(st))
 		}
-		if s.tries--; s.exhausted() || len(s.found) >= s.shareLimit {
+		s.tries--
+		if s.exhausted() || len(s.found) >= s.shareLimit {
 			return false
 		}
 		s.search(i+1, a.extend(st, m))
@@ -124,7 +131,8 @@ func (s *solver) search(i int, a *Solution) {
 			if i == 0 {
 				s.limitSolutionsPerMatch(len(groups))
 			}
-			if s.tries--; s.exhausted() {
+			s.tries--
+			if s.exhausted() {
 				return
 			}
 			s.search(i+1, a.extend(st, ms...))
@@ -142,7 +150,8 @@ func (s *solver) search(i int, a *Solution) {
 // bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
 func bindsNewName(st *rules.Step, a *Solution) bool {
 	_, bound := a.nodes.get(st.At)
-	return st.As != "" || len(st.Bind) > 0 || st.At != "" && !bound
+	bindsNode := st.At != "" && !bound
+	return st.As != "" || len(st.Bind) > 0 || bindsNode
 }
 
 // limitSolutionsPerMatch limits how many solutions may start from the next match of a variant's first step, which has n
@@ -219,7 +228,8 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield 
 	var room [4]comparison
 	where := room[:0]
 	for _, m := range s.timelineOf(ids).from(from) {
-		if s.checks -= cost; s.checks < 0 || !to.IsZero() && m.At.After(to) {
+		s.checks -= cost
+		if s.checks < 0 || !to.IsZero() && m.At.After(to) {
 			return
 		}
 		ended := !from.IsZero() && m.LastAt.Before(from)

@@ -21,7 +21,8 @@ type Subject struct {
 // groupBySubject groups the solutions of a diagnosis by subject.
 func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*Solution) []*Subject {
 	s.resetBudget()
-	known, out := map[string]*Subject{}, []*Subject(nil)
+	known := map[string]*Subject{}
+	var out []*Subject
 	for _, a := range sols {
 		steps, key := s.recoveryStepsFor(dg, a)
 		p := known[key]
@@ -101,7 +102,8 @@ func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, p *Subject) {
 			return slices.ContainsFunc(s.byID[id], func(m *event.Match) bool { return node == "" || m.Node == node })
 		})
 	})
-	p.Observable = wrote && !s.exhausted() && (s.Missing == nil || s.Missing(node, last, p.End) == "")
+	wouldBeFound := wrote && !s.exhausted()
+	p.Observable = wouldBeFound && (s.Missing == nil || s.Missing(node, last, p.End) == "")
 }
 
 // Span returns the start and end of a solution's lines, or zero times if none has a timestamp.

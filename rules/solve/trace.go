@@ -74,7 +74,8 @@ func Explain(set *rules.Set, c *Input, id string) *Trace {
 }
 
 func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
-	s.deepest, s.deepestStep = nil, -1
+	s.deepest = nil
+	s.deepestStep = -1
 	sols, _ := s.solve(v)
 	gaveUp := len(sols) == 0 && s.exhausted()
 	s.resetBudget()
@@ -93,7 +94,8 @@ func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 		case w.Holds || i < s.deepestStep:
 			r.Matches = event.Sample(a.Evidence[a.marks[i]:a.marks[i+1]])
 		case i == s.deepestStep && gaveUp:
-			r.State, r.Why = StepNotAssessable, searchLimitReason
+			r.State = StepNotAssessable
+			r.Why = searchLimitReason
 		case i == s.deepestStep:
 			s.explainFailure(&r, a)
 		default:
@@ -108,7 +110,8 @@ func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 func (s *solver) recordProgress(i int, a *Solution) {
 	a.marks = append(a.marks[:i], len(a.Evidence))
 	if i > s.deepestStep {
-		s.deepestStep, s.deepest = i, nil
+		s.deepestStep = i
+		s.deepest = nil
 	}
 	if i == s.deepestStep && len(s.deepest) < maxPartialSolutions {
 		s.deepest = append(s.deepest, a.clone())
@@ -117,10 +120,12 @@ func (s *solver) recordProgress(i int, a *Solution) {
 
 // closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying st.
 func (s *solver) closestPartial(st *rules.Step) *Solution {
-	best, fewest := s.deepest[0], -1
+	best := s.deepest[0]
+	fewest := -1
 	for _, a := range s.deepest {
 		if ms := s.nearMisses(st, a); len(ms) > 0 && (fewest < 0 || len(ms[0].Why) < fewest) {
-			best, fewest = a, len(ms[0].Why)
+			best = a
+			fewest = len(ms[0].Why)
 		}
 	}
 	return best
@@ -132,7 +137,8 @@ func (s *solver) explainFailure(r *StepTrace, a *Solution) {
 	r.State = StepFailed
 	switch {
 	case len(st.Absent) > 0:
-		if r.Matches = event.Sample(s.candidates(st, st.Absent, a)); len(r.Matches) > 0 {
+		r.Matches = event.Sample(s.candidates(st, st.Absent, a))
+		if len(r.Matches) > 0 {
 			r.Why = "this must be absent, but was found"
 			return
 		}
@@ -144,7 +150,8 @@ func (s *solver) explainFailure(r *StepTrace, a *Solution) {
 	case st.Times > 1 || st.Nodes > 1:
 		fit := s.candidates(st, st.See, a)
 		r.Matches = event.Sample(fit)
-		count, nodes := 0, map[string]bool{}
+		count := 0
+		nodes := map[string]bool{}
 		for _, m := range fit {
 			count += m.Count
 			nodes[m.Node] = true
@@ -159,7 +166,8 @@ func (s *solver) explainFailure(r *StepTrace, a *Solution) {
 		}
 		fallthrough
 	default:
-		if r.Misses = s.nearMisses(st, a); len(r.Misses) == 0 {
+		r.Misses = s.nearMisses(st, a)
+		if len(r.Misses) == 0 {
 			r.Why = "no line matched " + strings.Join(st.See, " or ")
 			if allFacts(st.See) {
 				r.Why = "the logs do not establish " + strings.Join(st.See, " or ")
@@ -246,7 +254,9 @@ func (s *solver) failedConditions(st *rules.Step, m *event.Match, a *Solution) [
 		}
 	}
 	for _, t := range st.Where {
-		name, want, got := t.Name, t.Value, m.Capture(t.Name)
+		name := t.Name
+		want := t.Value
+		got := m.Capture(t.Name)
 		if x := s.parseComparison(want, m, a); x.holds(got) {
 			continue
 		}

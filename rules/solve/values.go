@@ -70,7 +70,8 @@ func (l *Logs) peerProperty(name string, a *Solution) string {
 	if _, isNode := a.nodes.get(name[:dot]); isNode {
 		return ""
 	}
-	of, part := l.resolve(name[:dot], nil, a), name[dot+1:]
+	of := l.resolve(name[:dot], nil, a)
+	part := name[dot+1:]
 	if of == "" {
 		return ""
 	}
@@ -87,7 +88,11 @@ func (l *Logs) peerProperty(name string, a *Solution) string {
 			return n.Name
 		}
 	}
-	if isAddress := strings.Contains(of, ":"); part == "address" && isAddress || part == "id" && !isAddress {
+	known := "id"
+	if strings.Contains(of, ":") {
+		known = "address"
+	}
+	if part == known {
 		return of
 	}
 	return ""
