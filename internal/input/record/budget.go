@@ -170,7 +170,8 @@ func (l *Log) countOldSuccesses() {
 		case role != dialSuccess || i >= l.ticks.length*3/4:
 		case len(failures) > 0 && t.until(failures[0]) < event.Nearby:
 		case runs[t.series] != nil && runs[t.series].absorb(t):
-			runs[t.series].circuit, t.count = 0, 0
+			runs[t.series].circuit = 0
+			t.count = 0
 		default:
 			runs[t.series] = t
 		}
@@ -210,8 +211,12 @@ func (s *Store) giveUp(l *Log, n int) {
 
 // removeEmptyTicks removes the ticks without lines, with their samples, and the series without ticks.
 func (l *Log) removeEmptyTicks() {
-	ticks, all, samples := l.ticks, l.series, l.samples
-	l.ticks, l.series, l.samples = tickList{}, nil, nil
+	ticks := l.ticks
+	all := l.series
+	samples := l.samples
+	l.ticks = tickList{}
+	l.series = nil
+	l.samples = nil
 	l.runs = 0
 	for _, of := range all {
 		of.last = nil

@@ -36,12 +36,16 @@ func (line *Line) Match(i int) *event.Match {
 	} else {
 		borrowed := *line.like[i]
 		m = &borrowed
-		m.Like, m.Captures = line.like[i], line.Model[i].Captures
-		m.Time, m.Line = line.Time, line.Number
+		m.Like = line.like[i]
+		m.Captures = line.Model[i].Captures
+		m.Time = line.Time
+		m.Line = line.Number
 		m.Seq = line.log.seqBase + int(line.tick.seq) + i
 		m.Silence = time.Duration(line.tick.silence) * time.Millisecond
 	}
-	m.Count, m.Last, m.Repeats = line.Count, m.Time.Add(line.Span), nil
+	m.Count = line.Count
+	m.Last = m.Time.Add(line.Span)
+	m.Repeats = nil
 	return m
 }
 
@@ -84,7 +88,8 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 			of := l.series[t.series]
 			var own []*event.Match
 			if len(samples) > 0 && samples[0].seq == t.seq {
-				own, samples = samples[0].line, samples[1:]
+				own = samples[0].line
+				samples = samples[1:]
 				quoted[t.series] = own
 			}
 			if !wanted(of.role) {

@@ -80,7 +80,8 @@ func changesState(m *event.Match) bool { return m.Effect != "" && m.Effect != ef
 // inKey reports whether a capture of m distinguishes series at a level of detail.
 func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
 	if IsTraced(m) {
-		return capture != "circuit" && capture != "conn" && (capture != "error" || level < subjectOnly)
+		identifiesDial := capture == "circuit" || capture == "conn"
+		return !identifiesDial && (capture != "error" || level < subjectOnly)
 	}
 	switch capture {
 	case "error":

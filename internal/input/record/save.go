@@ -59,11 +59,13 @@ func (s *Store) Restore(key streams.Key, saved Saved) error {
 		if int(t.Series) < len(saved.Series) {
 			model = saved.Series[t.Series]
 		}
-		if len(model) == 0 || slices.Contains(model, nil) || t.Sample && len(matches) < len(model) {
+		sampleMissing := t.Sample && len(matches) < len(model)
+		if len(model) == 0 || slices.Contains(model, nil) || sampleMissing {
 			return fmt.Errorf("line %d of %s is incomplete", t.Line, key.Source)
 		}
 		if t.Sample {
-			line, matches = matches[:len(model)], matches[len(model):]
+			line = matches[:len(model)]
+			matches = matches[len(model):]
 		}
 		s.addTick(l, s.seriesOf(l, model), tick{
 			at: t.At, line: t.Line, count: t.Repeats + 1, span: t.Span, silence: t.Silence, circuit: t.Circuit,
@@ -76,7 +78,8 @@ func (s *Store) Restore(key streams.Key, saved Saved) error {
 func (s *Store) restoreMatches(l *Log, matches []*event.Match) {
 	for i, m := range matches {
 		line := matches[i : i+1]
-		of, t := s.seriesOf(l, line), newTick(m)
+		of := s.seriesOf(l, line)
+		t := newTick(m)
 		t.span = int32(max(0, min(m.Last.Sub(m.Time).Milliseconds(), math.MaxInt32)))
 		for left := max(1, min(m.Count, math.MaxInt32)); left > 0; left -= int(t.count) {
 			t.count = uint16(min(left, math.MaxUint16))

@@ -61,7 +61,8 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 		if of := l.byKey[string(key)]; of != nil {
 			return of
 		}
-		if msg = l.messages[string(signatures)]; msg == nil {
+		msg = l.messages[string(signatures)]
+		if msg == nil {
 			msg = &message{}
 			l.messages[string(signatures)] = msg
 		}
@@ -131,10 +132,12 @@ func (l *Log) countInLastTick(of *series, at time.Time) bool {
 	isStartup := of.role == startup
 	restarted := !isStartup && !l.startupFolded && of.startups != l.startups
 	if restarted || at.Sub(of.minuteStart).Abs() > time.Minute {
-		of.minuteStart, of.minuteTicks = at, 0
+		of.minuteStart = at
+		of.minuteTicks = 0
 	}
 	of.minuteTicks++
-	floods := of.minuteTicks > maxTicksPerMinute || l.startupFolded && !isStartup && of.minuteTicks > 1
+	repeatsInRestartLoop := l.startupFolded && !isStartup && of.minuteTicks > 1
+	floods := of.minuteTicks > maxTicksPerMinute || repeatsInRestartLoop
 	counted := floods && of.last != nil && of.last.absorb(&tick{at: at.UnixMicro(), count: 1})
 	if isStartup {
 		l.startupFolded = counted
@@ -153,7 +156,8 @@ func (l *Log) startsRun(of *series, t *tick) bool {
 	}
 	restarted := of.startups != l.startups
 	changed := of.transitions != l.transitions && (of.role == stateChange || of.role == stateFailure)
-	of.startups, of.transitions = l.startups, l.transitions
+	of.startups = l.startups
+	of.transitions = l.transitions
 	switch {
 	case of.last == nil || restarted || changed:
 		return true

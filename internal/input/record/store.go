@@ -144,7 +144,8 @@ func (s *Store) log(key streams.Key) *Log {
 	if s.last != nil && s.last.Key == key {
 		return s.last
 	}
-	if s.last = s.byKey[key]; s.last == nil {
+	s.last = s.byKey[key]
+	if s.last == nil {
 		key.Stream = strings.Clone(key.Stream)
 		s.last = &Log{Key: key, byKey: map[string]*series{}, messages: map[string]*message{}}
 		s.byKey[key] = s.last
@@ -158,7 +159,8 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	t.series = of.number
 	t.seq = uint32(s.seq + 1 - l.seqBase)
 	s.seq += len(of.model)
-	if t.startsRun = l.startsRun(of, &t); t.startsRun {
+	t.startsRun = l.startsRun(of, &t)
+	if t.startsRun {
 		of.runStart = t.at
 	}
 	if of.needsMatch(&t) {
@@ -174,7 +176,8 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 		of.runLength = new(int)
 	}
 	isRoutine := of.message.frequent && of.routine
-	if *of.runLength++; line == nil || isRoutine {
+	*of.runLength++
+	if line == nil || isRoutine {
 		return
 	}
 	x := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
