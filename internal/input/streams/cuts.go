@@ -27,7 +27,8 @@ func (plan *Plan) followCuts(pieces []*Piece) {
 	members := map[Log][]*Piece{} // of each log so far
 	for _, p := range pieces {
 		previous := plan.Previous(p)
-		unnamed := p.Host == "" && concatenated[p.File] && (previous == nil || !isGlitch(p, previous, longest))
+		inConcatenation := p.Host == "" && concatenated[p.File]
+		unnamed := inConcatenation && (previous == nil || !isGlitch(p, previous, longest))
 		switch {
 		case previous == nil || unnamed && !plan.fitsBeside(p, members[previous.Log]):
 			if unnamed {
@@ -52,7 +53,8 @@ func (plan *Plan) concatenatedFiles(pieces []*Piece, longest time.Duration) map[
 	files := map[string]bool{}
 	for _, p := range pieces {
 		previous := plan.Previous(p)
-		if p.Host != "" || previous == nil || plan.sharesLines(p, previous) || isGlitch(p, previous, longest) {
+		isUnnamedCut := p.Host == "" && previous != nil
+		if !isUnnamedCut || plan.sharesLines(p, previous) || isGlitch(p, previous, longest) {
 			continue
 		}
 		if haveDifferentWriters(p, previous) || coverSamePeriod(p, previous) {
@@ -95,7 +97,8 @@ func isRotationOf(p, previous *Piece) bool {
 
 func haveDifferentWriters(a, b *Piece) bool {
 	known := func(p *Piece) bool { return p.Process != "" && !p.Mixed }
-	return known(a) && known(b) && a.Process != b.Process || a.Wrapper != b.Wrapper
+	processesDiffer := known(a) && known(b) && a.Process != b.Process
+	return processesDiffer || a.Wrapper != b.Wrapper
 }
 
 func overlapInTime(a, b *Piece) bool {

@@ -82,7 +82,8 @@ func (d SplitDumps) join(first *Piece, later []*Piece) {
 
 // completeFromOverlap completes the dump at the end of p from another export that repeats its last lines.
 func (d SplitDumps) completeFromOverlap(p *Piece, exports []*Piece) {
-	open, at := p.Dump.Open, event.Position{Source: p.Source, Line: p.Dump.OpenLine}
+	open := p.Dump.Open
+	at := event.Position{Source: p.Source, Line: p.Dump.OpenLine}
 	for _, other := range exports {
 		if open == "" || other.Source == p.Source || d.whole[at] != "" {
 			continue
@@ -95,7 +96,8 @@ func (d SplitDumps) completeFromOverlap(p *Piece, exports []*Piece) {
 		}
 		for i := 0; i < len(open) && d.whole[at] == ""; i++ {
 			if open[i] == '\n' && strings.HasPrefix(other.Dump.Rest+"\n", open[i:]+"\n") {
-				d.whole[at], d.restEnd[other.Key] = open[:i]+other.Dump.Rest, other.Dump.RestEnd
+				d.whole[at] = open[:i] + other.Dump.Rest
+				d.restEnd[other.Key] = other.Dump.RestEnd
 			}
 		}
 	}

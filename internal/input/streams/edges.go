@@ -39,14 +39,17 @@ func (x *Edges) Add(e *event.Event) {
 	}
 	if key := (Key{e.Source, e.Stream}); x.last == nil || key != x.lastKey {
 		x.lastKey = Key{e.Source, strings.Clone(e.Stream)}
-		if x.last = x.byStream[key]; x.last == nil {
+		x.last = x.byStream[key]
+		if x.last == nil {
 			x.last = &edge{}
 			x.Merge(&Edges{byStream: map[Key]*edge{x.lastKey: x.last}})
 		}
 	}
-	edge, m := x.last, markOf(e)
+	edge := x.last
+	m := markOf(e)
 	if edge.count < edgeRecords {
-		edge.head, edge.ring = append(edge.head, m), append(edge.ring, m)
+		edge.head = append(edge.head, m)
+		edge.ring = append(edge.ring, m)
 	} else {
 		edge.ring[edge.count%edgeRecords] = m
 	}

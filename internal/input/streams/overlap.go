@@ -99,7 +99,8 @@ func (o Overlaps) IsRepeat(e *event.Event) bool {
 		within := !e.Time.Before(x.kept.First) && !e.Time.After(x.kept.Last)
 		// The first lines of an export may be the rest of a record, without its time.
 		orphan := e.Time.IsZero() && x.startsWithin
-		if x.complete || orphan || within && x.byTime || x.kept.edge.has(markOf(e)) {
+		coveredByTime := orphan || within && x.byTime
+		if x.complete || coveredByTime || x.kept.edge.has(markOf(e)) {
 			return true
 		}
 	}
@@ -128,7 +129,8 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 		src := &sources[i]
 		for _, s := range src.Streams {
 			c := &candidate{Piece: newPiece(src.Name, s), source: src}
-			if c.edge = cmp.Or(edges.byStream[c.Key], &edge{}); src.Copy {
+			c.edge = cmp.Or(edges.byStream[c.Key], &edge{})
+			if src.Copy {
 				copies = append(copies, c)
 			} else {
 				originals = append(originals, c)
@@ -160,7 +162,8 @@ func mirroredBy(c *candidate, all []*candidate) *candidate {
 
 // compare records that c shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
 func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
-	if c.Host != kept.Host && (c.Source == kept.Source || c.Fingerprint.Coarse && c.Host != "" && kept.Host != "") {
+	coarseAndNamed := c.Fingerprint.Coarse && c.Host != "" && kept.Host != ""
+	if c.Host != kept.Host && (c.Source == kept.Source || coarseAndNamed) {
 		return
 	}
 	if c.Device.Name != "" && kept.Device.Name != "" && c.Device.Key != kept.Device.Key {
@@ -172,7 +175,8 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 		return // nodes that are stopped together can end with the same line
 	}
 	// Two hosts may each have a few lines, all the same.
-	if identical := shared == kept.Records; !mostMatch && (shared == 0 || identical && c.Fingerprint.Coarse) {
+	mayBeCoincidence := shared == kept.Records && c.Fingerprint.Coarse
+	if !mostMatch && (shared == 0 || mayBeCoincidence) {
 		return
 	}
 	// Two nodes that log the same lines do so over the same period.
@@ -227,7 +231,8 @@ func (c *candidate) isWithin(o *candidate) bool {
 func (c *candidate) startsWithEndOf(earlier *candidate) int {
 	head := c.Fingerprint.Head
 	n := 1 + slices.Index(head, earlier.Fingerprint.End)
-	if n == 0 || n > earlier.Records || earlier.First.Sub(c.First) > Jitter || !isNamedAlike(c, earlier) {
+	hasEnd := n > 0 && n <= earlier.Records
+	if !hasEnd || earlier.First.Sub(c.First) > Jitter || !isNamedAlike(c, earlier) {
 		return 0
 	}
 	all := earlier.Fingerprint.Head
@@ -274,7 +279,8 @@ func compareSamples(a, b diagnosis.Fingerprint, stride int64) (matching int, con
 
 // isSameLogAs reports whether the names of two streams leave no doubt about their writer.
 func (c *candidate) isSameLogAs(o *candidate) bool {
-	return c.Log == o.Log || c.Host == o.Host && c.Host != "" && c.Host != "localhost"
+	sameHost := c.Host == o.Host && c.Host != "" && c.Host != "localhost"
+	return c.Log == o.Log || sameHost
 }
 
 // shortName returns the host of a stream or, without one, its file name.
@@ -285,8 +291,12 @@ func isNamedAlike(a, b *candidate) bool { return a.shortName() == b.shortName() 
 // haveSameWriter reports whether both streams are of one pod, container or host. A pod that waits to restart has the
 // same log with and without "kubectl logs --previous", and it may cover less than a second.
 func haveSameWriter(a, b *candidate) bool {
-	return !a.Fingerprint.Coarse && a.Host != "" && a.Host == b.Host && a.Kind == b.Kind ||
-		a.Wrapper == "kubectl" && b.Wrapper == "kubectl" && a.source.Bytes == b.source.Bytes && a.Source != b.Source
+	sameHost := a.Host != "" && a.Host == b.Host
+	if !a.Fingerprint.Coarse && sameHost && a.Kind == b.Kind {
+		return true
+	}
+	bothFromKubectl := a.Wrapper == "kubectl" && b.Wrapper == "kubectl"
+	return bothFromKubectl && a.source.Bytes == b.source.Bytes && a.Source != b.Source
 }
 
 // commonSeconds returns the numbers of sampled seconds that two streams have while both are logging.
@@ -335,7 +345,8 @@ func (x *sampleIndex) add(c *candidate) {
 			continue
 		}
 		x.samples[s] = cmp.Or(x.samples[s], c)
-		if s.Checksum = 0; x.hasCopies {
+		s.Checksum = 0
+		if x.hasCopies {
 			x.samples[s] = cmp.Or(x.samples[s], c)
 		}
 	}

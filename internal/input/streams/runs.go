@@ -40,7 +40,8 @@ func FindStarts(sources []diagnosis.Source) map[Key]time.Time {
 		for _, other := range dated[processOf(p, p.UndatedRun.PID)] {
 			isLater := p.UndatedRun.Uptime >= other.LastRun.Uptime
 			isSameRun := p.UndatedRun.PID >= diagnosis.MinDistinctPID
-			if other != p && (isLater || isSameRun) || isLater && isSameRun {
+			continuesOther := other != p && (isLater || isSameRun)
+			if continuesOther || isLater && isSameRun {
 				runs = append(runs, other.LastRun)
 			}
 		}

@@ -136,7 +136,8 @@ func (plan *Plan) Annotate(sources []diagnosis.Source) {
 
 // separateProcesses gives each executable on a host its own log.
 func (plan *Plan) separateProcesses() {
-	first, several := map[string]string{}, map[string]bool{}
+	first := map[string]string{}
+	several := map[string]bool{}
 	for _, p := range plan.Pieces {
 		if p.Host != "" && p.Process != "" && !p.Mixed {
 			first[p.Host] = cmp.Or(first[p.Host], p.Process)
