@@ -119,7 +119,8 @@ func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
 		}
 		// A host is usually named after the node that runs on it.
 		label, _, _ := strings.Cut(ref.Host, ".")
-		if node := inv.nodes[label]; node != nil && node.Kind == "" && (kind == Controller || kind == Router) {
+		isNode := kind == Controller || kind == Router
+		if node := inv.nodes[label]; node != nil && node.Kind == "" && isNode {
 			inv.AddNode(kind, label)
 		}
 		if inv.byKey[key{kind, label}] != nil {
@@ -160,7 +161,8 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 	switch {
 	case known == nil:
 		if e == nil {
-			if e = (&Entity{Kind: kind}); kind == Service {
+			e = (&Entity{Kind: kind})
+			if kind == Service {
 				inv.services = append(inv.services, e)
 			}
 		}
@@ -171,12 +173,16 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 		if known.quality > e.quality {
 			e, known = known, e
 		}
-		known.same, e.needs, e.Host = e, append(e.needs, known.needs...), cmp.Or(e.Host, known.Host)
+		known.same = e
+		e.needs = append(e.needs, known.needs...)
+		e.Host = cmp.Or(e.Host, known.Host)
 	}
 	if q > e.quality {
-		e.Name, e.quality = word, q
+		e.Name = word
+		e.quality = q
 	}
-	if e.Kind = cmp.Or(e.Kind, known.kindOr("")); e.Kind == "" && q == byName { // another log says what it is
+	e.Kind = cmp.Or(e.Kind, known.kindOr(""))
+	if e.Kind == "" && q == byName { // another log says what it is
 		e.Kind = kind
 	}
 	return e
@@ -200,7 +206,8 @@ func (e *Entity) Resolve() *Entity {
 // Needs records that e depends on a provider: a service on its host, or a tunneler on an edge router. Either may be
 // nil.
 func (e *Entity) Needs(provider *Entity) {
-	if e = e.Resolve(); e != nil && provider != nil && !slices.Contains(e.needs, provider) {
+	e = e.Resolve()
+	if e != nil && provider != nil && !slices.Contains(e.needs, provider) {
 		e.needs = append(e.needs, provider)
 	}
 }

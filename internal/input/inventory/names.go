@@ -37,7 +37,8 @@ type Pairs struct{ NameOf, IDOf map[string]string }
 // Add records a pair, unless either is "".
 func (p Pairs) Add(name, id string) {
 	if name != "" && id != "" {
-		p.NameOf[id], p.IDOf[name] = name, id
+		p.NameOf[id] = name
+		p.IDOf[name] = id
 	}
 }
 
@@ -57,7 +58,8 @@ func (s Synonyms) Find(key string) string {
 
 // Union joins the groups of two keys.
 func (s Synonyms) Union(a, b string) {
-	if a, b = s.Find(a), s.Find(b); a != b {
+	a, b = s.Find(a), s.Find(b)
+	if a != b {
 		s[max(a, b)] = min(a, b)
 	}
 }

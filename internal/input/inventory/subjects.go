@@ -10,7 +10,8 @@ import (
 
 // Subjects returns the nodes and services with all their identifiers, in order of name.
 func (inv *Inventory) Subjects() (all []diagnosis.Subject) {
-	aliases, ids := map[*Entity][]string{}, map[*Entity][]string{}
+	aliases := map[*Entity][]string{}
+	ids := map[*Entity][]string{}
 	for k, e := range inv.byKey {
 		if isChannel := strings.Contains(k.word, " ch"); !isChannel && slices.Contains(ZitiKinds, k.kind) {
 			aliases[e.Resolve()] = append(aliases[e.Resolve()], k.word)
