@@ -68,7 +68,8 @@ func (s *Set) addCertificates(p part) error {
 func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 	var certificates []*Certificate
 	var block []byte
-	number, begin := 0, 0
+	number := 0
+	begin := 0
 	for line := range bytes.Lines(data) {
 		number++
 		line = bytes.TrimSpace(line)
@@ -76,7 +77,9 @@ func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 			if begin > 0 {
 				break
 			}
-			begin, block, line = number, nil, []byte(certificateBegin)
+			begin = number
+			block = nil
+			line = []byte(certificateBegin)
 		}
 		if begin == 0 {
 			continue

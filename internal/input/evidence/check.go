@@ -120,10 +120,12 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	s.resolveFileRelations()
 	r := &Report{set: s, logs: logs, Time: logs.End, TimeSource: "logs", Skipped: slices.Clone(s.skipped)}
 	if collected := s.latestCollectionTime(); !collected.IsZero() && !collected.Before(r.Time) {
-		r.Time, r.TimeSource = collected, "collection"
+		r.Time = collected
+		r.TimeSource = "collection"
 	}
 	if r.Time.IsZero() && (len(s.certificates) > 0 || len(s.configs) > 0) {
-		r.Time, r.TimeSource = now(), "clock"
+		r.Time = now()
+		r.TimeSource = "clock"
 	}
 	r.indexMembersAndLogs()
 	r.identifyNodes()
@@ -176,7 +178,8 @@ func (r *Report) identifyNodes() {
 			n.Name = cmp.Or(n.object, n.Source)
 		}
 		if logged := r.findLoggedNode(n); logged != nil {
-			n.Name, n.Version = logged.Name, cmp.Or(n.Version, logged.Version)
+			n.Name = logged.Name
+			n.Version = cmp.Or(n.Version, logged.Version)
 		}
 		n.Version = cmp.Or(n.Version, r.membershipOf(n).version)
 	}
@@ -201,10 +204,12 @@ func defaultName(c *Config) string {
 func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
 	find := func(names []string, also func(*diagnosis.Node) bool) *diagnosis.Node {
 		return uniqueMatch(r.loggedNodes(names), func(l *diagnosis.Node) bool {
-			return (l.Kind == n.Kind || l.Kind == diagnosis.UnknownKind) && (also == nil || also(l))
+			kindFits := l.Kind == n.Kind || l.Kind == diagnosis.UnknownKind
+			return kindFits && (also == nil || also(l))
 		})
 	}
-	inv, dir := r.logs.Inventory, dirOf(n.Source)
+	inv := r.logs.Inventory
+	dir := dirOf(n.Source)
 	logged := cmp.Or(
 		find(inv.At(n.Advertise.Value), nil),
 		find([]string{inv.NodeName(n.Name)}, nil),
@@ -216,16 +221,20 @@ func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
 	// One configuration and one log in a directory belong together, unless they contradict each other.
 	unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
 	return find(r.index.logsAt[logPlace{dir: dir}], func(l *diagnosis.Node) bool {
-		return (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.host() == "") &&
-			slices.ContainsFunc(l.Sources, func(s string) bool {
-				return dirOf(s) == dir && (unnamed || genericName().MatchString(stem(s)))
-			})
+		idFits := l.ID == "" || n.ID == "" || l.ID == n.ID
+		addressUnknown := l.Address == "" || n.Advertise.host() == ""
+		return idFits && addressUnknown && slices.ContainsFunc(l.Sources, func(s string) bool {
+			return dirOf(s) == dir && (unnamed || genericName().MatchString(stem(s)))
+		})
 	})
 }
 
 // HasNameOrAddress reports whether name is the node's name, ID or advertised address.
 func (n *Node) HasNameOrAddress(name string) bool {
-	return name != "" && (name == n.Name || name == n.ID || name == n.Advertise.Value)
+	if name == "" {
+		return false
+	}
+	return name == n.Name || name == n.ID || name == n.Advertise.Value
 }
 
 // newOutcome returns a new Outcome of check for n, with the given citations. It counts as passed until fail is called.

@@ -90,9 +90,12 @@ func (r *Report) checkDates(o Outcome, chain presentedChain) {
 	invalid := slices.IndexFunc(needed, func(c *Certificate) bool { return !valid(c) })
 	c := needed[max(invalid, 0)]
 	const layout = "2006-01-02 15:04 UTC"
-	date, detail := c.NotAfter.UTC(), "notAfter="
+	date := c.NotAfter.UTC()
+	detail := "notAfter="
 	if r.Time.Before(c.NotBefore) {
-		o.Check, date, detail = NotYetValid, c.NotBefore.UTC(), "notBefore="
+		o.Check = NotYetValid
+		date = c.NotBefore.UTC()
+		detail = "notBefore="
 	}
 	o.Cited = []Citation{citeCertificate(c, o.Nodes[0], detail+date.Format(time.RFC3339))}
 	if invalid < 0 {
@@ -122,7 +125,8 @@ func (r *Report) checkUnreferencedLeafDates() {
 		server bool
 	}
 	useOf := func(c *Certificate) use { return use{c.CommonName, len(c.Hosts) > 0} }
-	authorities, belongsToNode := authoritiesByKey{}, r.nodeCertificateTest()
+	authorities := authoritiesByKey{}
+	belongsToNode := r.nodeCertificateTest()
 	current := map[use]*Certificate{}
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
@@ -134,7 +138,9 @@ func (r *Report) checkUnreferencedLeafDates() {
 	}
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
-		if newer := current[useOf(leaf)]; file.Used || leaf.CA || newer != nil && newer != leaf {
+		newer := current[useOf(leaf)]
+		superseded := newer != nil && newer != leaf
+		if file.Used || leaf.CA || superseded {
 			continue
 		}
 		if len(r.Nodes) > 0 && !belongsToNode(leaf) {
@@ -167,7 +173,8 @@ func (r *Report) nodeCertificateTest() func(*Certificate) bool {
 			for _, address := range id.Addresses {
 				if host := address.host(); host != "" && id.Server.leaf() == nil {
 					_, parent, _ := strings.Cut(host, ".")
-					hosts[host], hosts["*."+parent] = true, true
+					hosts[host] = true
+					hosts["*."+parent] = true
 				}
 			}
 		}
@@ -175,7 +182,8 @@ func (r *Report) nodeCertificateTest() func(*Certificate) bool {
 	return func(leaf *Certificate) bool {
 		_, id := leaf.trustDomainAndID()
 		_, isRouter := r.set.routers.get(leaf.CommonName)
-		return id != "" || isRouter || r.logs.Inventory.WithID(leaf.CommonName) != nil ||
+		namesNode := id != "" || isRouter || r.logs.Inventory.WithID(leaf.CommonName) != nil
+		return namesNode ||
 			slices.ContainsFunc(leaf.Hosts, func(san string) bool { return hosts[strings.ToLower(san)] })
 	}
 }
@@ -208,7 +216,8 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 	known := false
 	for _, address := range id.Addresses {
 		host := address.host()
-		if known = known || host != ""; host == "" && address.usesEnvVar() {
+		known = known || host != ""
+		if host == "" && address.usesEnvVar() {
 			r.skip(n.Source, AddressIsVariable)
 		}
 		if host != "" && !slices.Contains(uncovered, host) &&
@@ -314,7 +323,8 @@ func (r *Report) checkTrust() {
 	}
 	for _, n := range r.Nodes {
 		verifiers := r.chainVerifiers(n, routers)
-		if len(verifiers) == 0 && n.clustered() && n.Source != "" && n.Identities[0].CA.certificates() != nil {
+		peersUnknown := len(verifiers) == 0 && n.clustered()
+		if peersUnknown && n.Source != "" && n.Identities[0].CA.certificates() != nil {
 			verifiers = []*Node{n} // peers normally use the same bundle
 		}
 		if len(verifiers) == 0 || len(n.meshChains()) == 0 {
@@ -323,7 +333,9 @@ func (r *Report) checkTrust() {
 		o, rejecting := n.verifyChains(verifiers)
 		switch {
 		case o.Failed:
-			rejectedBy[n], failures, owners = rejecting, append(failures, o), append(owners, n)
+			rejectedBy[n] = rejecting
+			failures = append(failures, o)
+			owners = append(owners, n)
 		case verifiers[0] != n:
 			r.add(o)
 		}
@@ -367,8 +379,10 @@ func (r *Report) checkTrustWithoutConfigs() {
 	bundles = slices.DeleteFunc(bundles, func(file *certificateFile) bool {
 		return !slices.ContainsFunc(file.Certificates, func(c *Certificate) bool { return c.SignedBy == c.KeyID })
 	})
-	inferred, anchored := &Report{set: r.set}, false
-	anchors, named := authoritiesByKey{}, map[string][]*certificateFile{}
+	inferred := &Report{set: r.set}
+	anchored := false
+	anchors := authoritiesByKey{}
+	named := map[string][]*certificateFile{}
 	for _, bundle := range bundles {
 		anchors.add(bundle.Certificates)
 		for _, element := range splitPath(bundle.Source) {
@@ -386,9 +400,12 @@ func (r *Report) checkTrustWithoutConfigs() {
 			return pathToAnchor(leafOf(list), list, anchors.issuersOf(list), anyCertificate) != nil
 		})
 		anchored = anchored || trusted >= 0
-		identity, chain := &Identity{}, &PEMSetting{Certificates: chains[id][max(trusted, 0)].Certificates}
-		if identity.Server = chain; len(chain.leaf().Hosts) == 0 {
-			identity.Server, identity.Client = nil, chain
+		identity := &Identity{}
+		chain := &PEMSetting{Certificates: chains[id][max(trusted, 0)].Certificates}
+		identity.Server = chain
+		if len(chain.leaf().Hosts) == 0 {
+			identity.Server = nil
+			identity.Client = chain
 		}
 		if len(bundles) == 1 {
 			identity.CA = &PEMSetting{Certificates: bundles[0].Certificates}
@@ -417,7 +434,8 @@ func (n *Node) verifyChains(verifiers []*Node) (o Outcome, rejecting []*Node) {
 			bundle := v.Identities[0].CA.certificates()
 			if (v.Kind == diagnosis.Controller || chain.role == "server") &&
 				pathToAnchor(leaf, chain.Certificates, bundle, anyCertificate) == nil {
-				rejecting, names = append(rejecting, v), append(names, v.Name)
+				rejecting = append(rejecting, v)
+				names = append(names, v.Name)
 				o.Cited = append(o.Cited,
 					citeCertificate(bundle[0], v.Name, "(first of "+strconv.Itoa(len(bundle))+" in the CA bundle)"))
 			}

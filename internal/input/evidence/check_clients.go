@@ -75,22 +75,26 @@ func (r *Report) checkClients() {
 
 // nodesOfCaptures returns the node of each capture, and the capture in which the log of each node ends.
 func (r *Report) nodesOfCaptures() (nodes, latest map[string]string) {
-	nodes, latest = map[string]string{}, map[string]string{}
+	nodes = map[string]string{}
+	latest = map[string]string{}
 	nodeOf := map[string]string{}
 	for _, n := range r.logs.Nodes {
 		for _, source := range n.Sources {
 			nodeOf[source] = n.Name
 		}
 	}
-	byDevice, ends := map[string]string{}, map[string]time.Time{}
+	byDevice := map[string]string{}
+	ends := map[string]time.Time{}
 	for _, l := range r.set.deviceLogs {
 		byDevice[l.Key] = cmp.Or(byDevice[l.Key], nodeOf[l.Source])
 	}
 	for _, l := range r.set.deviceLogs {
 		_, capture := roleOf(l.Source)
 		node := byDevice[l.Key]
-		if nodes[capture] = node; !l.last.Before(ends[node]) {
-			ends[node], latest[node] = l.last, capture
+		nodes[capture] = node
+		if !l.last.Before(ends[node]) {
+			ends[node] = l.last
+			latest[node] = capture
 		}
 	}
 	return nodes, latest
@@ -163,17 +167,20 @@ func (c *clientResult) outcome() Outcome {
 func (a *aliaser) clients(results []clientResult) {
 	for i := range results {
 		c := &results[i]
-		subject, quoted := a.Name, a.Name
+		subject := a.Name
+		quoted := a.Name
 		switch {
 		case c.Check == RouteTaken:
-			subject, quoted = a.Host, a.Name
+			subject = a.Host
+			quoted = a.Name
 		case c.quotesServices():
 			quoted = a.Service
 		case c.quotesRouters():
 			quoted = a.Router
 		}
 		c.Subject = subject(c.Subject)
-		c.Source, c.Node = a.File(c.Source), a.Node(c.Node)
+		c.Source = a.File(c.Source)
+		c.Node = a.Node(c.Node)
 		for j := range c.Quotes {
 			c.Quotes[j].Name = quoted(c.Quotes[j].Name)
 		}
@@ -184,7 +191,8 @@ func (a *aliaser) clients(results []clientResult) {
 func (a *aliaser) devices(logs []deviceLog) {
 	for i := range logs {
 		l := &logs[i]
-		l.Source, l.Key = a.File(l.Source), a.key(l.Key)
+		l.Source = a.File(l.Source)
+		l.Key = a.key(l.Key)
 		if l.Name != "" {
 			l.Name = a.Name(l.Name)
 		}

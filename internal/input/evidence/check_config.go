@@ -113,7 +113,8 @@ func (n *Node) selfBootstrapOutcome() (Outcome, bool) {
 	case n.DB.Value != "" && (version == 0 || !readsSize):
 		o.Cited = append([]Citation{n.cite(n.DB)}, o.Cited...)
 		o.fail("setting", "db")
-		if readsSize && section.MinClusterSize.Line > 0 && (err != nil || size >= 2) {
+		mayAwaitPeers := section.MinClusterSize.Line > 0 && (err != nil || size >= 2)
+		if readsSize && mayAwaitPeers {
 			return o, false // 1.2 and 1.3 would bootstrap, but 1.1 may not
 		}
 	case !readsSize || err == nil && size >= 2:

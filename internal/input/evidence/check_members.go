@@ -36,7 +36,8 @@ func (r *Report) checkMemberLists() {
 		a, b := pair[0], pair[1]
 		o := r.memberOutcome(SeparateClusters, a, *a.leader())
 		other := r.memberOutcome(SeparateClusters, b, *b.leader())
-		o.Nodes, o.Cited = append(o.Nodes, other.Nodes...), append(o.Cited, other.Cited...)
+		o.Nodes = append(o.Nodes, other.Nodes...)
+		o.Cited = append(o.Cited, other.Cited...)
 		o.Mentions = append(o.Mentions, other.Mentions...)
 		o.fail("leader", o.Nodes[0], "voters", textutil.And(a.voters()),
 			"other", o.Nodes[1], "other-voters", textutil.And(b.voters()))
@@ -54,7 +55,8 @@ func (r *Report) splitClusterPairs() [][2]*MemberList {
 		order          int
 		leader, voters string
 	}
-	views, seen := map[controller][]view{}, map[[2]string]bool{}
+	views := map[controller][]view{}
+	seen := map[[2]string]bool{}
 	var pairs [][2]*MemberList
 	for i, list := range r.set.memberLists {
 		leader := list.leader()
@@ -113,12 +115,14 @@ func (r *Report) checkLeader(list *MemberList) {
 func (r *Report) checkVersions(list *MemberList) {
 	var rows []Member
 	var described []string
-	listed, logged := map[string]bool{}, map[string]bool{}
+	listed := map[string]bool{}
+	logged := map[string]bool{}
 	for _, m := range list.Members {
 		if m.Version == "" {
 			continue
 		}
-		rows, described = append(rows, m), append(described, r.memberName(m)+" runs "+m.Version)
+		rows = append(rows, m)
+		described = append(described, r.memberName(m)+" runs "+m.Version)
 		listed[m.Version] = true
 		for _, n := range r.loggedNodes(r.logs.Inventory.WithID(m.ID)) {
 			m.Version = cmp.Or(n.Version, m.Version)

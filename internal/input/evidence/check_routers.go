@@ -17,13 +17,15 @@ func (r *Report) checkFingerprints() {
 	nodes := map[string]*Node{}
 	for _, n := range r.Nodes {
 		if leaf := n.Identities[0].Client.leaf(); leaf != nil && n.Kind == diagnosis.Router {
-			clients[n.ID], nodes[n.ID] = append(clients[n.ID], leaf), n
+			clients[n.ID] = append(clients[n.ID], leaf)
+			nodes[n.ID] = n
 		}
 	}
 	for _, file := range r.set.certificates {
 		// Without a configuration, a client certificate is recognized by having no DNS or IP SANs.
-		if leaf := leafOf(file.Certificates); !file.Used && !leaf.CA && len(leaf.Hosts) == 0 &&
-			nodes[leaf.CommonName] == nil {
+		leaf := leafOf(file.Certificates)
+		isUnusedClient := !file.Used && !leaf.CA && len(leaf.Hosts) == 0
+		if isUnusedClient && nodes[leaf.CommonName] == nil {
 			clients[leaf.CommonName] = append(clients[leaf.CommonName], leaf)
 		}
 	}
@@ -85,21 +87,27 @@ func (r *Report) checkOfflineTerminators() {
 // skipIncompleteLists records where a missing list or page kept the checks on routers from running. A list that could
 // not have changed their outcome is not missed.
 func (r *Report) skipIncompleteLists() {
-	terminators, routers := &r.set.terminators, &r.set.routers
+	terminators := &r.set.terminators
+	routers := &r.set.routers
 	unlisted := func(id string) bool { _, listed := routers.get(id); return id != "" && !listed }
 	offline := slices.IndexFunc(routers.Rows, func(router Router) bool { return !router.Online })
+	terminatorsPartial := len(terminators.Rows) > 0 && !terminators.hasAllRows()
 	switch {
 	case r.set.hasEmptyList && (len(routers.Rows) == 0 || len(terminators.Rows) == 0): // it may be the missing one
 	case len(routers.Rows) == 0 && len(terminators.Rows) > 0:
 		r.skip(terminators.Rows[0].Source, RoutersMissing)
 	case len(terminators.Rows) == 0 && offline >= 0:
 		r.skip(routers.Rows[offline].Source, TerminatorsMissing)
-	case len(terminators.Rows) > 0 && !terminators.hasAllRows() && (offline >= 0 || !routers.hasAllRows()):
+	case terminatorsPartial && (offline >= 0 || !routers.hasAllRows()):
 		r.skip(terminators.Rows[0].Source, ListIncomplete)
 	}
-	if len(routers.Rows) > 0 && !routers.hasAllRows() && (!terminators.hasAllRows() ||
+	if len(routers.Rows) == 0 || routers.hasAllRows() {
+		return
+	}
+	mayNeedUnlistedRouter := !terminators.hasAllRows() ||
 		slices.ContainsFunc(terminators.Rows, func(t Terminator) bool { return unlisted(t.RouterID) }) ||
-		slices.ContainsFunc(r.Nodes, func(n *Node) bool { return n.Kind == diagnosis.Router && unlisted(n.ID) })) {
+		slices.ContainsFunc(r.Nodes, func(n *Node) bool { return n.Kind == diagnosis.Router && unlisted(n.ID) })
+	if mayNeedUnlistedRouter {
 		r.skip(routers.Rows[0].Source, ListIncomplete)
 	}
 }
@@ -112,7 +120,8 @@ func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Termina
 	o := Outcome{Check: OfflineRouters}
 	for _, id := range routerIDs {
 		router, _ := r.set.routers.get(id)
-		o.Nodes, o.Mentions = append(o.Nodes, router.Name), append(o.Mentions, id, router.Name)
+		o.Nodes = append(o.Nodes, router.Name)
+		o.Mentions = append(o.Mentions, id, router.Name)
 		o.Cited = append(o.Cited, router.cite())
 	}
 	slices.SortFunc(terminators, func(a, b Terminator) int { return strings.Compare(a.ServiceName, b.ServiceName) })

@@ -114,13 +114,15 @@ func (f *clientFile) parseStatus(text string) error {
 			{"Loaded", gjson.True, ""},
 		} {
 			if value := row.Get(flag.key); value.Type == flag.is {
-				id.obstacle, id.state = flag.obstacle, quote{lineAt(value.Index), id.name, flag.key + ": " + value.Raw}
+				id.obstacle = flag.obstacle
+				id.state = quote{lineAt(value.Index), id.name, flag.key + ": " + value.Raw}
 				break
 			}
 		}
 		for _, service := range row.Get("Services").ForEach {
 			// A service that the identity only hosts is never accessible, but lists no posture check.
-			failing, accessible := service.Get("PostureChecks.#(IsPassing==false)"), service.Get("IsAccessible")
+			failing := service.Get("PostureChecks.#(IsPassing==false)")
+			accessible := service.Get("IsAccessible")
 			if failing.Exists() && accessible.Type == gjson.False {
 				state := "IsAccessible: false, QueryType: " + postureType().FindString(failing.Get("QueryType").Str) +
 					", IsPassing: false"

@@ -157,7 +157,8 @@ func moveLines(n *yaml.Node, p part) {
 
 func (c *Config) readController(root yamlNode, identity *Identity) error {
 	c.DB = root.get("db").setting()
-	c.Cluster, c.Raft = readClusterSection(root.get("cluster")), readClusterSection(root.get("raft"))
+	c.Cluster = readClusterSection(root.get("cluster"))
+	c.Raft = readClusterSection(root.get("raft"))
 	c.Advertise = root.get("ctrl.options.advertiseAddress").setting()
 	identity.Server = cmp.Or(identity.Server, identity.Client)
 	identity.addAdvertisedAddress(c.Advertise)
@@ -287,8 +288,10 @@ func (id *Identity) addAdvertisedAddress(address Setting) {
 // isFileName reports whether an identity setting is a path or a file URL, as opposed to inline PEM or an engine URL.
 func isFileName(value string) bool {
 	scheme, _, found := strings.Cut(value, ":")
-	isURL := found && len(scheme) > 1 && scheme != "file" && !strings.ContainsAny(scheme, `/\$`)
-	return value != "" && !isURL && !strings.Contains(value, "-----") && !strings.Contains(value, "\n")
+	hasScheme := found && len(scheme) > 1 && !strings.ContainsAny(scheme, `/\$`)
+	isURL := hasScheme && scheme != "file"
+	isInline := strings.Contains(value, "-----") || strings.Contains(value, "\n")
+	return value != "" && !isURL && !isInline
 }
 
 func filePath(value string) string {
@@ -360,7 +363,8 @@ func (n yamlNode) get(path string) yamlNode {
 
 // lookup finds a key in a mapping or in the mappings merged into it. As in OpenZiti, the last duplicate wins.
 func lookup(n *yaml.Node, name string, visited map[*yaml.Node]bool) (key, value *yaml.Node) {
-	if n = resolveAlias(n); n == nil || n.Kind != yaml.MappingNode || visited[n] {
+	n = resolveAlias(n)
+	if n == nil || n.Kind != yaml.MappingNode || visited[n] {
 		return nil, nil
 	}
 	visited[n] = true
@@ -398,7 +402,8 @@ func (n yamlNode) items() []yamlNode {
 	var items []yamlNode
 	seen := map[*yaml.Node]bool{}
 	for _, item := range n.node.Content {
-		if item = resolveAlias(item); !seen[item] {
+		item = resolveAlias(item)
+		if !seen[item] {
 			seen[item] = true
 			items = append(items, yamlNode{node: item, path: n.path, line: item.Line})
 		}

@@ -47,8 +47,11 @@ func (s *Set) dropVariants() {
 	}
 	s.dropConfigs(func(c *Config) bool {
 		kept := best[c.leaf()]
-		return kept != nil && kept.Source != c.Source && kept.Kind == c.Kind &&
-			(ContainsWord(baseName(c.Source), stem(kept.Source)) || ContainsWord(baseName(kept.Source), stem(c.Source)))
+		if kept == nil || kept.Source == c.Source || kept.Kind != c.Kind {
+			return false
+		}
+		return ContainsWord(baseName(c.Source), stem(kept.Source)) ||
+			ContainsWord(baseName(kept.Source), stem(c.Source))
 	})
 }
 

@@ -112,9 +112,11 @@ var markers = []string{
 // NeedsWholeFile reports whether a file may be evidence although its first kilobytes do not show it, as with YAML that
 // starts with many comments or with other Kubernetes objects.
 func NeedsWholeFile(name string, head []byte) bool {
-	first := firstContentLine(head)
-	return KindByName(name) != "" || first == nil && bytes.Contains(head, []byte("#")) ||
-		bytes.Contains(head, []byte("apiVersion")) && manifestStart().Match(head)
+	onlyComments := firstContentLine(head) == nil && bytes.Contains(head, []byte("#"))
+	if KindByName(name) != "" || onlyComments {
+		return true
+	}
+	return bytes.Contains(head, []byte("apiVersion")) && manifestStart().Match(head)
 }
 
 // KindByName returns the kind that a file's extension suggests, or "".

@@ -52,7 +52,8 @@ func (s *Set) AssignDevices(sources []diagnosis.Source) {
 
 // nameCaptures names each capture after its host, if its files agree on one.
 func (s *Set) nameCaptures() {
-	hosts, identities := map[string][]string{}, map[string][]string{}
+	hosts := map[string][]string{}
+	identities := map[string][]string{}
 	for _, f := range s.clients {
 		capture := s.captureOf(f.source)
 		// Phones call themselves localhost.

@@ -63,7 +63,8 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 	if kind == KindSupportFile {
 		return nil
 	}
-	if s.files++; s.files > maxFiles+1 {
+	s.files++
+	if s.files > maxFiles+1 {
 		return ErrFull
 	} else if s.files > maxFiles {
 		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name,

@@ -55,8 +55,10 @@ func (r *Report) indexMembersAndLogs() {
 		for _, row := range list.Members {
 			for _, key := range row.keys() {
 				m := r.index.members[key]
-				m.lists, m.version = append(m.lists, list), cmp.Or(m.version, row.Version)
-				m.voter, m.soleVoter = m.voter || row.Voter, m.soleVoter || row.Voter && voters == 1
+				m.lists = append(m.lists, list)
+				m.version = cmp.Or(m.version, row.Version)
+				m.voter = m.voter || row.Voter
+				m.soleVoter = m.soleVoter || row.Voter && voters == 1
 				r.index.members[key] = m
 			}
 		}
@@ -148,7 +150,10 @@ func (r *Report) peers(n *Node) []*Node {
 		slices.SortFunc(peers, func(a, b *Node) int { return a.order - b.order })
 	}
 	return slices.DeleteFunc(slices.Compact(peers), func(p *Node) bool {
-		return p == n || !p.clustered() || p.Advertise.Value == n.Advertise.Value && !n.Advertise.usesEnvVar()
+		if p == n || !p.clustered() {
+			return true
+		}
+		return p.Advertise.Value == n.Advertise.Value && !n.Advertise.usesEnvVar()
 	})
 }
 

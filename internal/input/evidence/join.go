@@ -45,7 +45,8 @@ func (r *Report) ClusterLeaderCitations() []Citation {
 			})
 		})
 		if leader := list.leader(); leader != nil && !known {
-			clusters, leaders = append(clusters, list), append(leaders, r.citeMember(list, *leader))
+			clusters = append(clusters, list)
+			leaders = append(leaders, r.citeMember(list, *leader))
 		}
 	}
 	return leaders
@@ -126,7 +127,8 @@ func (r *Report) uninitializedList(n *Node) *MemberList {
 }
 
 func (j *joinChecker) checkUninitialized() {
-	c, name := diagnosis.CheckUninitialized, j.node.Name
+	c := diagnosis.CheckUninitialized
+	name := j.node.Name
 	var member *Position
 	for _, list := range j.set.memberLists {
 		row := list.find(j.node.matchesMember)
@@ -199,13 +201,15 @@ func (j *joinChecker) forEachOtherMember(visit func(Member, Position)) {
 }
 
 func (j *joinChecker) checkID() {
-	c, n := diagnosis.CheckUniqueID, j.node
+	c := diagnosis.CheckUniqueID
+	n := j.node
 	peers := slices.DeleteFunc(j.peers(n), func(p *Node) bool { return p.ID == "" })
 	var holder Member
 	var at Position
 	j.forEachOtherMember(func(m Member, position Position) {
 		if m.ID == n.meshID() {
-			holder, at = m, position
+			holder = m
+			at = position
 		}
 	})
 	switch {
@@ -237,12 +241,14 @@ func (j *joinChecker) checkID() {
 }
 
 func (j *joinChecker) checkVersion() {
-	c, n := diagnosis.CheckVersion, j.node
+	c := diagnosis.CheckVersion
+	n := j.node
 	var other Member
 	var at Position
 	compare := func(m Member, position Position) {
 		if m.Version != "" && (other.Version == "" || other.Version == n.Version) {
-			other, at = m, position
+			other = m
+			at = position
 		}
 	}
 	j.forEachOtherMember(compare)
@@ -270,9 +276,11 @@ func (j *joinChecker) checkVersion() {
 }
 
 func (j *joinChecker) checkAddress() {
-	c, n := diagnosis.CheckReachable, j.node
+	c := diagnosis.CheckReachable
+	n := j.node
 	for _, p := range j.Controllers() {
-		if p != n && p.Name != n.Name && n.Advertise.host() != "" && p.Advertise.Value == n.Advertise.Value {
+		isOther := p != n && p.Name != n.Name
+		if isOther && n.Advertise.host() != "" && p.Advertise.Value == n.Advertise.Value {
 			j.record(c.Problem("preflight-new-address", "%s and %s both advertise %s.", n.Name, p.Name,
 				n.Advertise.Value),
 				Position{p.Source, p.Advertise.Line})
@@ -289,7 +297,8 @@ func (j *joinChecker) checkAddress() {
 }
 
 func (j *joinChecker) checkCertificates() {
-	c, n := diagnosis.CheckCertificates, j.node
+	c := diagnosis.CheckCertificates
+	n := j.node
 	all := append(j.peers(n), n)
 	at, _ := j.findPassedCheck(Untrusted, n)
 	_, identified := j.findPassedCheck(SPIFFEID, n)

@@ -23,7 +23,8 @@ func (s *Set) resolveFileRelations() {
 	s.verifySignatures()
 	s.assignCertificates()
 	s.dropVariants()
-	s.configsByDir, s.collectionDirs = map[string][]*Config{}, map[string]bool{}
+	s.configsByDir = map[string][]*Config{}
+	s.collectionDirs = map[string]bool{}
 	for _, c := range s.configs {
 		s.configsByDir[dirOf(c.Source)] = append(s.configsByDir[dirOf(c.Source)], c)
 	}
@@ -35,7 +36,8 @@ func (s *Set) resolveFileRelations() {
 			}
 		}
 	}
-	ids, perFile := s.controllerIDs(), map[string]int{}
+	ids := s.controllerIDs()
+	perFile := map[string]int{}
 	for _, list := range s.memberLists {
 		perFile[list.Source]++
 	}
@@ -43,7 +45,8 @@ func (s *Set) resolveFileRelations() {
 		if list.summarized {
 			continue
 		}
-		if list.Owner = controllerNamedIn(ids, list.label); list.Owner == "" && perFile[list.Source] == 1 {
+		list.Owner = controllerNamedIn(ids, list.label)
+		if list.Owner == "" && perFile[list.Source] == 1 {
 			list.Owner = s.listProducerID(list, ids)
 		}
 	}
@@ -66,7 +69,8 @@ func (s *Set) verifySignatures() {
 		}
 	}
 	all = slices.DeleteFunc(all, func(c *Certificate) bool { return c.parsed == nil })
-	issuers, seen := map[string][]*Certificate{}, map[string]bool{}
+	issuers := map[string][]*Certificate{}
+	seen := map[string]bool{}
 	for _, c := range all {
 		if c.CA && !seen[c.KeyID] {
 			seen[c.KeyID] = true
@@ -143,7 +147,8 @@ func (s *Set) assignCertificates() {
 			})
 			l.Certificates = nil
 			if len(files) == 1 {
-				l.Certificates, files[0].Used = files[0].Certificates, true
+				l.Certificates = files[0].Certificates
+				files[0].Used = true
 			}
 		}
 	}
@@ -181,8 +186,10 @@ func bestRefsForFile(file *certificateFile, refs map[refKey][]certPathRef) []cer
 	return slices.DeleteFunc(claims, func(c certPathRef) bool {
 		host := c.config.host()
 		named := ContainsWord(c.path, leaf.CommonName) && !genericName().MatchString(leaf.CommonName)
-		return !named && !leaf.matchesSAN(host) && firstLabel(host) != leaf.CommonName &&
-			stem(c.config.Source) != leaf.CommonName
+		if named || leaf.matchesSAN(host) {
+			return false
+		}
+		return firstLabel(host) != leaf.CommonName && stem(c.config.Source) != leaf.CommonName
 	})
 }
 
@@ -240,11 +247,13 @@ func phrases(name string) []string {
 
 // controllerIDs returns the IDs of the controllers that go by each name.
 func (s *Set) controllerIDs() map[string][]string {
-	ids, seen := map[string][]string{}, map[[2]string]bool{}
+	ids := map[string][]string{}
+	seen := map[[2]string]bool{}
 	add := func(id string, names ...string) {
 		for _, name := range names {
 			if key := [2]string{id, name}; name != "" && !seen[key] {
-				seen[key], ids[name] = true, append(ids[name], id)
+				seen[key] = true
+				ids[name] = append(ids[name], id)
 			}
 		}
 	}
@@ -344,7 +353,8 @@ func baseName(p string) string { return last(splitPath(p)) }
 
 // leadingDirs returns the directories that contain a file, outermost first: "", "a/" and "a/b/" for a/b/c.
 func leadingDirs(file string) []string {
-	elements, dirs := splitPath(file), []string{""}
+	elements := splitPath(file)
+	dirs := []string{""}
 	for _, element := range elements[:len(elements)-1] {
 		dirs = append(dirs, last(dirs)+element+"/")
 	}
@@ -393,7 +403,8 @@ func highestScoring[T any](list []T, score func(T) int) []T {
 	for _, element := range list {
 		switch n := score(element); {
 		case len(winners) == 0 || n > highest:
-			winners, highest = []T{element}, n
+			winners = []T{element}
+			highest = n
 		case n == highest:
 			winners = append(winners, element)
 		}

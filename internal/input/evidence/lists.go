@@ -67,7 +67,8 @@ func (l *entityList[T]) hasAllRows() bool {
 func (s *Set) addTerminators(p part) error {
 	var rows []Terminator
 	total, err := eachRow(p.text, []string{"id", "serviceId", "routerId"}, func(row gjson.Result, line int) {
-		service, router := fieldText(row, "serviceId"), fieldText(row, "routerId")
+		service := fieldText(row, "serviceId")
+		router := fieldText(row, "routerId")
 		rows = append(rows, Terminator{
 			Position: p.at(line), ID: fieldText(row, "id"),
 			ServiceID: service, ServiceName: cmp.Or(fieldText(row, "service.name"), service),
@@ -135,9 +136,11 @@ func rowsOf(list string) gjson.Result {
 func firstJSONValue(data []byte) ([]byte, error) {
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	if err := decoder.Decode(new(anyJSON)); err != nil {
-		offset, problem := int64(len(data)), "the file is truncated"
+		offset := int64(len(data))
+		problem := "the file is truncated"
 		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-			offset, problem = min(syntax.Offset, offset), syntax.Error()
+			offset = min(syntax.Offset, offset)
+			problem = syntax.Error()
 		}
 		line := 1 + bytes.Count(bytes.TrimRight(data[:offset], "\r\n"), []byte("\n"))
 		return nil, &lineError{line, "invalid JSON: " + problem + "; save the output again"}
@@ -153,7 +156,8 @@ func eachRow(data []byte, required []string, visit func(row gjson.Result, line i
 		return 0, err
 	}
 	text := string(data)
-	line, counted := 1, 0
+	line := 1
+	counted := 0
 	rowsOf(text).ForEach(func(_, row gjson.Result) bool {
 		offset := max(row.Index, row.Get("id").Index, counted)
 		line += strings.Count(text[counted:offset], "\n")

@@ -22,7 +22,8 @@ func isManifest(text []byte) bool {
 func manifestParts(p part) []part {
 	doc, err := parseYAML(p.text)
 	if err != nil {
-		if p.kind = KindUnknownForm; resemblesConfig(p.text) || bytes.Contains(p.text, []byte(encodedPEMStart)) {
+		p.kind = KindUnknownForm
+		if resemblesConfig(p.text) || bytes.Contains(p.text, []byte(encodedPEMStart)) {
 			return []part{p}
 		}
 		return nil
@@ -59,9 +60,11 @@ func manifestValue(manifest part, value *yaml.Node, base64 bool) part {
 	if base64 {
 		p.text = decodeBase64(p.text)
 	} else if value.Style == yaml.LiteralStyle { // starts on the line after "key: |"
-		p.Line, p.encoded = p.Line+1, false
+		p.Line++
+		p.encoded = false
 	}
-	if p.kind = KindConfig; !isConfig("", p.text) {
+	p.kind = KindConfig
+	if !isConfig("", p.text) {
 		p.kind = detectPEM(p.text)
 	}
 	return p

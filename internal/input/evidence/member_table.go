@@ -37,11 +37,14 @@ func memberTableSpan(text []byte) (from, to int) {
 	if !bytes.Contains(text, []byte("VOTER")) {
 		return 0, 0
 	}
-	separator, offset, borders := "", 0, 0
+	separator := ""
+	offset := 0
+	borders := 0
 	for line := range bytes.Lines(text) {
 		_, isBorder := cutBorder(string(line))
 		if separator == "" {
-			if _, separator = cutMemberHeader(line); separator == "" && !isBorder {
+			_, separator = cutMemberHeader(line)
+			if separator == "" && !isBorder {
 				borders = offset + len(line)
 			}
 			from = borders
@@ -77,7 +80,8 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 	var all []*memberTable
 	var lists []*MemberList
 	tables := map[string]*memberTable{} // by label
-	separator, number := "", 0
+	separator := ""
+	number := 0
 	for line := range bytes.Lines(p.text) {
 		number++
 		if label, found := cutMemberHeader(line); found != "" {
@@ -88,7 +92,9 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 				columns: strings.Split(strings.ToLower(strings.Join(splitCells(row, separator), "|")), "|"),
 				hasTop:  tables[label] != nil && tables[label].atBorder,
 			}
-			tables[label], all, lists = t, append(all, t), append(lists, t.list)
+			tables[label] = t
+			all = append(all, t)
+			lists = append(lists, t.list)
 			continue
 		}
 		if label, ok := cutBorder(string(line)); ok {
@@ -100,7 +106,8 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 		}
 		label, row, found := strings.Cut(string(line), separator)
 		t := tables[strings.TrimSpace(label)]
-		if !found || t == nil || t.list == nil || strings.Trim(row, separator+"-+: \r\n") == "" {
+		inTable := found && t != nil && t.list != nil
+		if !inTable || strings.Trim(row, separator+"-+: \r\n") == "" {
 			continue
 		}
 		cells := splitCells(row, separator)

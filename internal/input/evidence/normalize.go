@@ -45,8 +45,12 @@ func normalize(data []byte) []byte {
 
 // isDER reports whether data is one ASN.1 sequence that starts with another, as a certificate does and a key does not.
 func isDER(data []byte) bool {
-	return len(data) > 5 && data[0] == 0x30 && data[1] == 0x82 && data[4] == 0x30 &&
-		len(data) == 4+int(data[2])<<8+int(data[3])
+	const sequenceTag, twoByteLength = 0x30, 0x82
+	if len(data) <= 5 {
+		return false
+	}
+	isNestedSequence := data[0] == sequenceTag && data[1] == twoByteLength && data[4] == sequenceTag
+	return isNestedSequence && len(data) == 4+int(data[2])<<8+int(data[3])
 }
 
 func editLines(data []byte, edit func([]byte) []byte) []byte {
@@ -67,7 +71,8 @@ func unquote(line []byte) []byte {
 // commonHostLabel returns the "host:" that starts most lines, or nil if there is none or there are several.
 func commonHostLabel(data []byte) []byte {
 	var label []byte
-	labeled, lines := 0, 0
+	labeled := 0
+	lines := 0
 	for line := range bytes.Lines(data) {
 		lines++
 		if line[0] == ' ' || line[0] == '{' {
@@ -77,7 +82,8 @@ func commonHostLabel(data []byte) []byte {
 			if label != nil && !bytes.Equal(label, found) {
 				return nil
 			}
-			label, labeled = found, labeled+1
+			label = found
+			labeled++
 		}
 	}
 	if labeled < 3 || 2*labeled <= lines {

@@ -49,7 +49,8 @@ func (f *clientFile) parseNetwork(text string) {
 		} else if m = linuxRoute().FindStringSubmatch(line); m == nil {
 			continue
 		} else if m[1] == "default" {
-			m[1], m[2] = "0.0.0.0", "/0"
+			m[1] = "0.0.0.0"
+			m[2] = "/0"
 		}
 		metric, _ := strconv.Atoi(m[5])
 		if to, err := netip.ParsePrefix(m[1] + cmp.Or(m[2], "/32")); err == nil {
@@ -84,7 +85,9 @@ func newRouteTable(routes []route, names map[string]string) *routeTable {
 		if t.isOwn(r) && r.to.Addr().IsGlobalUnicast() {
 			t.own = append(t.own, r)
 		}
-		if rival, known := t.best[r.to]; !known || r.metric < rival.metric || r.metric == rival.metric && t.isOwn(r) {
+		rival, known := t.best[r.to]
+		winsTie := known && r.metric == rival.metric && t.isOwn(r)
+		if !known || r.metric < rival.metric || winsTie {
 			t.best[r.to] = r
 		}
 	}

@@ -40,7 +40,8 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 		if kind != KindCertificates {
 			gap := p.Line - line - countLines(out[start:])
 			if start > 0 && (gap > 0 || p.kind == KindConfig) {
-				out, gap = append(out, "---\n"...), gap-1
+				out = append(out, "---\n"...)
+				gap--
 			}
 			out = append(out, strings.Repeat("\n", max(gap, 0))...)
 		}
@@ -98,7 +99,8 @@ func scrubConfig(data []byte) ([]byte, error) {
 	original := map[int]int{}
 	mapLines(copied, root, original)
 	var out []byte
-	number, written := 0, 0
+	number := 0
+	written := 0
 	for line := range bytes.Lines(encoded.Bytes()) {
 		number++
 		for written++; written < original[number]; written++ {
@@ -110,7 +112,9 @@ func scrubConfig(data []byte) ([]byte, error) {
 }
 
 func scrubNode(n *yaml.Node, key string, secret bool) {
-	n.HeadComment, n.LineComment, n.FootComment = "", "", ""
+	n.HeadComment = ""
+	n.LineComment = ""
+	n.FootComment = ""
 	secret = secret || secretKey().MatchString(key)
 	switch n.Kind {
 	case yaml.MappingNode:
@@ -129,7 +133,9 @@ func scrubNode(n *yaml.Node, key string, secret bool) {
 		}
 	case yaml.ScalarNode:
 		if value := scrubValue(key, n.Value, secret); value != n.Value {
-			n.Value, n.Tag, n.Style = value, "!!str", 0
+			n.Value = value
+			n.Tag = "!!str"
+			n.Style = 0
 		}
 	}
 }

@@ -65,14 +65,21 @@ var separator = textutil.LazyRegexp("^(?:```|~~~|(?:---|\\.\\.\\.)(?:\\s|$)|%YAM
 // sections returns the text between separator lines.
 func sections(file part) iter.Seq[part] {
 	return func(yield func(part) bool) {
-		section, start, offset, number := file, 0, 0, 0
+		section := file
+		start := 0
+		offset := 0
+		number := 0
 		for line := range bytes.Lines(file.text) {
 			number++
-			if c := line[0]; c != ' ' && c != '{' && c != '}' && c != '#' && separator().Match(line) {
-				if section.text = file.text[start:offset]; !yield(section) {
+			isBrace := line[0] == '{' || line[0] == '}'
+			isContent := isBrace || line[0] == ' ' || line[0] == '#'
+			if !isContent && separator().Match(line) {
+				section.text = file.text[start:offset]
+				if !yield(section) {
 					return
 				}
-				section.Line, start = number+1, offset+len(line)
+				section.Line = number + 1
+				start = offset + len(line)
 			}
 			offset += len(line)
 		}
@@ -89,7 +96,8 @@ func (s *splitter) addSection(p part) {
 	switch {
 	case len(start) == 0:
 	case bytes.HasPrefix(start, []byte(encodedPEMStart)):
-		p.text, p.encoded = decodeBase64(start), true
+		p.text = decodeBase64(start)
+		p.encoded = true
 		s.addPEM(p)
 	case isManifest(p.text):
 		s.parts = append(s.parts, manifestParts(p)...)
@@ -114,7 +122,8 @@ func (s *splitter) addSlice(p part, from, to int, kind Kind) {
 }
 
 func (s *splitter) addPEM(p part) {
-	if p.kind = detectPEM(p.text); p.kind == "" && bytes.Contains(p.text, []byte(certificateBegin)) {
+	p.kind = detectPEM(p.text)
+	if p.kind == "" && bytes.Contains(p.text, []byte(certificateBegin)) {
 		p.kind = KindUnknownForm
 	}
 	if p.kind != "" {
@@ -144,10 +153,12 @@ func (s *splitter) addConfig(p part) bool {
 	if !isConfig(p.Source, p.text) {
 		return false
 	}
-	from, offset := -1, 0
+	from := -1
+	offset := 0
 	for line := range bytes.Lines(p.text) {
+		isNested := line[0] == ' ' || line[0] == '\t' || line[0] == '-'
 		switch {
-		case isBlankOrComment(line) || line[0] == ' ' || line[0] == '\t' || line[0] == '-':
+		case isBlankOrComment(line) || isNested:
 		case !yamlKey().Match(line):
 			from = -1
 		case from < 0:
@@ -176,20 +187,23 @@ var jsonStart = textutil.LazyRegexp(`^\s*(?:\[\s*)?\{`)
 func (s *splitter) addJSON(p part) bool {
 	from := 0
 	for line := range bytes.Lines(p.text) {
-		if first := bytes.TrimSpace(line); len(first) > 0 && (first[0] == '{' || first[0] == '[') &&
-			jsonStart().Match(p.text[from:]) {
+		first := bytes.TrimSpace(line)
+		opensValue := len(first) > 0 && (first[0] == '{' || first[0] == '[')
+		if opensValue && jsonStart().Match(p.text[from:]) {
 			break
 		}
 		from += len(line)
 	}
-	rest, before := p.slice(from, len(p.text), ""), len(s.parts)
+	rest := p.slice(from, len(p.text), "")
+	before := len(s.parts)
 	for jsonStart().Match(rest.text) {
 		rest = rest.slice(len(rest.text)-len(bytes.TrimLeft(rest.text, " \t\r\n")), len(rest.text), "")
 		head := rest.text[:min(len(rest.text), jsonHeadBytes)]
 		if !mayStartEvidence(head) {
 			break
 		}
-		end, decoder := len(rest.text), json.NewDecoder(bytes.NewReader(rest.text))
+		end := len(rest.text)
+		decoder := json.NewDecoder(bytes.NewReader(rest.text))
 		if decoder.Decode(new(anyJSON)) == nil { // otherwise, parsing the part reports the error
 			end = int(decoder.InputOffset())
 		}

@@ -77,7 +77,8 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 		}
 	}
 	for i, c := range out.Configs {
-		c.Node, c.Version = a.Node(r.Nodes[i].Name), a.version(r.Nodes[i].Version)
+		c.Node = a.Node(r.Nodes[i].Name)
+		c.Version = a.version(r.Nodes[i].Version)
 		a.config(c)
 	}
 	for _, file := range out.Certificates {
@@ -88,7 +89,9 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	a.clients(out.Clients)
 	a.devices(out.Devices)
 	for _, c := range out.Collections {
-		c.Versions, c.Pods, c.Files = nil, nil, nil
+		c.Versions = nil
+		c.Pods = nil
+		c.Files = nil
 		for i, m := range c.Missed {
 			c.Missed[i] = CollectionFailure{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
 				Required: m.Required}
@@ -121,7 +124,8 @@ func (a *aliaser) config(c *Config) {
 			}
 		}
 	}
-	c.Advertise.Value, c.APIAddress.Value = a.address(c.Advertise.Value), a.address(c.APIAddress.Value)
+	c.Advertise.Value = a.address(c.Advertise.Value)
+	c.APIAddress.Value = a.address(c.APIAddress.Value)
 	addresses := [][]Setting{c.ClientAddresses, c.Endpoints}
 	for _, id := range c.Identities {
 		addresses = append(addresses, id.Addresses)
@@ -164,31 +168,42 @@ func (a *aliaser) certificates(list []*Certificate) {
 		} else {
 			c.CommonName = a.Node(c.CommonName)
 		}
-		c.Source, c.Hosts, c.Fingerprint = a.File(c.Source), hosts, a.Fingerprint(c.Fingerprint)
-		c.KeyID, c.SignedBy = a.key(c.KeyID), a.key(c.SignedBy)
+		c.Source = a.File(c.Source)
+		c.Hosts = hosts
+		c.Fingerprint = a.Fingerprint(c.Fingerprint)
+		c.KeyID = a.key(c.KeyID)
+		c.SignedBy = a.key(c.SignedBy)
 	}
 }
 
 func (a *aliaser) lists(s *reducedSet) {
 	for _, list := range s.MemberLists {
-		list.Source, list.Owner = a.File(list.Source), a.Node(list.Owner)
+		list.Source = a.File(list.Source)
+		list.Owner = a.Node(list.Owner)
 		for i := range list.Members {
 			m := &list.Members[i]
-			m.ID, m.Address, m.Version = a.Node(m.ID), a.address(m.Address), a.version(m.Version)
+			m.ID = a.Node(m.ID)
+			m.Address = a.address(m.Address)
+			m.Version = a.version(m.Version)
 		}
 	}
 	for i := range s.Routers {
 		r := &s.Routers[i]
-		r.Source, r.ID, r.Name = a.File(r.Source), a.Node(r.ID), a.Router(r.Name)
+		r.Source = a.File(r.Source)
+		r.ID = a.Node(r.ID)
+		r.Name = a.Router(r.Name)
 		for j, fingerprint := range r.Fingerprints {
 			r.Fingerprints[j] = a.Fingerprint(fingerprint)
 		}
 	}
 	for i := range s.Terminators.Rows {
 		t := &s.Terminators.Rows[i]
-		t.Source, t.ID = a.File(t.Source), a.ID(t.ID)
-		t.ServiceID, t.ServiceName = a.ID(t.ServiceID), a.Service(t.ServiceName)
-		t.RouterID, t.RouterName = a.Node(t.RouterID), a.Router(t.RouterName)
+		t.Source = a.File(t.Source)
+		t.ID = a.ID(t.ID)
+		t.ServiceID = a.ID(t.ServiceID)
+		t.ServiceName = a.Service(t.ServiceName)
+		t.RouterID = a.Node(t.RouterID)
+		t.RouterName = a.Router(t.RouterName)
 	}
 }
 
@@ -244,8 +259,10 @@ func (s *Set) addSummary(data []byte) error {
 	for _, list := range in.MemberLists {
 		list.summarized = true
 	}
-	s.configs, s.certificates = append(s.configs, in.Configs...), append(s.certificates, in.Certificates...)
-	s.memberLists, s.collections = append(s.memberLists, in.MemberLists...), append(s.collections, in.Collections...)
+	s.configs = append(s.configs, in.Configs...)
+	s.certificates = append(s.certificates, in.Certificates...)
+	s.memberLists = append(s.memberLists, in.MemberLists...)
+	s.collections = append(s.collections, in.Collections...)
 	s.sharedClients = append(s.sharedClients, in.Clients...)
 	s.sharedLogs = append(s.sharedLogs, in.Devices...)
 	if in.LeftOut {
