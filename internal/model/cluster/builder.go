@@ -173,7 +173,9 @@ func parseUint(s string) uint64 {
 // because they determine the state at that time. A zero time means no bound. offsets holds the clock offsets by which
 // the caller has applied the range.
 func (b *Builder) SetTimeRange(from, to time.Time, offsets map[streams.Key]time.Duration) {
-	b.from, b.to, b.offsets = from, to, offsets
+	b.from = from
+	b.to = to
+	b.offsets = offsets
 }
 
 // endOf returns the end of the time range on the clock of a stream, or the zero time.

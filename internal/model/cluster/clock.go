@@ -22,7 +22,8 @@ func alignClocks(ns []*Node, network Network) {
 		votes int
 	}
 	selectWitnesses(ns)
-	links, rank := make([][]link, len(ns)), make(map[*Node]int, len(ns))
+	links := make([][]link, len(ns))
+	rank := make(map[*Node]int, len(ns))
 	for i, n := range ns {
 		rank[n] = i
 	}
@@ -60,7 +61,8 @@ func alignClocks(ns []*Node, network Network) {
 			continue
 		}
 		done[rank[root]] = true
-		queue, component := []int{rank[root]}, []*Node{root}
+		queue := []int{rank[root]}
+		component := []*Node{root}
 		for len(queue) > 0 {
 			at := queue[0]
 			queue = queue[1:]
@@ -69,7 +71,8 @@ func alignClocks(ns []*Node, network Network) {
 				if !done[l.to] {
 					done[l.to] = true
 					ns[l.to].Offset = ns[at].Offset + l.delta
-					queue, component = append(queue, l.to), append(component, ns[l.to])
+					queue = append(queue, l.to)
+					component = append(component, ns[l.to])
 				}
 			}
 		}
@@ -93,12 +96,14 @@ func rebaseOnMajorityClock(ns []*Node) {
 		all[i] = n.Offset
 	}
 	slices.Sort(all)
-	best, bestCount := ns[0], 0
+	best := ns[0]
+	bestCount := 0
 	for _, n := range ns {
 		from, _ := slices.BinarySearch(all, n.Offset-time.Second)
 		to, _ := slices.BinarySearch(all, n.Offset+time.Second+1)
 		if to-from > bestCount {
-			best, bestCount = n, to-from
+			best = n
+			bestCount = to - from
 		}
 	}
 	confirmed := slices.ContainsFunc(ns, func(n *Node) bool {
@@ -108,7 +113,8 @@ func rebaseOnMajorityClock(ns []*Node) {
 	if !confirmed && utc >= 0 {
 		best = ns[utc]
 	}
-	for base, i := best.Offset, 0; i < len(ns); i++ {
+	base := best.Offset
+	for i := range ns {
 		ns[i].Offset -= base
 	}
 }
@@ -165,7 +171,8 @@ func estimateOffset(a, b *Node) (time.Duration, int) {
 		return 0, 0
 	}
 	slices.SortFunc(pairs, func(a, b eventPair) int { return cmp.Compare(a.diff, b.diff) })
-	best, zero := 0, 0
+	best := 0
+	zero := 0
 	var delta time.Duration
 	w := pairWindow{map[int64]int{}, map[int64]int{}}
 	for i, j := 0, 0; i < len(pairs); i++ {
@@ -174,7 +181,8 @@ func estimateOffset(a, b *Node) (time.Duration, int) {
 		}
 		v := w.distinctBuckets()
 		if v > best {
-			best, delta = v, pairs[i+(j-i)/2].diff
+			best = v
+			delta = pairs[i+(j-i)/2].diff
 		}
 		if pairs[i].diff >= -time.Second && pairs[j-1].diff <= time.Second {
 			zero = max(zero, v)
@@ -237,7 +245,8 @@ func (w pairWindow) add(p eventPair, n int) {
 }
 
 func addToBucket(m map[int64]int, moment int64, n int) {
-	if m[moment] += n; m[moment] == 0 {
+	m[moment] += n
+	if m[moment] == 0 {
 		delete(m, moment)
 	}
 }
@@ -322,8 +331,10 @@ func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	peerIDs := peerIDsByAddress(a)
 	for _, st := range a.streams {
 		for _, m := range st.matches {
-			if m.Effect == what && len(out) < maxClues &&
-				(what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture("address")] == b.ID) {
+			if m.Effect != what || len(out) >= maxClues {
+				continue
+			}
+			if what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture("address")] == b.ID {
 				out = append(out, m.Time)
 			}
 		}
@@ -349,10 +360,13 @@ func peerIDsByAddress(n *Node) map[string]string {
 
 // connectionTimes returns the times at which a logged the given effect for its connection to b.
 func connectionTimes(a, b *Node, what effect.Effect) []time.Time {
+	if b.ID == "" {
+		return nil
+	}
 	var out []time.Time
 	for _, st := range a.streams {
 		for _, m := range st.matches {
-			if m.Effect == what && b.ID != "" && m.Capture("peer") == b.ID && len(out) < maxClues {
+			if m.Effect == what && m.Capture("peer") == b.ID && len(out) < maxClues {
 				out = append(out, m.Time)
 			}
 		}

@@ -49,7 +49,8 @@ func (n *Node) findBackwardJump() (before, after *event.Match) {
 func (st *stream) findBackwardJump(from, to int) (before, after *event.Match) {
 	for i := 1; i < len(st.matches); i++ {
 		a, b := st.matches[i-1], st.matches[i]
-		if a.Time.IsZero() || b.Time.IsZero() || a.Time.Sub(b.Time) < minClockJump || b.Line <= from || a.Line >= to {
+		jumpsBack := !a.Time.IsZero() && !b.Time.IsZero() && a.Time.Sub(b.Time) >= minClockJump
+		if !jumpsBack || b.Line <= from || a.Line >= to {
 			continue
 		}
 		if b.Line < a.Line { // a crash dump is added after the lines that interrupt it
@@ -57,8 +58,8 @@ func (st *stream) findBackwardJump(from, to int) (before, after *event.Match) {
 		}
 		restarted := false
 		for _, m := range st.matches[i:min(len(st.matches), i+maxStartupMatches)] {
-			restarted = restarted || m.Effect == effect.Starting || m.Effect == effect.Started ||
-				m.Effect == effect.StartFailed
+			isStartup := m.Effect == effect.Starting || m.Effect == effect.Started || m.Effect == effect.StartFailed
+			restarted = restarted || isStartup
 		}
 		if !restarted {
 			return a, b

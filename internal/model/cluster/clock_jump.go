@@ -110,13 +110,15 @@ func concatenate(pieces []*stream) (whole *stream, starts []int) {
 	if len(pieces) == 1 || !slices.ContainsFunc(pieces, func(st *stream) bool { return len(st.applied) > 0 }) {
 		return pieces[0], []int{0}
 	}
-	whole, end := &stream{}, 0
+	whole = &stream{}
+	end := 0
 	for _, st := range pieces {
 		start := end
 		starts = append(starts, start)
 		for _, a := range st.applied {
 			a.line += start
-			whole.applied, end = append(whole.applied, a), max(end, a.line)
+			whole.applied = append(whole.applied, a)
+			end = max(end, a.line)
 		}
 		for _, m := range st.matches {
 			whole.matches = append(whole.matches, &event.Match{Line: m.Line + start, Time: m.Time, Effect: m.Effect})
@@ -153,8 +155,8 @@ func (st *stream) pairEntries(theirs []appliedEntry) sharedEntries {
 	for i := 0; i < len(st.applied); i += step {
 		e := st.applied[i]
 		k := sort.Search(len(theirs), func(k int) bool { return theirs[k].index >= e.index })
-		if k < len(theirs) && theirs[k].index == e.index && theirs[k].kind == e.kind && !e.at().IsZero() &&
-			!theirs[k].at().IsZero() {
+		bothApplied := k < len(theirs) && theirs[k].index == e.index && theirs[k].kind == e.kind
+		if bothApplied && !e.at().IsZero() && !theirs[k].at().IsZero() {
 			sh.pairs = append(sh.pairs, eventPair{e.at(), e.at().Sub(theirs[k].at())})
 			sh.lines = append(sh.lines, e.line)
 		}
@@ -167,12 +169,14 @@ func (sh sharedEntries) firstJump(st *stream) (time.Duration, int) {
 	ps := sh.pairs
 	for i := 1; i < len(ps); i++ {
 		by := ps[i].diff - ps[i-1].diff
-		if by.Abs() < minClockJump || !offsetHolds(ps, i-1, -1, jumpMinSpanBefore) ||
-			!offsetHolds(ps, i, 1, jumpMinSpanAfter) || isDSTChange(ps[i-1].at, ps[i].at, by) {
+		isLastingJump := by.Abs() >= minClockJump &&
+			offsetHolds(ps, i-1, -1, jumpMinSpanBefore) && offsetHolds(ps, i, 1, jumpMinSpanAfter)
+		if !isLastingJump || isDSTChange(ps[i-1].at, ps[i].at, by) {
 			continue
 		}
-		if by > 0 && st.silentFor(ps[i-1].at, ps[i].at, by-jumpTolerance) ||
-			by < 0 && st.jumpsBackward(sh.lines[i-1], sh.lines[i]) {
+		jumpedForward := by > 0 && st.silentFor(ps[i-1].at, ps[i].at, by-jumpTolerance)
+		jumpedBack := by < 0 && st.jumpsBackward(sh.lines[i-1], sh.lines[i])
+		if jumpedForward || jumpedBack {
 			return by, sh.lines[i]
 		}
 	}
@@ -211,7 +215,8 @@ func offsetHolds(ps []eventPair, from, step int, spread time.Duration) bool {
 
 // silentFor reports whether the stream has a silence of at least the given length between from and to, and no restart.
 func (st *stream) silentFor(from, to time.Time, length time.Duration) bool {
-	last, found := from, false
+	last := from
+	found := false
 	for _, m := range st.matches {
 		if !m.Time.After(from) || !m.Time.Before(to) {
 			continue
@@ -219,7 +224,8 @@ func (st *stream) silentFor(from, to time.Time, length time.Duration) bool {
 		if effect.IsStartup(m.Effect) {
 			return false
 		}
-		found, last = found || m.Time.Sub(last) >= length, m.Time
+		found = found || m.Time.Sub(last) >= length
+		last = m.Time
 	}
 	return found || to.Sub(last) >= length
 }

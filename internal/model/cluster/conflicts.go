@@ -29,8 +29,11 @@ func (hist *History) addHistoryConflictFacts() {
 					seen[a.index] = first{a, n, st}
 					continue
 				}
-				if o.n == n || o.a.kind == a.kind || a.kind == 0 || reported[o.n.Name+"\x00"+n.Name] ||
-					hist.InDifferentClusters(o.n, n) || !hist.HaveInteracted(o.n, n) {
+				conflicts := o.n != n && o.a.kind != a.kind && a.kind != 0
+				if !conflicts || reported[o.n.Name+"\x00"+n.Name] {
+					continue
+				}
+				if hist.InDifferentClusters(o.n, n) || !hist.HaveInteracted(o.n, n) {
 					continue
 				}
 				reported[o.n.Name+"\x00"+n.Name] = true
@@ -64,7 +67,8 @@ func (hist *History) addHistoryConflictFacts() {
 // InDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
 // in a Raft configuration, and no configuration contains both.
 func (hist *History) InDifferentClusters(a, b *Node) bool {
-	if (a.ClusterID != "" || len(a.configIDs) > 0) && (b.ClusterID != "" || len(b.configIDs) > 0) {
+	hasKnownCluster := func(n *Node) bool { return n.ClusterID != "" || len(n.configIDs) > 0 }
+	if hasKnownCluster(a) && hasKnownCluster(b) {
 		for i, k := 0, 0; i < len(a.configIDs) && k < len(b.configIDs); {
 			switch {
 			case a.configIDs[i] == b.configIDs[k]:

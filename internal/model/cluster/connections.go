@@ -51,7 +51,8 @@ func (hist *History) AttachConnections(
 // closesAtShutdown reports whether e is a loss that follows the line with which its process began to exit.
 func (n *Node) closesAtShutdown(e connection.Event) bool {
 	run := n.LifetimeAt(e.Time)
-	return e.State != connection.Up && run != nil && run.End != nil && !e.Time.Before(run.End.At)
+	exiting := run != nil && run.End != nil && !e.Time.Before(run.End.At)
+	return e.State != connection.Up && exiting
 }
 
 func (n *Node) exits() (all []health.Exit) {
@@ -69,19 +70,23 @@ func (n *Node) exits() (all []health.Exit) {
 // With one controller they refer to that one. With several they are dropped, and if one of them is a disconnect, so are
 // all other control channel events, since any of the channels may be the one that is down.
 func resolveUnnamedControllers(events []connection.Event) []connection.Event {
-	only, several, unnamedDown := "", false, false
+	only := ""
+	several := false
+	unnamedDown := false
 	for _, e := range events {
 		switch {
 		case e.Kind != diagnosis.ControlChannel:
 		case e.Peer == "":
 			unnamedDown = unnamedDown || e.State == connection.Down
 		default:
-			only, several = e.Peer, several || only != "" && only != e.Peer
+			several = several || only != "" && only != e.Peer
+			only = e.Peer
 		}
 	}
 	if several {
 		return slices.DeleteFunc(events, func(e connection.Event) bool {
-			return e.Kind == diagnosis.ControlChannel && (e.Peer == "" && e.State != connection.Failed || unnamedDown)
+			ambiguous := e.Peer == "" && e.State != connection.Failed
+			return e.Kind == diagnosis.ControlChannel && (ambiguous || unnamedDown)
 		})
 	}
 	for i := range events {

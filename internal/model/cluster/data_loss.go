@@ -25,7 +25,8 @@ func (hist *History) addDataLossFacts(n *Node) {
 				}
 				hist.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
 			}
-			state, before = nil, m
+			state = nil
+			before = m
 		case len(ParseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
 			state = m
 		}
@@ -76,13 +77,17 @@ func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 // between before and blank, two startups at which n had no Raft state; before may be nil. The clocks must be aligned. A
 // newly added member has no state yet, so if before is set, n must have applied an entry since.
 func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *event.Match {
-	if n.Pairs < minPairs || n.ID == "" || hist.hasConcurrentDuplicate(n) ||
-		before != nil && !n.appliedBetween(before.At, blank.At) {
+	if n.Pairs < minPairs || n.ID == "" || hist.hasConcurrentDuplicate(n) {
+		return nil
+	}
+	if before != nil && !n.appliedBetween(before.At, blank.At) {
 		return nil
 	}
 	var found *event.Match
 	for _, mb := range hist.Memberships {
-		if mb.Node == n.Name || mb.At.After(blank.At.Add(-2*time.Second)) || before != nil && mb.At.Before(before.At) {
+		tooEarly := before != nil && mb.At.Before(before.At)
+		tooLate := mb.At.After(blank.At.Add(-2 * time.Second))
+		if mb.Node == n.Name || tooEarly || tooLate {
 			continue
 		}
 		for _, sv := range mb.Servers {
@@ -104,8 +109,8 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 		}
 	}
 	for _, m := range n.Significant {
-		if (m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied) && m.At.After(from) &&
-			m.At.Before(to) {
+		isSnapshot := m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied
+		if isSnapshot && m.At.After(from) && m.At.Before(to) {
 			return true
 		}
 	}
@@ -117,7 +122,8 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 	for _, r := range hist.Tenures {
 		o := hist.Node(r.Node)
-		if o == nil || o == n || r.From.After(to) || r.To.Before(from) {
+		ledByPeer := o != nil && o != n
+		if !ledByPeer || r.From.After(to) || r.To.Before(from) {
 			continue
 		}
 		complete := true
@@ -134,7 +140,8 @@ func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 // removedBetween reports whether n was removed from the cluster between two times.
 func (hist *History) removedBetween(n *Node, from, to time.Time) bool {
 	for _, m := range hist.Significant {
-		if isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID && m.At.After(from) && m.At.Before(to) {
+		removesNode := isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID
+		if removesNode && m.At.After(from) && m.At.Before(to) {
 			return true
 		}
 	}

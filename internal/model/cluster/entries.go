@@ -42,18 +42,21 @@ func (n *Node) AppliedIndexAt(at time.Time) (index uint64) {
 // IsWaitingToJoin reports whether the node's last process was still waiting to be added when it exited or its log
 // ended.
 func (n *Node) IsWaitingToJoin() bool {
-	waits, member := false, false
+	waits := false
+	member := false
 	for _, m := range n.Significant {
 		switch {
 		case m.Effect == effect.Started:
-			waits, member = false, false
+			waits = false
+			member = false
 		case m.Effect == effect.Waiting:
 			waits = !member
 		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
 			m.Effect == effect.Replicating,
 			m.Effect == effect.BecameFollower &&
 				m.Capture("leader") != "", m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
-			waits, member = false, true
+			waits = false
+			member = true
 		}
 	}
 	if last := LastLifetime(n); waits && last != nil {

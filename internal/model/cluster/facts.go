@@ -91,6 +91,7 @@ const (
 	maxBootstrapIndex   = 10
 )
 
+// FirstStartup returns the startup line of the first of n's processes that has one, or nil.
 func FirstStartup(n *Node) *event.Match {
 	for _, r := range n.Lifetimes {
 		if r.Start != nil {

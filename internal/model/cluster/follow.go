@@ -13,7 +13,8 @@ import (
 // SetSources replaces all source summaries; growing reports whether more lines may arrive. Streams are reordered to
 // match srcs, as if the sources had been read in sequence, because the order of arrival is arbitrary.
 func (b *Builder) SetSources(srcs []diagnosis.Source, growing bool) {
-	b.sources, b.growing = srcs, growing
+	b.sources = srcs
+	b.growing = growing
 	rank := make(map[string]int, len(srcs))
 	for i := range srcs {
 		rank[srcs[i].Name] = i + 1

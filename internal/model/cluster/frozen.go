@@ -40,10 +40,12 @@ func (hist *History) addFrozenFacts(n *Node) {
 		if m.Effect == effect.ContactMissed && m.Capture("elapsed") != "" {
 			first = nil // it had contact a moment ago, so it was only idle
 		}
-		if first == nil || !resumeEffects[m.Effect] || m.At.Sub(first.At) > time.Second || !n.inOneLog(first, m) {
+		resumes := first != nil && resumeEffects[m.Effect] && m.At.Sub(first.At) <= time.Second
+		if !resumes || !n.inOneLog(first, m) {
 			continue
 		}
-		silence, from := first.Silence, first.At.Add(-first.Silence)
+		silence := first.Silence
+		from := first.At.Add(-first.Silence)
 		if n.hasHole(from, first.At) {
 			continue // the silence is a gap in the log
 		}
@@ -120,8 +122,8 @@ func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Ma
 // network failure.
 func (hist *History) dialsTimedOut(n *Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
-		return o.Effect == effect.Unreachable && o.Capture("why") == "timeout" && o.At.After(from) &&
-			o.At.Before(to.Add(20*time.Second))
+		timedOut := o.Effect == effect.Unreachable && o.Capture("why") == "timeout"
+		return timedOut && o.At.After(from) && o.At.Before(to.Add(20*time.Second))
 	}
 	return slices.ContainsFunc(n.Significant, timeout) || slices.ContainsFunc(hist.MentionsOf(n), timeout)
 }
@@ -133,8 +135,11 @@ func (hist *History) reconnectedWithin(n *Node, resumed *event.Match, limit time
 		return !o.At.Before(resumed.At) && o.Seq != resumed.Seq && o.At.Before(resumed.At.Add(limit))
 	}
 	return slices.ContainsFunc(n.Significant, func(o *event.Match) bool {
-		return in(o) && (o.Effect == effect.BecameFollower && o.Capture("leader") != "" ||
-			o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected)
+		if !in(o) {
+			return false
+		}
+		followsLeader := o.Effect == effect.BecameFollower && o.Capture("leader") != ""
+		return followsLeader || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected
 	}) || slices.ContainsFunc(hist.MentionsOf(n), func(o *event.Match) bool {
 		return in(o) && o.Effect == effect.Replicating && hist.FindNode(o.Capture("peer"), "") == n
 	})

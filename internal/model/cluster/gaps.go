@@ -27,8 +27,10 @@ type Gap struct {
 	peerEvidence   *event.Match // a peer's line about the node that its log does not reflect, or nil
 }
 
+// GapKind describes which part of a node's log is missing.
 type GapKind string
 
+// Gap kinds: the log starts late, has a hole in the middle, ends early, or ends during a startup.
 const (
 	GapLate  GapKind = "late"
 	GapHole  GapKind = "hole"
@@ -51,8 +53,8 @@ func (hist *History) findGaps() {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		if comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n) && n.Lifetimes[0].FirstLine == nil &&
-			n.First.Sub(begin) > longSilence {
+		startupMissing := comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n)
+		if startupMissing && n.Lifetimes[0].FirstLine == nil && n.First.Sub(begin) > longSilence {
 			n.Gaps = append(n.Gaps, Gap{Kind: GapLate, node: n, From: begin, To: n.First})
 		}
 		gs := slices.Concat(hist.gapsFromSkippedEntries(n), hist.gapsFromUnloggedRestarts(n),
@@ -71,12 +73,13 @@ func (hist *History) findGaps() {
 			missingEntries: p.missedEntries,
 			peerEvidence:   p.lostContact,
 		}
+		outlivedLog := p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries
 		switch {
 		case p.missedEntries < minMissingEntries && last.endsDuringStartup(n):
-			g.Kind, g.missingEntries = GapStart, 0
+			g.Kind = GapStart
+			g.missingEntries = 0
 			n.Gaps = append(n.Gaps, g)
-		case p.showsTruncation() || p.neverLostContact() && p.missedEntries >= minMissingEntries ||
-			comparableTimes && end.Sub(n.Last) > max(longSilence, hist.normalSilence(n)):
+		case outlivedLog || comparableTimes && end.Sub(n.Last) > max(longSilence, hist.normalSilence(n)):
 			n.Gaps = append(n.Gaps, g)
 		}
 	}
@@ -123,7 +126,8 @@ func (hist *History) gapsFromUnloggedExits(n *Node) []Gap {
 		if prev.Exit != ExitSilent || prev.Start == nil {
 			continue
 		}
-		if examined++; examined > maxGaps {
+		examined++
+		if examined > maxGaps {
 			break
 		}
 		if p := hist.peerViewOfExit(n, i); p.showsTruncation() || p.neverLostContact() && next.openedStorage(n) {
@@ -147,8 +151,8 @@ func mergeGaps(gs []Gap) []Gap {
 	var out []Gap
 	for _, g := range gs {
 		if k := len(out) - 1; k >= 0 && !g.From.After(out[k].To) {
-			out[k].To, out[k].missingEntries = event.Later(out[k].To, g.To),
-				max(out[k].missingEntries, g.missingEntries)
+			out[k].To = event.Later(out[k].To, g.To)
+			out[k].missingEntries = max(out[k].missingEntries, g.missingEntries)
 			if out[k].peerEvidence == nil {
 				out[k].peerEvidence = g.peerEvidence
 			}
@@ -240,8 +244,8 @@ func (hist *History) gapsFromUnloggedRestarts(n *Node) []Gap {
 			continue
 		}
 		for _, d := range hist.Outages(o) {
-			if d.peer != n || d.refused == 0 ||
-				!n.RanThroughout(d.From.Add(-2*time.Second), d.To.Add(2*time.Second)) || d.recovery == nil {
+			looksLikeRestart := d.peer == n && d.refused != 0 && d.recovery != nil
+			if !looksLikeRestart || !n.RanThroughout(d.From.Add(-2*time.Second), d.To.Add(2*time.Second)) {
 				continue
 			}
 			before, after := n.silenceBounds(d.From, d.To)
@@ -261,9 +265,11 @@ func (hist *History) gapsFromUnloggedConnections(n *Node) []Gap {
 	}
 	var out []Gap
 	for _, m := range hist.MentionsOf(n) {
-		if m.Effect != effect.PeerConnected || len(out) >= maxGaps || hist.FindNode(m.Capture("peer"), "") != n ||
-			!clocksComparable(hist.Node(m.Node), n) || m.Capture("address") != n.Address ||
-			hist.hasConcurrentDuplicate(n) {
+		if m.Effect != effect.PeerConnected || len(out) >= maxGaps {
+			continue
+		}
+		reachedNode := hist.FindNode(m.Capture("peer"), "") == n && m.Capture("address") == n.Address
+		if !reachedNode || !clocksComparable(hist.Node(m.Node), n) || hist.hasConcurrentDuplicate(n) {
 			continue
 		}
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)
@@ -298,13 +304,16 @@ func (n *Node) gapsFromUnloggedTransitions() []Gap {
 					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
 					out = append(out, Gap{Kind: GapHole, node: n, From: from, To: m.At, ownEvidence: why})
 				}
-				readOnly, from = true, m.At
+				readOnly = true
+				from = m.At
 			case m.Effect == effect.ReadWrite && !readOnly && len(out) < maxGaps:
 				const why = "the node left read-only mode, but no line shows it entering that mode"
 				out = append(out, Gap{Kind: GapHole, node: n, From: from, To: m.At, ownEvidence: why})
-				readOnly, from = false, m.At
+				readOnly = false
+				from = m.At
 			case m.Effect == effect.ReadWrite:
-				readOnly, from = false, m.At
+				readOnly = false
+				from = m.At
 			}
 		}
 	}
@@ -334,7 +343,8 @@ func (n *Node) isTruncated() bool {
 // clocksComparable reports whether the clocks of two distinct nodes are aligned well enough to compare their
 // timestamps.
 func clocksComparable(a, b *Node) bool {
-	return a != b && a.Pairs > 0 && b.Pairs > 0 && a.clockJump == 0 && b.clockJump == 0
+	aligned := func(n *Node) bool { return n.Pairs > 0 && n.clockJump == 0 }
+	return a != b && aligned(a) && aligned(b)
 }
 
 // silenceBounds returns the times of the node's last line before from and its first line after to. Both are zero if it
@@ -356,7 +366,8 @@ func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
 		before = n.lineTimes[i-1]
 	}
 	if i < len(n.lineTimes) {
-		if after = n.lineTimes[i]; after.Before(to) {
+		after = n.lineTimes[i]
+		if after.Before(to) {
 			return time.Time{}, time.Time{}
 		}
 	}
@@ -374,14 +385,16 @@ func (n *Node) sortedEntries() []appliedEntry {
 	}
 	byIndex := func(a, b appliedEntry) int { return cmp.Compare(a.index, b.index) }
 	if !slices.IsSortedFunc(all, byIndex) { // usually due to duplicates, so removing them avoids the sort
-		seen, once := make(map[uint64]bool, len(all)), all[:0]
+		seen := make(map[uint64]bool, len(all))
+		once := all[:0]
 		for _, a := range all {
 			if !seen[a.index] {
 				seen[a.index] = true
 				once = append(once, a)
 			}
 		}
-		if all = once; !slices.IsSortedFunc(all, byIndex) {
+		all = once
+		if !slices.IsSortedFunc(all, byIndex) {
 			slices.SortFunc(all, byIndex)
 		}
 	}

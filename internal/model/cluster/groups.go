@@ -88,8 +88,11 @@ func (g *logGroup) clusterCount() int {
 	if n == 0 && g.hasMembers {
 		n = 1
 	}
-	if n < 2 && (g.hasConcurrentID() || g.hasReusedID() || g.hasConflictingEntries()) {
-		n = 2
+	if n >= 2 {
+		return n
+	}
+	if g.hasConcurrentID() || g.hasReusedID() || g.hasConflictingEntries() {
+		return 2
 	}
 	return n
 }
@@ -191,16 +194,21 @@ func (g *logGroup) span() (first, last time.Time) {
 // both were bootstrapped, or their Raft entries conflict. They also are if two controllers with one ID have different
 // addresses, ran concurrently, or have Raft logs that cannot follow each other.
 func (g *logGroup) isDistinctFrom(o *logGroup) bool {
-	if len(g.clusters) > 0 && len(o.clusters) > 0 && !intersects(g.clusters, o.clusters) ||
-		len(g.bootstraps) > 0 && len(o.bootstraps) > 0 {
+	clusterIDsDiffer := len(g.clusters) > 0 && len(o.clusters) > 0 && !intersects(g.clusters, o.clusters)
+	bothBootstrapped := len(g.bootstraps) > 0 && len(o.bootstraps) > 0
+	if clusterIDsDiffer || bothBootstrapped {
 		return true
 	}
 	bothClustered := g.clusterCount() > 0 && o.clusterCount() > 0
 	for _, a := range g.logs {
 		for _, b := range o.logs {
-			if a.isDifferentController(b) ||
-				bothClustered && intersects(a.ids, b.ids) &&
-					(a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a)) {
+			if a.isDifferentController(b) {
+				return true
+			}
+			if !bothClustered || !intersects(a.ids, b.ids) {
+				continue
+			}
+			if a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a) {
 				return true
 			}
 		}

@@ -75,7 +75,7 @@ type Node struct {
 	beforeJump    *event.Match   // the last match before the jump
 
 	Connections health.Spans // see History.AttachConnections
-	raftPeers   health.Spans // cache for History.raftSpans
+	raftPeers   health.Spans // cache for History.RaftSpans
 }
 
 // ProcessLifetime is the period from one start of a node's process to its exit.
@@ -145,7 +145,8 @@ func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History
 	} else {
 		s = b.buildCluster(b.identifyNodes(parts, in), in.sources, in.stubs)
 	}
-	s.interleaved, s.Since = mixed, b.from
+	s.interleaved = mixed
+	s.Since = b.from
 	s.Plan = plan
 	return s
 }
@@ -241,7 +242,9 @@ func breakLastMatchTieByText(ms []*event.Match) {
 // collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
 // can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
 func (n *Node) collectMatches() {
-	n.Matches, n.dropped, n.lineTimes = nil, nil, nil
+	n.Matches = nil
+	n.dropped = nil
+	n.lineTimes = nil
 	var latest time.Time
 	all := 0
 	for _, st := range n.streams {
@@ -309,7 +312,9 @@ func (hist *History) addFact(
 		}
 	}
 	if len(f.Because) > 0 {
-		f.Time, f.Source, f.Line, f.Seq = f.Because[0].Time, f.Because[0].Source, f.Because[0].Line, f.Because[0].Seq
+		f.Time = f.Because[0].Time
+		f.Source, f.Line = f.Because[0].Source, f.Because[0].Line
+		f.Seq = f.Because[0].Seq
 	}
 	hist.Facts = append(hist.Facts, f)
 	return f
@@ -327,7 +332,8 @@ func fields(keysAndValues ...string) []event.Field {
 // extendFact extends a fact's duration to until.
 func extendFact(f *event.Match, until time.Time) {
 	if until.After(f.LastAt) {
-		f.Last, f.LastAt = f.Last.Add(until.Sub(f.LastAt)), until
+		f.Last = f.Last.Add(until.Sub(f.LastAt))
+		f.LastAt = until
 	}
 }
 

@@ -30,7 +30,8 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool, network Network) []
 	for _, st := range parts {
 		k := st.log().Host
 		if k != "" && ids[st] == "" && named[k] != "" { // an event stream, named after the controller that wrote it
-			ids[st], k = k, named[k]
+			ids[st] = k
+			k = named[k]
 		}
 		if device := st.log().Device; device != "" {
 			k = "device\x00" + device
@@ -81,7 +82,8 @@ func (s *stream) fileKey() string {
 // ambiguousStreamNames returns the stream names that different nodes use in different logs. Such a name does not
 // identify a log's writer.
 func ambiguousStreamNames(parts []*stream, ids map[*stream]string) map[string]bool {
-	first, out := map[string]*stream{}, map[string]bool{}
+	first := map[string]*stream{}
+	out := map[string]bool{}
 	for _, st := range parts {
 		name := st.log().Host
 		if name == "" || ids[st] == "" {
@@ -103,9 +105,12 @@ func groupKeyFor(groups map[string][]*stream, name string, st *stream, ids map[*
 		if o.key == st.key {
 			return true
 		}
-		return (ids[o] == ids[st] || ids[o] == "" || ids[st] == "") &&
-			(o.log() == st.log() || !o.last.After(st.first) || !st.last.After(o.first) ||
-				st.deployment() != "" && st.isPodReplacement(o))
+		idsDiffer := ids[o] != ids[st] && ids[o] != "" && ids[st] != ""
+		if idsDiffer {
+			return false
+		}
+		concurrent := o.log() != st.log() && o.last.After(st.first) && st.last.After(o.first)
+		return !concurrent || st.deployment() != "" && st.isPodReplacement(o)
 	}
 	for n, k := 0, name; ; k = name + "\x00" + strconv.Itoa(n) {
 		n++
@@ -119,8 +124,10 @@ func groupKeyFor(groups map[string][]*stream, name string, st *stream, ids map[*
 // the ID of the previous file, or of the first that has one. A separate Raft log (raft.logFile) gets the ID of the
 // member at Raft's local address.
 func writerIDs(parts []*stream) map[*stream]string {
-	ids, named := map[*stream]string{}, map[string]bool{}
-	logs, members := map[streams.Log][]*stream{}, map[string]string{}
+	ids := map[*stream]string{}
+	named := map[string]bool{}
+	logs := map[streams.Log][]*stream{}
+	members := map[string]string{}
 	for _, st := range parts {
 		ids[st] = statedID(st)
 		named[ids[st]] = true
@@ -170,7 +177,9 @@ func sortStreams(streams []*stream) {
 // splitByID splits a stream wherever a process with a different ID starts. It does not modify st, which may still grow.
 func splitByID(st *stream) []*stream {
 	out := []*stream{st}
-	id, from, all := "", 0, st.matches
+	id := ""
+	from := 0
+	all := st.matches
 	for i, m := range all {
 		if m.Effect != effect.Started {
 			continue
@@ -192,7 +201,8 @@ func splitByID(st *stream) []*stream {
 			last := out[len(out)-1]
 			if last == st {
 				part := *st
-				last, out[0] = &part, &part
+				last = &part
+				out[0] = &part
 			}
 			next := &stream{key: st.key, pieces: st.pieces, failed: st.failed, continues: st.continues}
 			next.matches = all[cut:]
@@ -263,7 +273,8 @@ next:
 				continue next
 			}
 		}
-		if out = append(out, n); n.ID != "" {
+		out = append(out, n)
+		if n.ID != "" {
 			by[n.ID] = append(by[n.ID], n)
 		}
 	}
@@ -286,9 +297,8 @@ func ownAddresses(n *Node) []string {
 	var out []string
 	for _, st := range n.streams {
 		for _, m := range st.matches {
-			if at := m.Capture("address"); at != "" &&
-				(m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting) &&
-				!slices.Contains(out, at) {
+			describesSelf := m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting
+			if at := m.Capture("address"); at != "" && describesSelf && !slices.Contains(out, at) {
 				out = append(out, at)
 			}
 		}
@@ -306,17 +316,20 @@ func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
 	if !a.endsAtStartup(stubs) {
 		return false
 	}
-	opened, stopped := false, false
+	opened := false
+	stopped := false
 	var last time.Time
 	for _, st := range b.streams {
 		last = event.Later(last, st.last)
 		for _, m := range st.matches {
 			opened = opened || opensStorage(m.Effect)
-			stopped = m.Effect == effect.Stopping || m.Effect == effect.Stopped || stopped && m.Effect != effect.Started
+			stops := m.Effect == effect.Stopping || m.Effect == effect.Stopped
+			stopped = stops || stopped && m.Effect != effect.Started
 		}
 	}
 	gap := a.streams[0].first.Sub(last)
-	return opened && (stopped || gap < 0 || gap > maxRestartDelay)
+	looksLikeRestart := !stopped && gap >= 0 && gap <= maxRestartDelay
+	return opened && !looksLikeRestart
 }
 
 // endsAtStartup reports whether the node has one log, whose last stream is among those that end at a startup line.

@@ -45,11 +45,13 @@ func inferIDs(ns []*Node) {
 	if len(ns) > maxNodesToIdentify || !slices.ContainsFunc(ns, func(n *Node) bool { return n.ID == "" }) {
 		return
 	}
-	all, taken := map[string]bool{}, map[string]bool{}
+	all := map[string]bool{}
+	taken := map[string]bool{}
 	clues := make([]idClues, len(ns))
 	for i, n := range ns {
 		if n.ID != "" {
-			all[n.ID], taken[n.ID] = true, true
+			all[n.ID] = true
+			taken[n.ID] = true
 		}
 		clues[i] = n.collectIDClues()
 		for _, ids := range []map[string]bool{clues[i].peers, clues[i].members} {
@@ -58,7 +60,8 @@ func inferIDs(ns []*Node) {
 			}
 		}
 	}
-	inferred, claims := make([]string, len(ns)), map[string]int{}
+	inferred := make([]string, len(ns))
+	claims := map[string]int{}
 	for i, n := range ns {
 		// named after its file or container; see adoptNamesAsIDs
 		if n.ID != "" || all[fileName(n)] || all[n.streams[0].log().Host] {
@@ -70,12 +73,14 @@ func inferIDs(ns []*Node) {
 				free = append(free, id)
 			}
 		}
+		confirmed := func(id string) bool {
+			// With more logs than IDs, some writer is never mentioned.
+			return clues[i].isOnlyNonPeerMember(id) || len(all) >= len(ns) && confirmedByPeer(ns, clues, i, id)
+		}
 		id := leaderIDFollowed(clues, i)
 		switch {
 		case id != "" && slices.Contains(free, id):
-		// with more logs than IDs, some writer is never mentioned
-		case len(free) == 1 &&
-			(clues[i].isOnlyNonPeerMember(free[0]) || len(all) >= len(ns) && confirmedByPeer(ns, clues, i, free[0])):
+		case len(free) == 1 && confirmed(free[0]):
 			id = free[0]
 		default:
 			continue

@@ -20,7 +20,8 @@ const concurrentStartWindow = 10 * time.Second
 func (s *stream) interleavedIDs() []string {
 	var ids []string
 	var last *event.Match // the previous startup
-	ended, mixed := false, false
+	ended := false
+	mixed := false
 	for i, m := range s.matches {
 		switch m.Effect {
 		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
@@ -31,14 +32,15 @@ func (s *stream) interleavedIDs() []string {
 		if m.Effect != effect.Started || id == "" {
 			continue
 		}
-		if last != nil && !ended && last.Capture("id") != id &&
-			(m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
+		otherStillRuns := last != nil && !ended && last.Capture("id") != id
+		if otherStillRuns && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
-		last, ended = m, false
+		last = m
+		ended = false
 	}
 	if !mixed {
 		return nil

@@ -26,7 +26,8 @@ func (hist *History) addLeaderlessFacts() {
 					others++
 				}
 			}
-			voters, length := hist.votersAt(n.Name, c.From), c.To.Sub(c.From)
+			voters := hist.votersAt(n.Name, c.From)
+			length := c.To.Sub(c.From)
 			guessed := len(voters) == 0 && length >= MaxListenDelay && c.To.Add(time.Second).After(n.Last)
 			if guessed {
 				voters = hist.inferVoters(c)
@@ -61,7 +62,8 @@ func (hist *History) addLeaderlessFacts() {
 // inferVoters guesses the voters when no member list was logged: the nodes that failed to reach a peer during the
 // period, and those peers. Reachable voters may leave no trace, so there may be more.
 func (hist *History) inferVoters(c LeaderlessPeriod) []Server {
-	found, idOf := map[string]Server{}, map[string]string{}
+	found := map[string]Server{}
+	idOf := map[string]string{}
 	for _, m := range hist.significantMatchesBetween(c.From, c.To) {
 		if id, at := m.Capture("peer"), m.Capture("address"); m.Effect == effect.Unreachable && id != "" && at != "" {
 			idOf[at] = id
@@ -71,7 +73,8 @@ func (hist *History) inferVoters(c LeaderlessPeriod) []Server {
 		if m.Effect != effect.Unreachable {
 			continue
 		}
-		id, at := m.Capture("peer"), m.Capture("address")
+		id := m.Capture("peer")
+		at := m.Capture("address")
 		id = cmp.Or(id, idOf[at], at)
 		found[id] = Server{ID: id, Address: cmp.Or(found[id].Address, at), Voter: true}
 		if n := hist.Node(m.Node); n != nil {
@@ -93,8 +96,8 @@ func (n *Node) keepsSeekingLeader(c LeaderlessPeriod) bool {
 		return true // the log ends too soon to know
 	}
 	for _, m := range n.Significant {
-		if (noLeaderEffects[m.Effect] || lostContactEffects[m.Effect]) && !m.At.After(c.To) &&
-			m.LastAt.After(c.From.Add(3*time.Second)) {
+		seeksLeader := noLeaderEffects[m.Effect] || lostContactEffects[m.Effect]
+		if seeksLeader && !m.At.After(c.To) && m.LastAt.After(c.From.Add(3*time.Second)) {
 			return true
 		}
 	}
@@ -126,16 +129,19 @@ func (p *LeaderlessPeriod) foundLeaderBy(t time.Time) bool {
 	return !p.settledAt.Before(p.To) && t.Sub(p.settledAt) > maxElectionTimeout
 }
 
+// LeaderlessPeriods returns the periods in which n had no leader, according to its own log.
 func (hist *History) LeaderlessPeriods(n *Node) []LeaderlessPeriod {
 	var out []LeaderlessPeriod
 	var c *LeaderlessPeriod
-	started, lastEffect := false, effect.Effect("")
+	started := false
+	var lastEffect effect.Effect
 	raftless := n.lacksRaftLog() // if so, no line shows that a leader was found
 	for _, m := range n.Significant {
 		switch m.Effect {
 		case effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless:
 			if c != nil && m.Effect != effect.Leaderless && c.foundLeaderBy(m.At) {
-				out, c = append(out, c.closePeriodAt(m.At)), nil
+				out = append(out, c.closePeriodAt(m.At))
+				c = nil
 			}
 			if c == nil {
 				c = &LeaderlessPeriod{From: m.At}
@@ -156,7 +162,8 @@ func (hist *History) LeaderlessPeriods(n *Node) []LeaderlessPeriod {
 			c.To = event.Later(c.To, m.LastAt)
 		case effect.WriteFailed:
 			if c != nil {
-				c.Evidence, c.To = append(c.Evidence, m), event.Later(c.To, m.LastAt)
+				c.Evidence = append(c.Evidence, m)
+				c.To = event.Later(c.To, m.LastAt)
 			}
 		case effect.BecameLeader, effect.BecameFollower, effect.Leads, effect.Started, effect.Stopping,
 			effect.Panicked, effect.Aborted:
@@ -227,8 +234,10 @@ func (hist *History) countUnreachableVoters(
 		if first == nil || reconnected {
 			continue
 		}
-		if o := hist.FindNode(v.ID, v.Address); firstRefused != nil && o != nil && o != n &&
-			lastRefused.Sub(firstRefused.At) < MaxListenDelay &&
+		o := hist.FindNode(v.ID, v.Address)
+		hasOwnLog := o != nil && o != n
+		refusedBriefly := firstRefused != nil && lastRefused.Sub(firstRefused.At) < MaxListenDelay
+		if hasOwnLog && refusedBriefly &&
 			o.RanThroughout(firstRefused.At.Add(-time.Second), firstRefused.At.Add(time.Second)) {
 			continue // its own log shows it running, so it is not listening yet
 		}

@@ -109,7 +109,9 @@ func (hist *History) findTenures() {
 	}
 	closeAt := func(r *Tenure, m *event.Match, reason string) {
 		if r != nil {
-			r.To, r.end, r.EndReason = m.At, m, reason
+			r.To = m.At
+			r.end = m
+			r.EndReason = reason
 			delete(open, r.Node)
 		}
 	}
@@ -192,23 +194,30 @@ func (hist *History) endTenuresAtLogEnd(open map[string]*Tenure) {
 // addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
 // follow that leader until the follower lost it.
 func (hist *History) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
-	id, since := lost.Capture("leader"), follows[lost.Node]
+	id := lost.Capture("leader")
+	since := follows[lost.Node]
 	if id == "" || since == nil || hist.FindNode(id, "") != nil {
 		return
 	}
 	for _, r := range hist.Tenures { // merge the reports of several followers
+		if r.Node != id {
+			continue
+		}
 		open := r.EndReason == "" // still open, so it comes from the leader's own log
-		if r.Node != id || r.From.After(lost.At) || !open && since.At.After(r.To) {
+		overlaps := !r.From.After(lost.At) && (open || !since.At.After(r.To))
+		if !overlaps {
 			continue
 		}
 		if r.EndReason != "unseen" {
 			return
 		}
 		if since.At.Before(r.From) {
-			r.From, r.Start = since.At, since
+			r.From = since.At
+			r.Start = since
 		}
 		if lost.At.After(r.To) {
-			r.To, r.end = lost.At, lost
+			r.To = lost.At
+			r.end = lost
 		}
 		return
 	}
@@ -235,14 +244,13 @@ func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
-		case m.Effect == effect.Unreachable && m.Capture("why") == "refused" &&
-			(m.Capture("peer") == id || hist.memberIDAt(m.Capture("address")) == id):
+		case IsConnectionRefused(m) && (m.Capture("peer") == id || hist.memberIDAt(m.Capture("address")) == id):
 			return true
 		}
 	}
 	for _, m := range hist.significantMatchesBetween(lost.Add(-MaxDetectionTime), lost.Add(-time.Second)) {
-		if m.Effect == effect.PeerDisconnected && m.Capture("peer") == id && m.At.Before(lost.Add(-time.Second)) &&
-			lost.Sub(m.At) < MaxDetectionTime {
+		disconnected := m.Effect == effect.PeerDisconnected && m.Capture("peer") == id
+		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < MaxDetectionTime {
 			return true
 		}
 	}
@@ -364,10 +372,12 @@ func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 	}
 	limit := 4 * slices.Sorted(slices.Values(gaps))[len(gaps)/2]
 	for gaps[0] > limit {
-		changes, gaps = changes[1:], gaps[1:]
+		changes = changes[1:]
+		gaps = gaps[1:]
 	}
 	for gaps[len(gaps)-1] > limit {
-		changes, gaps = changes[:len(changes)-1], gaps[:len(gaps)-1]
+		changes = changes[:len(changes)-1]
+		gaps = gaps[:len(gaps)-1]
 	}
 	return changes
 }
@@ -376,7 +386,9 @@ func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 func (hist *History) previousTenure(i int) *Tenure {
 	n := hist.Node(hist.Tenures[i].Node)
 	for i--; i >= 0; i-- {
-		if o := hist.Node(hist.Tenures[i].Node); n == nil || o == nil || o == n || !hist.InDifferentClusters(o, n) {
+		o := hist.Node(hist.Tenures[i].Node)
+		distinctNodes := n != nil && o != nil && o != n
+		if !distinctNodes || !hist.InDifferentClusters(o, n) {
 			return hist.Tenures[i]
 		}
 	}

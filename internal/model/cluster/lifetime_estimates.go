@@ -30,7 +30,8 @@ func (hist *History) EstimateLifetimes(n *Node) []EstimatedLifetime {
 	}
 	var all []EstimatedLifetime
 	for i, r := range n.Lifetimes {
-		if i == 0 && r.Start != nil && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
+		isFirstStartup := i == 0 && r.Start != nil
+		if isFirstStartup && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
 			last := n.lastTimeBeforeStartup(r.From)
 			if r.From.Sub(last) > maxStartupIDDelay || !n.reportedExit(n.First, r.From).IsZero() {
 				all = append(
@@ -42,12 +43,14 @@ func (hist *History) EstimateLifetimes(n *Node) []EstimatedLifetime {
 		all = append(all, EstimatedLifetime{ProcessLifetime: *r})
 	}
 	for i := 0; i+1 < len(all); i++ {
-		l, next := &all[i], all[i+1].From
+		l := &all[i]
+		next := all[i+1].From
 		if l.Exit != ExitSilent {
 			continue
 		}
 		if exit := n.reportedExit(l.From, next); !exit.IsZero() {
-			l.To, l.ExitReported = exit, true
+			l.To = exit
+			l.ExitReported = true
 		} else if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
 			// A client's startup line may not be its first, so it need not have been down before that line.
 			l.ExitUnknown = next.Sub(l.To) > time.Minute || !IsController(n) && next.After(l.To)
@@ -93,7 +96,8 @@ func (hist *History) firstContactLossTime(n *Node, from, to time.Time) time.Time
 	for _, m := range hist.significantMatchesBetween(from.Add(-time.Second), to) {
 		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
 			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n
-		if lostPeer || m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID {
+		lostLeader := m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID
+		if lostPeer || lostLeader {
 			return m.At
 		}
 	}

@@ -49,7 +49,8 @@ func (n *Node) findLifetimes() {
 	}
 	n.extendLifetimesToEntries()
 	if run != nil {
-		run.Exit, run.To = cmp.Or(run.Exit, ExitLogEnd), event.Later(n.Last, run.To)
+		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
+		run.To = event.Later(n.Last, run.To)
 	}
 }
 
@@ -57,11 +58,21 @@ func (n *Node) findLifetimes() {
 // ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely, and
 // come only once it can no longer fail to start.
 func (l *ProcessLifetime) isSupersededBy(m *event.Match) bool {
+	pastStartup := l.Start != nil || l.Exit != ""
+	return (pastStartup || l.startsOverAt(m)) && !l.isDuplicateStartup(m)
+}
+
+// startsOverAt reports whether m begins a new sequence of startup lines instead of continuing that of l.
+func (l *ProcessLifetime) startsOverAt(m *event.Match) bool {
+	if m.Effect == effect.Launched {
+		return true
+	}
 	last := l.LastStartupLine
-	startsOver := m.Effect == effect.Launched || last != nil && last.Effect == effect.RouterStarting &&
-		(m.Effect == effect.StartFailed ||
-			last.Signature == m.Signature && last.Wording == m.Wording && m.At.Sub(last.LastAt) > maxStartupPause)
-	return (l.Start != nil || l.Exit != "" || startsOver) && !l.isDuplicateStartup(m)
+	if last == nil || last.Effect != effect.RouterStarting {
+		return false
+	}
+	sameMessage := last.Signature == m.Signature && last.Wording == m.Wording
+	return m.Effect == effect.StartFailed || sameMessage && m.At.Sub(last.LastAt) > maxStartupPause
 }
 
 // endBefore completes the lifetime, given the first line of the next process.
@@ -69,7 +80,8 @@ func (l *ProcessLifetime) endBefore(next *event.Match) {
 	if l.Exit == "" {
 		l.Exit = ExitSilent
 		if l.endsAfterSnapshot() {
-			l.Exit, l.End = ExitSnapshot, l.lastSnapshot
+			l.Exit = ExitSnapshot
+			l.End = l.lastSnapshot
 		}
 	}
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
@@ -95,30 +107,38 @@ func (l *ProcessLifetime) endsAfterSnapshot() bool {
 func (l *ProcessLifetime) noteStartupOrExit(m *event.Match) {
 	switch m.Effect {
 	case effect.Started:
-		l.Start, l.Version = m, m.Capture("version")
+		l.Start = m
+		l.Version = m.Capture("version")
 		if l.Blank == nil {
 			l.From = m.At
 		}
 	case effect.StartFailed:
-		l.Failed, l.Exit, l.End = true, ExitPanic, m
+		l.Failed = true
+		l.Exit = ExitPanic
+		l.End = m
 	case effect.Blank:
 		l.Blank = m
 	case effect.Stopping, effect.Stopped:
 		if l.Exit == "" || l.Exit == ExitSnapshot {
-			l.Exit, l.End = ExitClean, m
+			l.Exit = ExitClean
+			l.End = m
 		}
 	case effect.RouterStopping:
 		if l.Exit == "" {
-			l.Exit, l.End = ExitClean, m
+			l.Exit = ExitClean
+			l.End = m
 		}
 	case effect.Panicked:
-		l.Exit, l.End = ExitPanic, m
+		l.Exit = ExitPanic
+		l.End = m
 	case effect.Aborted:
-		l.Exit, l.End = ExitAborted, m
+		l.Exit = ExitAborted
+		l.End = m
 	case effect.SnapshotReceived, effect.SnapshotApplied:
 		l.lastSnapshot = m
 	case effect.RestartDue:
-		l.Exit, l.End = ExitSnapshot, m
+		l.Exit = ExitSnapshot
+		l.End = m
 	}
 }
 
@@ -126,8 +146,9 @@ func (l *ProcessLifetime) noteStartupOrExit(m *event.Match) {
 // happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
 func (l *ProcessLifetime) isDuplicateStartup(m *event.Match) bool {
 	f := l.LastStartupLine
-	return f != nil && f.Signature == m.Signature && f.At.Equal(m.At) && f.Text == m.Text &&
-		m.Time.Nanosecond() != 0 && !m.Untimed
+	sameText := f != nil && f.Signature == m.Signature && f.Text == m.Text
+	preciseTime := m.Time.Nanosecond() != 0 && !m.Untimed
+	return sameText && preciseTime && f.At.Equal(m.At)
 }
 
 // extendLifetimesToEntries extends each process lifetime to cover the Raft log entries that the process applied, which
@@ -193,11 +214,12 @@ func (hist *History) addRestartFacts(n *Node) {
 		caps := fields("how", string(prev.Exit), "away", FormatParsableDuration(away), "id", n.ID)
 		f := hist.addFact("restart", n.Name, ended, caps, at, prev.End)
 		extendFact(f, next.From)
-		if prev.Exit == ExitSilent && prev.Start != nil &&
-			!hist.previousProcessSurvived(n, next.Start) && !hist.exitUnconfirmed(n, i) {
+		exitedSilently := prev.Exit == ExitSilent && prev.Start != nil
+		if exitedSilently && !hist.previousProcessSurvived(n, next.Start) && !hist.exitUnconfirmed(n, i) {
 			extendFact(hist.addFact("killed", n.Name, ended, caps, n.lastMatchBefore(next.From), at), next.From)
 		}
-		if prev.Exit != ExitClean && prev.Exit != ExitSnapshot && prev.Exit != ExitAborted && prev.Exit != ExitInGap {
+		controlledExit := prev.Exit == ExitClean || prev.Exit == ExitSnapshot || prev.Exit == ExitAborted
+		if !controlledExit && prev.Exit != ExitInGap {
 			crashes = append(crashes, f)
 			if k := len(crashes) - 1; k >= 2 && crashes[k].At.Sub(crashes[k-2].At) <= 10*time.Minute {
 				captures := append(fields("times", strconv.Itoa(k+1)), caps...)
@@ -213,7 +235,8 @@ func (hist *History) addRestartFacts(n *Node) {
 // refused.
 func (hist *History) addKilledAtEndFact(n *Node) {
 	last := LastLifetime(n)
-	if last == nil || last.Exit != ExitLogEnd || n.isTruncated() || last.endsAfterSnapshot() {
+	endsWithoutExit := last != nil && last.Exit == ExitLogEnd
+	if !endsWithoutExit || n.isTruncated() || last.endsAfterSnapshot() {
 		return
 	}
 	if last.Start != nil && !hist.wasReachable(n) {
@@ -221,13 +244,12 @@ func (hist *History) addKilledAtEndFact(n *Node) {
 	}
 	var refused []*event.Match
 	for _, m := range hist.MentionsOf(n) {
-		if (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
-			m.At.After(last.To.Add(time.Second)) &&
+		if showsPeerContact(m) && m.At.After(last.To.Add(time.Second)) &&
 			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
 			return // it came back, so its log is incomplete
 		}
-		if m.Effect == effect.Unreachable && m.At.After(last.To.Add(-time.Second)) &&
-			m.Capture("why") == "refused" && hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+		if IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second)) &&
+			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
 			refused = append(refused, m)
 		}
 	}
@@ -268,7 +290,8 @@ func (hist *History) addRouterRestartFacts(n *Node) {
 // idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
 // that is within a minute of the startup.
 func (hist *History) exitTime(n *Node, i int) time.Time {
-	prev, next := n.Lifetimes[i], n.Lifetimes[i+1].From
+	prev := n.Lifetimes[i]
+	next := n.Lifetimes[i+1].From
 	if prev.Exit != ExitSilent && prev.Exit != ExitInGap {
 		return prev.To
 	}
@@ -325,6 +348,7 @@ func (hist *History) exitUnconfirmed(n *Node, i int) bool {
 	return before
 }
 
+// LastLifetime returns the lifetime of n's last process, or nil if none is known.
 func LastLifetime(n *Node) *ProcessLifetime {
 	if len(n.Lifetimes) == 0 {
 		return nil

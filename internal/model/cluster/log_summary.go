@@ -40,7 +40,9 @@ func summarizeLogs(parts []*stream) []*logSummary {
 		log streams.Log
 		id  string
 	}
-	by, known, ids := map[place]*logSummary{}, map[string][]Server{}, writerIDs(parts)
+	by := map[place]*logSummary{}
+	known := map[string][]Server{}
+	ids := writerIDs(parts)
 	var out []*logSummary
 	for _, st := range parts {
 		stem := st.log().File
@@ -73,7 +75,8 @@ func (l *logSummary) addStream(st *stream, known map[string][]Server) {
 		switch m.Effect {
 		case effect.Started, effect.Named, effect.Waiting:
 			l.addSelf(m.Capture("id"), m.Capture("address"))
-			l.hasStartup, l.waitedToJoin = true, l.waitedToJoin || m.Effect == effect.Waiting
+			l.hasStartup = true
+			l.waitedToJoin = l.waitedToJoin || m.Effect == effect.Waiting
 		case effect.PeerConnected, effect.PeerDisconnected:
 			l.isMainLog = true
 		case effect.Starting, effect.StartFailed, effect.Panicked:
@@ -110,8 +113,9 @@ func (l *logSummary) addStream(st *stream, known map[string][]Server) {
 
 // addPeers records the other controllers that m names.
 func (l *logSummary) addPeers(m *event.Match) {
-	if effectsNamingPeer[m.Effect] || m.Effect == effect.RefusedCluster || m.Effect == effect.LostLeader ||
-		m.Effect == effect.BecameFollower || m.Effect == effect.MembersChanged {
+	namesPeer := effectsNamingPeer[m.Effect] || m.Effect == effect.RefusedCluster
+	namesLeader := m.Effect == effect.LostLeader || m.Effect == effect.BecameFollower
+	if namesPeer || namesLeader || m.Effect == effect.MembersChanged {
 		for _, k := range []string{"peer", "leader", "member"} {
 			if id := m.Capture(k); !strings.Contains(id, ":") {
 				l.addKey("controller ", id)
@@ -195,17 +199,20 @@ func (l *logSummary) isDifferentController(o *logSummary) bool {
 		return false
 	}
 	otherAddress := len(l.addresses) > 0 && len(o.addresses) > 0 && !intersects(l.addresses, o.addresses)
-	return otherAddress && !intersects(l.members, o.members) || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
+	unrelated := otherAddress && !intersects(l.members, o.members)
+	return unrelated || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
 }
 
 // showsMembership reports whether the writer was in a cluster. A connection alone is not enough for a controller that
 // is waiting to join, since a member may have dialed it.
 func (l *logSummary) showsMembership() bool {
-	return l.hasMemberList || len(l.members) > 0 && (!l.waitedToJoin || l.hadLeader || l.index > 0)
+	joined := !l.waitedToJoin || l.hadLeader || l.index > 0
+	return l.hasMemberList || len(l.members) > 0 && joined
 }
 
 func (l *logSummary) startsEmptyAfter(o *logSummary) bool {
-	return l.startedEmpty && len(l.members) == 0 && o.hasMemberList && o.last.Before(l.first)
+	stayedEmpty := l.startedEmpty && len(l.members) == 0
+	return stayedEmpty && o.hasMemberList && o.last.Before(l.first)
 }
 
 // minConcurrentOverlap is how long two logs must overlap to count as concurrent. Clocks differ, and rotated files may

@@ -73,7 +73,8 @@ func (hist *History) MissingLogLimitations() []diagnosis.Unassessed {
 	}
 	var names, needs []string
 	for _, a := range hist.missingMembers() {
-		names, needs = append(names, a.id), append(needs, a.describeNeededLog(hist.Begin()))
+		names = append(names, a.id)
+		needs = append(needs, a.describeNeededLog(hist.Begin()))
 	}
 	switch {
 	case len(names) == 1:
@@ -194,8 +195,9 @@ func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 	reported := map[string]bool{}
 	for _, n := range hist.Nodes {
 		for _, o := range hist.Outages(n) {
-			if o.recovery != nil || o.id == "" || reported[o.id] || o.To.Sub(o.From) < logEndTolerance ||
-				hist.outageResolved(o) {
+			persists := o.recovery == nil && o.To.Sub(o.From) >= logEndTolerance
+			isUnreportedMember := o.id != "" && !reported[o.id]
+			if !persists || !isUnreportedMember || hist.outageResolved(o) {
 				continue
 			}
 			if o.peer != nil {
@@ -235,13 +237,15 @@ func (hist *History) outageResolved(o *Outage) bool {
 }
 
 func (hist *History) peerRemovedOrSeenLater(o *Outage) bool {
+	namesPeer := func(m *event.Match) bool {
+		return m.Capture("peer") == o.id || o.addr != "" && m.Capture("address") == o.addr
+	}
 	for _, m := range hist.Significant {
 		switch {
 		case isRemoval(m) && m.Capture("member") == o.id:
 			return true
 		case m.At.Before(o.To):
-		case (m.Effect == effect.PeerConnected || m.Effect == effect.Replicating) &&
-			(m.Capture("peer") == o.id || o.addr != "" && m.Capture("address") == o.addr):
+		case showsPeerContact(m) && namesPeer(m):
 			return true
 		case m.Effect == effect.BecameFollower && m.Capture("leader") == o.id:
 			return true
@@ -297,7 +301,8 @@ func (hist *History) missingMembers() []missingMember {
 func (hist *History) emptySources() []string {
 	var out []string
 	for _, src := range hist.Sources {
-		if src.Lines == 0 && src.Stored == 0 && src.Error == "" && len(out) < maxListed {
+		empty := src.Lines == 0 && src.Stored == 0 && src.Error == ""
+		if empty && len(out) < maxListed {
 			name := src.Name
 			if name == "-" {
 				name = "standard input"
@@ -333,8 +338,10 @@ func (hist *History) reportableGaps(n *Node) []Gap {
 // isQuietEnd reports whether a gap at one end of a log needs no explanation. Logs that were exported one after the
 // other, or are often silent for as long, do not start and end at the same moment.
 func (g *Gap) isQuietEnd() bool {
-	length, n := g.To.Sub(g.From), g.node
-	if g.Kind != GapLate && g.Kind != GapEarly || length > event.Related && g.detectionClause() != "" {
+	length := g.To.Sub(g.From)
+	n := g.node
+	atEitherEnd := g.Kind == GapLate || g.Kind == GapEarly
+	if !atEitherEnd || length > event.Related && g.detectionClause() != "" {
 		return false
 	}
 	return 100*length < n.Last.Sub(n.First) || slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
@@ -353,7 +360,9 @@ func (hist *History) hasStuckStart(n *Node) bool {
 
 // describe returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
 func (g Gap) describe(subject string) string {
-	length, from, to := FormatParsableDuration(g.To.Sub(g.From)), formatTime(g.From), formatTime(g.To)
+	length := FormatParsableDuration(g.To.Sub(g.From))
+	from := formatTime(g.From)
+	to := formatTime(g.To)
 	switch {
 	case g.Kind == GapLate:
 		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)

@@ -36,7 +36,8 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 		names = nameClusters(clusters)
 	}
 	if len(unassigned) > 0 {
-		clusters, names = append(clusters, unassigned), append(names, "")
+		clusters = append(clusters, unassigned)
+		names = append(names, "")
 	}
 	all := &History{Sources: in.sources, commandNames: b.commandNames, growing: b.growing,
 		Inventory: inventory.New()}
@@ -48,7 +49,9 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 			byName[n.Name] = append(byName[n.Name], n)
 		}
 	}
-	sources, mentions, mentioners := in.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	sources := in.sourcesOf(clusters)
+	mentions := map[*Node][]*event.Match{}
+	mentioners := map[*Node][]*Node{}
 	for i, name := range names {
 		for _, n := range ns[i] {
 			n.baseName = n.Name
@@ -77,7 +80,8 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 		maps.Copy(mentioners, p.index.mentioners)
 	}
 	all.indexNodes()
-	all.index.mentions, all.index.mentioners = mentions, mentioners
+	all.index.mentions = mentions
+	all.index.mentioners = mentioners
 	sortMatches(all.Matches)
 	sortMatches(all.Facts)
 	all.indexMatches()
@@ -93,7 +97,8 @@ func (hist *History) CrossClusterFacts() []*event.Match { return hist.crossClust
 // sourcesOf returns, for each group of streams in parts, the summaries of the sources that those streams were read
 // from.
 func (in *buildInput) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
-	partsBySource, counts := map[string][]int{}, make([]int, len(parts))
+	partsBySource := map[string][]int{}
+	counts := make([]int, len(parts))
 	for i, streams := range parts {
 		for _, st := range streams {
 			if h := partsBySource[st.key.source]; !slices.Contains(h, i) {
@@ -136,7 +141,8 @@ func nameClusters(all [][]*stream) []string {
 	}
 	seen := map[string]int{}
 	for i, n := range names {
-		if seen[n]++; seen[n] > 1 {
+		seen[n]++
+		if seen[n] > 1 {
 			names[i] = fmt.Sprintf("%s, %d", n, seen[n])
 		}
 	}
@@ -150,9 +156,11 @@ var archiveExtension = regexp.MustCompile(`(?i)\.(?:tar(?:\.[a-z0-9]{1,4})?|tgz|
 // directory contains another cluster. For tickets/kappa.tar.gz/logs and tickets/lambda.tar.gz/logs, the names are
 // "kappa" and "lambda".
 func nameByDirectory(clusters [][]*stream) []string {
-	dirs, order := make([][]string, len(clusters)), make([]int, len(clusters))
+	dirs := make([][]string, len(clusters))
+	order := make([]int, len(clusters))
 	for i, streams := range clusters {
-		dirs[i], order[i] = commonDir(streams), i
+		dirs[i] = commonDir(streams)
+		order[i] = i
 	}
 	slices.SortFunc(order, func(a, b int) int { return slices.Compare(dirs[a], dirs[b]) })
 	from := commonPrefixLen(dirs[order[0]], dirs[order[len(order)-1]])
@@ -171,7 +179,8 @@ func nameByDirectory(clusters [][]*stream) []string {
 		for n := range parts {
 			parts[n] = archiveExtension.ReplaceAllString(parts[n], "")
 		}
-		switch names[i] = strings.Join(parts, "/"); names[i] {
+		names[i] = strings.Join(parts, "/")
+		switch names[i] {
 		case ".":
 			names[i] = "current directory"
 		case "..":

@@ -66,7 +66,8 @@ func assignNames(ns []*Node) {
 	}
 	uses := map[string]int{}
 	for _, n := range ns {
-		if uses[n.Name]++; uses[n.Name] > 1 { // they share even their file
+		uses[n.Name]++
+		if uses[n.Name] > 1 { // they share even their file
 			n.Name += " " + strconv.Itoa(uses[n.Name])
 		}
 	}
@@ -79,18 +80,23 @@ func rename(ns []*Node, network Network) []*Node {
 	if network == nil || len(ns) == 1 && ns[0].streams[0].log().Device == "" {
 		return ns
 	}
-	names, uses := map[*Node]string{}, map[string]int{}
+	names := map[*Node]string{}
+	uses := map[string]int{}
 	for _, n := range ns {
 		for _, p := range n.pieces() {
 			names[n] = cmp.Or(names[n], network.LogName(p.Source, p.ID))
 		}
-		if uses[n.Name]++; names[n] != n.Name {
+		uses[n.Name]++
+		if names[n] != n.Name {
 			uses[names[n]]++
 		}
 	}
 	for _, n := range ns {
-		if name := names[n]; name != "" && name != n.Name && n.ID == "" && uses[name] == 1 {
-			n.Name, n.Alias = name, n.Name
+		name := names[n]
+		isNewAndUnique := name != "" && name != n.Name && uses[name] == 1
+		if isNewAndUnique && n.ID == "" {
+			n.Alias = n.Name
+			n.Name = name
 		}
 	}
 	return ns
@@ -117,9 +123,11 @@ func uniquePathSuffix(n *Node, others []*Node) string {
 	parts := func(o *Node) []string {
 		return strings.Split(strings.ReplaceAll(o.streams[0].log().File, `\`, "/"), "/")
 	}
-	own, need := parts(n), 1
+	own := parts(n)
+	need := 1
 	for _, o := range others {
-		theirs, same := parts(o), 0
+		theirs := parts(o)
+		same := 0
 		for same < min(len(own), len(theirs)) && own[len(own)-1-same] == theirs[len(theirs)-1-same] {
 			same++
 		}
@@ -153,7 +161,8 @@ func (hist *History) adoptNamesAsIDs() {
 		if n.baseName == "" {
 			n.baseName = n.Name
 		}
-		if n.ID == "" && n.baseName != "" && mentioned[n.baseName] && hist.FindNode(n.baseName, "") == nil {
+		nameIsID := n.baseName != "" && mentioned[n.baseName]
+		if n.ID == "" && nameIsID && hist.FindNode(n.baseName, "") == nil {
 			n.ID = n.baseName
 			hist.Inventory.AddRaftID(n.Name, n.ID)
 		}

@@ -20,7 +20,7 @@ type nodeIndex struct {
 	writers    map[streamKey]*Node
 	sources    map[string]*diagnosis.Source
 	begin, end time.Time
-	mentions   map[*Node][]*event.Match // see History.mentionsOf
+	mentions   map[*Node][]*event.Match // see History.MentionsOf
 	mentioners map[*Node][]*Node
 }
 
@@ -47,7 +47,8 @@ func (hist *History) indexNodes() {
 		hist.Inventory.AddLog(n.Name, n.Alias)
 		hist.Inventory.AddRaftID(n.Name, n.ID)
 		for _, p := range n.pieces() {
-			own, first := streamKey{p.Source, p.ID}, streamKey{source: p.Source}
+			own := streamKey{p.Source, p.ID}
+			first := streamKey{source: p.Source}
 			d.writers[own] = cmp.Or(d.writers[own], n)
 			firstWriters[first] = cmp.Or(firstWriters[first], n)
 		}
@@ -55,15 +56,27 @@ func (hist *History) indexNodes() {
 			hist.Inventory.AddRaftAddress(n.Name, a)
 		}
 		d.end = event.Later(d.end, n.Last)
-		t := n.First
-		if !t.IsZero() && (d.begin.IsZero() || hasDate(t) && !hasDate(d.begin) ||
-			hasDate(t) == hasDate(d.begin) && t.Before(d.begin)) {
+		if isBetterBegin(n.First, d.begin) {
 			d.begin = n.First
 		}
 	}
 	for source, n := range firstWriters {
 		d.writers[source] = cmp.Or(d.writers[source], n)
 	}
+}
+
+// isBetterBegin reports whether t should replace begin as the start of the logs. A time with a date is preferred to
+// one without, and otherwise the earlier time.
+func isBetterBegin(t, begin time.Time) bool {
+	switch {
+	case t.IsZero():
+		return false
+	case begin.IsZero():
+		return true
+	case hasDate(t) != hasDate(begin):
+		return hasDate(t)
+	}
+	return t.Before(begin)
 }
 
 // hasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.
@@ -102,6 +115,7 @@ func (hist *History) EndOf(node string) time.Time {
 // Begin returns the time of the first line in any log.
 func (hist *History) Begin() time.Time { return hist.index.begin }
 
+// Node returns the node with the given name, or nil.
 func (hist *History) Node(name string) *Node { return hist.index.names[name] }
 
 // FindNode returns the node with the given ID or, failing that, address. It returns nil if that node's log was not
@@ -122,20 +136,23 @@ func (hist *History) nodesWithID(id string) []*Node {
 // MentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
 func (hist *History) MentionsOf(n *Node) []*event.Match { return hist.index.mentions[n] }
 
-// indexPeerMentions builds the index behind mentionsOf and nodesMentioning. Node IDs and addresses must already be
+// indexPeerMentions builds the index behind MentionsOf and nodesMentioning. Node IDs and addresses must already be
 // resolved.
 func (hist *History) indexPeerMentions() {
-	hist.index.mentions, hist.index.mentioners = map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	hist.index.mentions = map[*Node][]*event.Match{}
+	hist.index.mentioners = map[*Node][]*Node{}
 	for _, m := range hist.Significant {
 		peer := hist.FindNode(m.Capture("peer"), m.Capture("address"))
 		for i, n := range []*Node{peer, hist.FindNode(m.Capture("leader"), "")} {
-			if n != nil && n.Name != m.Node && (i == 0 || n != peer) {
+			alreadyIndexed := i > 0 && n == peer
+			if n != nil && n.Name != m.Node && !alreadyIndexed {
 				hist.index.mentions[n] = append(hist.index.mentions[n], m)
 			}
 		}
 	}
 	for n, mentions := range hist.index.mentions {
-		seen, list := map[*Node]bool{}, []*Node(nil)
+		seen := map[*Node]bool{}
+		var list []*Node
 		for _, m := range mentions {
 			if o := hist.Node(m.Node); !seen[o] {
 				seen[o] = true
@@ -154,7 +171,10 @@ func (hist *History) nodesMentioning(n *Node) []*Node { return hist.index.mentio
 func (hist *History) LastShutdown(node string, before time.Time) (stop *event.Match) {
 	for _, m := range cmp.Or(hist.Node(node), &Node{}).Significant {
 		stops := m.Effect == effect.Stopping || m.Effect == effect.RouterStopping
-		if stops && m.At.Before(before) && (stop == nil || m.At.Sub(stop.At) > event.Nearby) {
+		if !stops || !m.At.Before(before) {
+			continue
+		}
+		if stop == nil || m.At.Sub(stop.At) > event.Nearby {
 			stop = m
 		}
 	}

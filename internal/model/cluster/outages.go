@@ -84,6 +84,7 @@ func (o *Outage) FirstLine() *event.Match {
 	return o.evidence[0]
 }
 
+// EndsInTimeout reports whether the last connection attempt in s timed out.
 func EndsInTimeout(s *health.Span) bool {
 	return len(s.Attempts) > 0 && s.Attempts[len(s.Attempts)-1].Capture("why") == "timeout"
 }
@@ -107,7 +108,8 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 		from, to time.Time
 		why      []*event.Match
 	}
-	reached, refusing := map[string]bool{}, map[string]*refusal{}
+	reached := map[string]bool{}
+	refusing := map[string]*refusal{}
 	for _, m := range n.Significant {
 		at := m.Capture("address")
 		switch {
@@ -128,9 +130,10 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 		}
 	}
 	for _, at := range textutil.SortedKeys(refusing) {
-		c, o := refusing[at], hist.FindNode("", at)
-		if o != nil && o != n && o.ID != n.ID && c.to.Sub(c.from) >= MaxListenDelay &&
-			o.RanThroughout(c.from.Add(-time.Second), c.to) {
+		c := refusing[at]
+		o := hist.FindNode("", at)
+		isPeer := o != nil && o != n && o.ID != n.ID
+		if isPeer && c.to.Sub(c.from) >= MaxListenDelay && o.RanThroughout(c.from.Add(-time.Second), c.to) {
 			captures := fields("member", o.ID, "old", at, "for", FormatParsableDuration(c.to.Sub(c.from)))
 			extendFact(hist.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
 		}
@@ -140,12 +143,14 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 // hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
 // link failed; otherwise the cluster was partitioned.
 func hasAlternatePath(all []*Outage, o *Outage, voters []Server) bool {
-	reached, queue := map[string]bool{o.Node.ID: true}, []string{o.Node.ID}
+	reached := map[string]bool{o.Node.ID: true}
+	queue := []string{o.Node.ID}
 	for len(queue) > 0 {
 		at := queue[0]
 		queue = queue[1:]
 		for _, v := range voters {
-			if reached[v.ID] || at == o.Node.ID && v.ID == o.id || hasConcurrentOutage(all, at, v.ID, o) {
+			isFailedLink := at == o.Node.ID && v.ID == o.id
+			if reached[v.ID] || isFailedLink || hasConcurrentOutage(all, at, v.ID, o) {
 				continue
 			}
 			reached[v.ID] = true
@@ -158,11 +163,24 @@ func hasAlternatePath(all []*Outage, o *Outage, voters []Server) bool {
 // hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
 func hasConcurrentOutage(all []*Outage, a, b string, o *Outage) bool {
 	for _, x := range all {
-		if (x.Node.ID == a && x.id == b || x.Node.ID == b && x.id == a) && x.From.Before(o.To) && x.To.After(o.From) {
+		forward := x.Node.ID == a && x.id == b
+		backward := x.Node.ID == b && x.id == a
+		sameEnds := forward || backward
+		if sameEnds && x.From.Before(o.To) && x.To.After(o.From) {
 			return true
 		}
 	}
 	return false
+}
+
+// IsConnectionRefused reports whether m shows that a dial to a peer failed with connection refused.
+func IsConnectionRefused(m *event.Match) bool {
+	return m.Effect == effect.Unreachable && m.Capture("why") == "refused"
+}
+
+// showsPeerContact reports whether m shows that its writer was in contact with the peer that it names.
+func showsPeerContact(m *event.Match) bool {
+	return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating
 }
 
 // raftStates holds what a line says about the connection to the member that it names.
@@ -195,7 +213,8 @@ func (hist *History) RaftSpans(n *Node) health.Spans {
 		if raftStates[m.Effect] == "" {
 			continue
 		}
-		id, address := cmp.Or(m.Capture("peer"), m.Capture("leader")), m.Capture("address")
+		id := cmp.Or(m.Capture("peer"), m.Capture("leader"))
+		address := m.Capture("address")
 		if id == "" || strings.Contains(id, ":") {
 			id = cmp.Or(idOf[address], cmp.Or(hist.FindNode("", address), &Node{}).ID, id)
 		}
@@ -236,7 +255,8 @@ func (hist *History) Outages(n *Node) []*Outage {
 		o.To = event.Earlier(o.To, cmp.Or(s.Until, o.To))
 		// Raft logs no recovery after a stall, so a much later connection does not date the end.
 		if s.Recovery != nil && (o.refused+o.timeouts > 0 || s.Until.Sub(o.To) <= health.MaxRedialPause) {
-			o.To, o.recovery = s.Until, s.Recovery.Match
+			o.To = s.Until
+			o.recovery = s.Recovery.Match
 		}
 		n.outages = append(n.outages, o)
 	}
@@ -252,9 +272,11 @@ func (o *Outage) addFailure(m *event.Match) {
 	name := m.Capture("error-name")
 	switch m.Capture("why") {
 	case "timeout":
-		o.timeouts, name = o.timeouts+m.Count, cmp.Or(name, "timeout")
+		o.timeouts += m.Count
+		name = cmp.Or(name, "timeout")
 	case "refused":
-		o.refused, name = o.refused+m.Count, "connection refused"
+		o.refused += m.Count
+		name = "connection refused"
 	}
 	if name != "" {
 		o.errors[name] += m.Count

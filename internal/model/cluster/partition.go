@@ -126,7 +126,8 @@ func (p *clusterPlacement) clusterFor(g *logGroup) int {
 	if near {
 		return max(c, 0)
 	}
-	ticket, controller := archiveOf(g.logs[0].dir), g.hasControllerStartup()
+	ticket := archiveOf(g.logs[0].dir)
+	controller := g.hasControllerStartup()
 	if !p.tickets {
 		ticket = ""
 	}
@@ -150,7 +151,8 @@ func (p *clusterPlacement) clusterFor(g *logGroup) int {
 // also reports whether that is g's own directory.
 func (p *clusterPlacement) nearestCluster(g *logGroup) (c int, near bool) {
 	for dir := range ancestors(g.logs[0].dir) {
-		if c = p.byDir[dir]; c != 0 {
+		c = p.byDir[dir]
+		if c != 0 {
 			return c, dir == g.logs[0].dir
 		}
 	}
@@ -161,7 +163,8 @@ func (p *clusterPlacement) nearestCluster(g *logGroup) (c int, near bool) {
 func ancestors(dir string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for yield(dir) && dir != "" {
-			if dir = path.Dir(dir); dir == path.Dir(dir) {
+			dir = path.Dir(dir)
+			if dir == path.Dir(dir) {
 				dir = ""
 			}
 		}

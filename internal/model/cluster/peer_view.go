@@ -28,7 +28,7 @@ func (p peerView) showsTruncation() bool {
 func (p peerView) neverLostContact() bool { return p.connected && p.lostContact == nil }
 
 // Entries applied within inFlightWindow of a disconnect may not have reached the peer. A process exit closes
-// connections immediately, but a host failure takes up to maxDetectionTime to detect.
+// connections immediately, but a host failure takes up to MaxDetectionTime to detect.
 const (
 	inFlightWindow   = bucketMillis * time.Millisecond
 	MaxDetectionTime = 10 * time.Second
@@ -37,14 +37,15 @@ const (
 // peerViewOfExit returns how peers saw the end of n's i-th process.
 func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 	var p peerView
-	r, until := n.Lifetimes[i], hist.End()
+	r := n.Lifetimes[i]
+	until := hist.End()
 	if i+1 < len(n.Lifetimes) {
 		until = n.Lifetimes[i+1].From.Add(5 * time.Second)
 	}
 	last, known := n.LastIndex(r.To)
 	for _, o := range hist.nodesMentioning(n) {
-		if n.ID == "" || o.ID == n.ID || !clocksComparable(o, n) || !hist.wasConnected(o, n, r.To) ||
-			o.exitedSilentlyAround(r.To) {
+		isAlignedPeer := n.ID != "" && o.ID != n.ID && clocksComparable(o, n)
+		if !isAlignedPeer || !hist.wasConnected(o, n, r.To) || o.exitedSilentlyAround(r.To) {
 			continue
 		}
 		p.connected = true
@@ -63,7 +64,8 @@ func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 		for _, st := range o.streams {
 			for _, a := range st.applied {
 				at := a.at().Add(-o.Offset)
-				if known && a.index > last && !at.After(by) && !at.After(until) {
+				isNewer := known && a.index > last
+				if isNewer && !at.After(by) && !at.After(until) {
 					missed++
 				}
 			}
@@ -77,8 +79,10 @@ func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 // exits. A power failure stops all hosts at once.
 func (n *Node) exitedSilentlyAround(at time.Time) bool {
 	for _, r := range n.Lifetimes {
-		if r.Exit == ExitSilent && !r.From.After(at) && r.To.After(at.Add(-MaxDetectionTime)) &&
-			r.To.Before(at.Add(time.Second)) {
+		if r.Exit != ExitSilent || r.From.After(at) {
+			continue
+		}
+		if r.To.After(at.Add(-MaxDetectionTime)) && r.To.Before(at.Add(time.Second)) {
 			return true
 		}
 	}
@@ -146,7 +150,8 @@ func (hist *History) firstContactLoss(o, n *Node, after, until time.Time) *event
 // openedStorage reports whether the process opened its storage, which shows that no other process held the lock.
 func (l *ProcessLifetime) openedStorage(n *Node) bool {
 	for _, m := range n.Significant {
-		if !m.At.Before(l.From) && !m.At.After(l.To) && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
+		inLifetime := !m.At.Before(l.From) && !m.At.After(l.To)
+		if inLifetime && (opensStorage(m.Effect) || m.Effect == effect.ModelOpened) {
 			return true
 		}
 	}
@@ -156,10 +161,12 @@ func (l *ProcessLifetime) openedStorage(n *Node) bool {
 // endsDuringStartup reports whether the log of l, the node's last process, ends before the outcome of the startup is
 // known. A standalone controller logs little after opening its database, so that counts as success.
 func (l *ProcessLifetime) endsDuringStartup(n *Node) bool {
-	if n.Last.Sub(l.From) >= maxStorageOpenDelay || l.Start == nil && len(n.Lifetimes) < 2 && l.FirstLine == nil {
+	startedBeforeLog := l.Start == nil && len(n.Lifetimes) < 2 && l.FirstLine == nil
+	if n.Last.Sub(l.From) >= maxStorageOpenDelay || startedBeforeLog {
 		return false
 	}
-	clustered, open := false, false
+	clustered := false
+	open := false
 	for _, m := range n.Significant {
 		if m.At.Before(l.From) {
 			continue

@@ -25,7 +25,8 @@ func (b *Builder) placeStreams(plan *streams.Plan) []*stream {
 	}
 	for _, p := range plan.Pieces {
 		isNode := p.Kind != "" && len(pieces) > 1
-		if !p.Repeat && (isNode || pieces[p.Log] > 1 && p.Records > 0) {
+		isPartOfLog := pieces[p.Log] > 1 && p.Records > 0
+		if !p.Repeat && (isNode || isPartOfLog) {
 			b.stream(p.Source, p.ID)
 		}
 	}
@@ -67,11 +68,13 @@ func (b *Builder) placeStreams(plan *streams.Plan) []*stream {
 
 // extendToPiece widens the time range of a stream, since a log usually extends beyond its first and last matches.
 func (b *Builder) extendToPiece(st *stream) {
-	p, end := st.pieces[0], b.endOf(st.key)
+	p := st.pieces[0]
+	end := b.endOf(st.key)
 	if p.First.IsZero() {
 		return
 	}
-	if st.continues = !end.IsZero() && p.Last.After(end); !st.continues {
+	st.continues = !end.IsZero() && p.Last.After(end)
+	if !st.continues {
 		st.last = event.Later(st.last, p.Last)
 	} else if st.last.IsZero() {
 		st.last = end
@@ -93,7 +96,8 @@ func (b *Builder) resume(earlier, later streamKey, joined map[streamKey]*stream)
 	whole := joined[earlier]
 	if whole == nil {
 		clone := *first
-		clone.matches, clone.applied = slices.Clip(first.matches), slices.Clip(first.applied)
+		clone.matches = slices.Clip(first.matches)
+		clone.applied = slices.Clip(first.applied)
 		clone.failed = maps.Clone(first.failed)
 		whole = &clone
 	}
@@ -101,9 +105,11 @@ func (b *Builder) resume(earlier, later streamKey, joined map[streamKey]*stream)
 	whole.applied = append(whole.applied, next.applied...)
 	whole.pieces = append(whole.pieces, next.pieces...)
 	maps.Copy(whole.failed, next.failed)
-	whole.first, whole.last = event.Earlier(whole.first, next.first), event.Later(whole.last, next.last)
+	whole.first = event.Earlier(whole.first, next.first)
+	whole.last = event.Later(whole.last, next.last)
 	whole.continues = whole.continues || next.continues
-	joined[earlier], joined[later] = whole, whole
+	joined[earlier] = whole
+	joined[later] = whole
 }
 
 // log returns the log that the stream is part of.
@@ -118,10 +124,13 @@ func (s *stream) continueFrom(last time.Time) {
 	line := 0
 	for _, m := range s.matches {
 		if m.Time.IsZero() {
-			m.Time, m.Last, m.Untimed = last, last, !last.IsZero()
+			m.Time = last
+			m.Last = last
+			m.Untimed = !last.IsZero()
 			continue
 		}
-		if line = cmp.Or(line, m.Line); m.Line != line || !m.Time.Equal(s.first) || s.first.Sub(last) < minSilence {
+		line = cmp.Or(line, m.Line)
+		if m.Line != line || !m.Time.Equal(s.first) || s.first.Sub(last) < minSilence {
 			return
 		}
 		m.Silence = s.first.Sub(last)
@@ -136,7 +145,8 @@ func (n *Node) joinPieces(network Network) {
 		if previous != nil && previous.log() == st.log() {
 			st.continueFrom(previous.last)
 		}
-		if st.supervisor || st.isCompanion() || previous != nil && !previous.precedes(st) {
+		isAuxiliary := st.supervisor || st.isCompanion()
+		if isAuxiliary || previous != nil && !previous.precedes(st) {
 			continue
 		}
 		for _, p := range st.pieces {

@@ -81,8 +81,8 @@ func (n *Node) endsAsCandidate() bool {
 		if m.Effect == effect.BecameCandidate {
 			return true
 		}
-		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader ||
-			m.Effect == effect.BecameFollower && m.Capture("leader") != "" {
+		followsLeader := m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader || followsLeader {
 			break
 		}
 	}
@@ -154,10 +154,12 @@ const maxWriteTypes = 4
 // "3 writes (2 CreateEntityCommand[Identity] and 1 SyncSnapshotCommand)". It returns "" if its log shows none.
 func (hist *History) WritesBefore(controller string, until time.Time) string {
 	n := hist.controller(controller)
-	seen, counts := map[uint64]bool{}, map[string]int{}
+	seen := map[uint64]bool{}
+	counts := map[string]int{}
 	for _, st := range n.streams {
 		for _, a := range st.applied {
-			if a.kind != 0 && !seen[a.index] && (until.IsZero() || a.at().Add(-n.Offset).Before(until)) {
+			isNewWrite := a.kind != 0 && !seen[a.index]
+			if isNewWrite && (until.IsZero() || a.at().Add(-n.Offset).Before(until)) {
 				seen[a.index] = true
 				counts[hist.commandNames[a.kind]]++
 			}
@@ -171,7 +173,8 @@ func (hist *History) WritesBefore(controller string, until time.Time) string {
 	var parts []string
 	others := len(seen)
 	for _, name := range types[:min(len(types), maxWriteTypes)] {
-		parts, others = append(parts, fmt.Sprintf("%d %s", counts[name], name)), others-counts[name]
+		parts = append(parts, fmt.Sprintf("%d %s", counts[name], name))
+		others -= counts[name]
 	}
 	if others > 0 {
 		parts = append(parts, textutil.Count(others, "other", "others"))

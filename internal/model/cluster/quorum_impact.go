@@ -14,7 +14,8 @@ import (
 // quorum as of the end of the logs. Steps are simulated in order, so a member that an earlier step removed no longer
 // votes. nodes are the members that a step acts on unless it names one.
 func (hist *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
-	targets, warnings := make([][]string, len(steps)), make([]string, len(steps))
+	targets := make([][]string, len(steps))
+	warnings := make([]string, len(steps))
 	for i, step := range steps {
 		if step.Impact != "" && step.Member != "" {
 			targets[i] = []string{step.Member}
@@ -73,7 +74,8 @@ func (hist *History) quorumState(targets []string) *quorumState {
 // timeBeforeFinalShutdown returns the end of the logs or, if all controllers were stopped at the end, the moment before
 // that. Operators often stop a cluster before collecting its logs.
 func (hist *History) timeBeforeFinalShutdown() time.Time {
-	end, first := hist.End(), time.Time{}
+	end := hist.End()
+	var first time.Time
 	for _, n := range hist.Nodes {
 		last := LastLifetime(n)
 		if !IsController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
@@ -120,7 +122,8 @@ func (hist *History) lastVoters(at time.Time, targets []string) []Server {
 			rank = 0
 		}
 		if rank >= best {
-			best, found = rank, m.Servers
+			best = rank
+			found = m.Servers
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(found), func(sv Server) bool { return !sv.Voter })
@@ -130,25 +133,33 @@ func (hist *History) lastVoters(at time.Time, targets []string) []Server {
 func (hist *History) voterStateAt(sv Server, at time.Time) voterState {
 	for _, n := range hist.Nodes {
 		for _, o := range hist.Outages(n) {
-			if o.id == sv.ID && !o.From.After(at) && (o.recovery == nil || o.To.After(at)) && !hist.outageResolved(o) {
+			if o.id != sv.ID {
+				continue
+			}
+			ongoing := !o.From.After(at) && (o.recovery == nil || o.To.After(at))
+			if ongoing && !hist.outageResolved(o) {
 				return voterDown
 			}
 		}
 	}
 	if n := hist.FindNode(sv.ID, sv.Address); n != nil {
 		run := n.LifetimeAt(at)
-		switch {
-		case run == nil:
+		if run == nil {
 			return voterUnknown
-		case run.To.Before(at) && (run != LastLifetime(n) || run.Exit != ExitLogEnd) ||
-			hist.NodesDownAfterLogEnd()[n.Name]:
+		}
+		exited := run.To.Before(at) && (run != LastLifetime(n) || run.Exit != ExitLogEnd)
+		if exited || hist.NodesDownAfterLogEnd()[n.Name] {
 			return voterDown
 		}
 		return voterUp
 	}
 	for _, m := range hist.Significant {
-		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.ID ||
-			m.Effect == effect.BecameFollower && m.Capture("leader") == sv.ID) {
+		if m.At.After(at) {
+			continue
+		}
+		connected := m.Effect == effect.PeerConnected && m.Capture("peer") == sv.ID
+		followed := m.Effect == effect.BecameFollower && m.Capture("leader") == sv.ID
+		if connected || followed {
 			return voterUp
 		}
 	}
@@ -180,7 +191,8 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		return "" // it is the only voter, or is already down
 	}
 	up, down, unknown := st.otherVoters(at)
-	need, before := all/2+1, len(up)+len(unknown)
+	need := all/2 + 1
+	before := len(up) + len(unknown)
 	if st.voters[at].state != voterDown {
 		before++
 	}
@@ -261,7 +273,9 @@ func (st *quorumState) describeDataCopies(members []string) string {
 		}
 		var have []string
 		for _, v := range st.voters {
-			if o := st.history.Node(v.name); o != nil && o != n && v.state == voterUp && o.hasAllEntriesOf(n) {
+			o := st.history.Node(v.name)
+			isRunningPeer := o != nil && o != n && v.state == voterUp
+			if isRunningPeer && o.hasAllEntriesOf(n) {
 				have = append(have, v.name)
 			}
 		}

@@ -38,13 +38,18 @@ func (hist *History) addRemovedRunningFacts() {
 		last = hist.removalsFromMemberLists()
 	}
 	for _, n := range hist.Nodes {
-		m, r := last[n.ID], LastLifetime(n)
-		if m == nil || n.ID == "" || r == nil || !isRemoval(m) && !hist.usesMemberLists ||
-			hist.hasConcurrentDuplicate(n) {
+		m := last[n.ID]
+		r := LastLifetime(n)
+		if m == nil || n.ID == "" || r == nil {
 			continue
 		}
-		if r.From.After(m.At) && r.Blank != nil || r.To.Sub(event.Later(m.At, r.From)) < removedGrace ||
-			end.Sub(r.To) > logEndTolerance {
+		removed := isRemoval(m) || hist.usesMemberLists
+		if !removed || hist.hasConcurrentDuplicate(n) {
+			continue
+		}
+		wasReset := r.From.After(m.At) && r.Blank != nil
+		keptRunning := r.To.Sub(event.Later(m.At, r.From)) >= removedGrace && end.Sub(r.To) <= logEndTolerance
+		if wasReset || !keptRunning {
 			continue
 		}
 		captures := fields("id", n.ID, "address", n.Address, "for",
@@ -58,14 +63,16 @@ func (hist *History) addRemovedRunningFacts() {
 func (hist *History) removalsFromMemberLists() map[string]*event.Match {
 	out := map[string]*event.Match{}
 	for _, n := range hist.Nodes {
-		seen, gone := map[string]bool{}, map[string]*event.Match{}
+		seen := map[string]bool{}
+		gone := map[string]*event.Match{}
 		for _, l := range hist.Memberships {
 			if l.Node != n.Name {
 				continue
 			}
 			current := map[string]bool{}
 			for _, sv := range l.Servers {
-				current[sv.ID], seen[sv.ID] = true, true
+				current[sv.ID] = true
+				seen[sv.ID] = true
 				delete(gone, sv.ID)
 			}
 			for id := range seen {

@@ -12,7 +12,10 @@ import (
 // as last index 0, and the leader as next index 1.
 func (hist *History) RejoinedEmptyAt(at time.Time) bool {
 	return slices.ContainsFunc(hist.Matches, func(m *event.Match) bool {
-		return m.At.Equal(at) && (m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1")
+		if !m.At.Equal(at) {
+			return false
+		}
+		return m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1"
 	})
 }
 

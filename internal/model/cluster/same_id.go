@@ -26,8 +26,8 @@ func (hist *History) hasConcurrentDuplicate(n *Node) bool {
 func (hist *History) addSameIDFacts() {
 	for _, a := range hist.Nodes {
 		for _, b := range hist.nodesWithID(a.ID) {
-			if a.ID == "" || hist.index.rank[b] <= hist.index.rank[a] || !a.First.Before(b.Last) ||
-				!b.First.Before(a.Last) {
+			isNewPair := a.ID != "" && hist.index.rank[b] > hist.index.rank[a]
+			if !isNewPair || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
 			// 1.3 and earlier log a name, which two members may share
@@ -88,9 +88,13 @@ func (hist *History) addAddressChangeFacts() {
 		for _, v := range hist.listedMembers(m) {
 			known[v.ID] = v.Address
 		}
-		id, addr := m.Capture("peer"), m.Capture("address")
-		if m.Effect == effect.PeerConnected && strings.Contains(addr, ":") &&
-			known[id] != "" && known[id] != addr && !reported[id+addr] {
+		id := m.Capture("peer")
+		addr := m.Capture("address")
+		if m.Effect != effect.PeerConnected || !strings.Contains(addr, ":") {
+			continue
+		}
+		moved := known[id] != "" && known[id] != addr
+		if moved && !reported[id+addr] {
 			reported[id+addr] = true
 			n := hist.FindNode(id, "")
 			if n == nil || restartedRecently(n, m.At) {

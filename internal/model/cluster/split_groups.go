@@ -51,15 +51,16 @@ func (g *logGroup) joinBySharedEvents(s unionFind) {
 	var at []int
 	for _, id := range textutil.SortedKeys(by) {
 		if len(by[id]) == 1 && len(single) < maxNodesToIdentify {
-			single, at = append(single, &Node{ID: id, streams: g.logs[by[id][0]].streams}), append(at, by[id][0])
+			single = append(single, &Node{ID: id, streams: g.logs[by[id][0]].streams})
+			at = append(at, by[id][0])
 		}
 	}
 	for i, a := range single {
 		for k, b := range single[:i] {
 			if s.find(at[i]) != s.find(at[k]) {
 				off, votes := estimateOffset(a, b)
-				if votes >= minPairs && (isPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) ||
-					loggedMutualConnection(a, b) {
+				shareEvents := votes >= minPairs && (isPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir)
+				if shareEvents || loggedMutualConnection(a, b) {
 					s.union(at[i], at[k])
 				}
 			}
@@ -111,10 +112,12 @@ func (g *logGroup) joinByConnections(s unionFind) {
 		from, to, at string
 		step         int64
 	}
-	outgoing, incoming := map[connectionKey][]int{}, map[connectionKey][]int{}
+	outgoing := map[connectionKey][]int{}
+	incoming := map[connectionKey][]int{}
 	for i, l := range g.logs {
 		for _, m := range l.firstConnections() {
-			peer, step := m.Capture("peer"), m.Time.UnixNano()/int64(simultaneousWithin)
+			peer := m.Capture("peer")
+			step := m.Time.UnixNano() / int64(simultaneousWithin)
 			for _, id := range l.ids {
 				for _, at := range []string{m.Capture("address"), ""} {
 					k := connectionKey{id, peer, at, step}
@@ -167,7 +170,8 @@ func mergeCompatible(parts []*logGroup, keys func(*logGroup) []string) []*logGro
 		var best *logGroup
 		for _, k := range keys(p) {
 			for _, o := range by[k] {
-				if o != best && !o.isDistinctFrom(p) && (best == nil || o.timeGapTo(p) < best.timeGapTo(p)) {
+				isCandidate := o != best && !o.isDistinctFrom(p)
+				if isCandidate && (best == nil || o.timeGapTo(p) < best.timeGapTo(p)) {
 					best = o
 				}
 			}

@@ -24,10 +24,12 @@ func (hist *History) addStuckStartFacts(n *Node) {
 		other := n.logContinuesWithoutExit(i) || i == len(n.Matches)-1 && hist.previousProcessSurvived(n, m)
 		for _, o := range hist.nodesWithID(n.ID) {
 			twin := o != n && n.ID != ""
-			other = other || twin && (o.RanThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub &&
-				o.everOpenedStorage())
+			if twin && !other {
+				other = o.RanThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub && o.everOpenedStorage()
+			}
 		}
-		opened, ended := !other, false
+		opened := !other
+		ended := false
 	after:
 		for _, o := range n.Matches[i+1:] {
 			soon := o.At.Sub(m.At) <= maxStorageOpenDelay

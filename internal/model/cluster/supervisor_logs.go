@@ -47,6 +47,7 @@ var separatorsToDashes = strings.NewReplacer("_", "-", ".", "-")
 
 // hasWord reports whether name contains word, delimited by dashes, underscores or dots.
 func hasWord(name, word string) bool {
-	name, word = separatorsToDashes.Replace(name), separatorsToDashes.Replace(word)
+	name = separatorsToDashes.Replace(name)
+	word = separatorsToDashes.Replace(word)
 	return word != "" && strings.Contains("-"+name+"-", "-"+word+"-")
 }

@@ -47,7 +47,8 @@ func commonPeriod(spans [][2]time.Time) (from, to time.Time) {
 				j++
 			}
 			if j-i > most[side] {
-				period[side], most[side] = times[i], j-i
+				period[side] = times[i]
+				most[side] = j - i
 			}
 		}
 	}
@@ -86,7 +87,8 @@ func offsetsFromDials(ns []*Node, network Network) []measuredOffset {
 		}
 	}
 	var pairs [][2]int
-	all, exact := map[[2]int][]time.Duration{}, map[[2]int][]time.Duration{}
+	all := map[[2]int][]time.Duration{}
+	exact := map[[2]int][]time.Duration{}
 	network.SharedEvents(func(first, second streams.Key, ahead time.Duration, isExact bool) {
 		a, hasA := writers[first]
 		b, hasB := writers[second]
@@ -94,7 +96,8 @@ func offsetsFromDials(ns []*Node, network Network) []measuredOffset {
 			return
 		}
 		pair := [2]int{a, b}
-		if all[pair] = append(all[pair], ahead); len(all[pair]) == 1 {
+		all[pair] = append(all[pair], ahead)
+		if len(all[pair]) == 1 {
 			pairs = append(pairs, pair)
 		}
 		if isExact {
@@ -103,8 +106,12 @@ func offsetsFromDials(ns []*Node, network Network) []measuredOffset {
 	})
 	var out []measuredOffset
 	for _, pair := range pairs {
-		if ahead, ok := agreedOffset(all[pair], exact[pair]); ok &&
-			!(isTimeZone(ahead) && ns[pair[0]].isZoned() && ns[pair[1]].isZoned()) {
+		ahead, ok := agreedOffset(all[pair], exact[pair])
+		if !ok {
+			continue
+		}
+		contradictsZones := isTimeZone(ahead) && ns[pair[0]].isZoned() && ns[pair[1]].isZoned()
+		if !contradictsZones {
 			out = append(out, measuredOffset{pair[0], pair[1], ahead, len(all[pair])})
 		}
 	}
@@ -148,7 +155,8 @@ func (hist *History) timeZoneCaveats() []diagnosis.Unassessed {
 		start, end := n.First.Sub(longest.First), n.Last.Sub(longest.Last)
 		displaced := end.Abs() > 3*zoneStep && end.Abs() <= maxZone &&
 			(start-end).Abs() < min(zoneStep, n.Last.Sub(n.First)/4)
-		suspect = suspect || isTimeZone(n.Offset) || displaced && !(n.isZoned() && longest.isZoned())
+		mayBeLocalTime := displaced && !(n.isZoned() && longest.isZoned())
+		suspect = suspect || isTimeZone(n.Offset) || mayBeLocalTime
 		if !n.isZoned() && n.Pairs+n.dialPairs == 0 {
 			unsettled = append(unsettled, n.Name)
 		}

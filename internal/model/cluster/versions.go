@@ -22,8 +22,11 @@ func (hist *History) addVersionFacts() {
 		for _, b := range known[i+1:] {
 			for _, x := range a.Lifetimes {
 				for _, y := range b.Lifetimes {
-					if x.Version == "" || y.Version == "" || x.Version == y.Version || reported[a.Name+b.Name] ||
-						x.To.Before(y.From) || y.To.Before(x.From) {
+					versionsDiffer := x.Version != "" && y.Version != "" && x.Version != y.Version
+					if !versionsDiffer || reported[a.Name+b.Name] {
+						continue
+					}
+					if x.To.Before(y.From) || y.To.Before(x.From) {
 						continue
 					}
 					reported[a.Name+b.Name] = true
@@ -63,10 +66,12 @@ func lastStartupVersion(n *Node) string {
 // ControllerVersions returns the last known version of each controller by name, including those without a log. It is
 // "" if unknown. A controller that enters read-only mode logs its own version and that of its peer.
 func (hist *History) ControllerVersions() map[string]string {
-	versions, asOf := map[string]string{}, map[string]time.Time{}
+	versions := map[string]string{}
+	asOf := map[string]time.Time{}
 	note := func(name, version string, at time.Time) {
 		if name != "" && version != "" && !at.Before(asOf[name]) {
-			versions[name], asOf[name] = version, at
+			versions[name] = version
+			asOf[name] = at
 		}
 	}
 	for _, n := range hist.Nodes {

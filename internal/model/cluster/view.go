@@ -99,8 +99,10 @@ func (hist *History) NonStartupVersion(n *Node) string {
 
 // clockNote describes how a node's clock compares with those of the other nodes.
 func (hist *History) clockNote(n *Node) string {
-	off, pairs := n.Offset.Abs(), n.Pairs+n.dialPairs
-	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(pairs, "shared event", "shared events")
+	off := n.Offset.Abs()
+	pairs := n.Pairs + n.dialPairs
+	offset := n.Offset.Round(100 * time.Millisecond)
+	shared := textutil.Count(pairs, "shared event", "shared events")
 	switch {
 	case len(hist.Nodes) < 2:
 		return "no other node to compare with"
@@ -147,7 +149,7 @@ func (hist *History) IncompleteLogReason(node string, from, to time.Time) string
 // droppedLinesReason describes the lines that the node's logger dropped between from and to, or returns "".
 func (n *Node) droppedLinesReason(from, to time.Time) string {
 	for _, m := range n.dropped {
-		if (from.IsZero() || m.LastAt.After(from)) && (to.IsZero() || m.At.Before(to.Add(time.Minute))) {
+		if overlapsPeriod(m.At.Add(-time.Minute), m.LastAt, from, to) {
 			return n.Name + " dropped log lines at about " + event.TimeOfDay(m.At)
 		}
 	}
@@ -160,13 +162,15 @@ func (n *Node) coverageReason(from, to time.Time) string {
 		return "the log from " + n.Name + " starts at " + event.TimeOfDay(n.First) + ", after the process started"
 	}
 	last := LastLifetime(n)
-	if !to.IsZero() && to.After(n.Last) && last != nil && (last.Exit == ExitLogEnd || last.Exit == ExitSilent) {
+	exitUnlogged := last != nil && (last.Exit == ExitLogEnd || last.Exit == ExitSilent)
+	if !to.IsZero() && to.After(n.Last) && exitUnlogged {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
 			n.Name, event.TimeOfDay(n.Last), FormatParsableDuration(to.Sub(n.Last)))
 	}
 	for _, g := range n.Gaps {
-		if g.Kind == GapHole && (to.IsZero() || g.From.Before(to)) && (from.IsZero() || g.To.After(from)) {
-			return "the log from " + n.Name + " has a gap from " + event.TimeOfDay(g.From) + " to " + event.TimeOfDay(g.To)
+		if g.Kind == GapHole && overlapsPeriod(g.From, g.To, from, to) {
+			return "the log from " + n.Name + " has a gap from " + event.TimeOfDay(g.From) +
+				" to " + event.TimeOfDay(g.To)
 		}
 	}
 	return ""
@@ -180,7 +184,7 @@ func (hist *History) sourceGapReason(n *Node, from, to time.Time) string {
 			continue
 		}
 		for _, g := range src.Gaps {
-			if (to.IsZero() || g.From.Add(-n.Offset).Before(to)) && (from.IsZero() || g.To.Add(-n.Offset).After(from)) {
+			if overlapsPeriod(g.From.Add(-n.Offset), g.To.Add(-n.Offset), from, to) {
 				return fmt.Sprintf("%s has a gap starting at %s: %s", src.Name, event.TimeOfDay(g.From.Time), g.Reason)
 			}
 		}
@@ -188,9 +192,20 @@ func (hist *History) sourceGapReason(n *Node, from, to time.Time) string {
 	return ""
 }
 
+// overlapsPeriod reports whether the span between start and end overlaps the period between from and to. A zero from
+// or to leaves that side of the period open.
+func overlapsPeriod(start, end, from, to time.Time) bool {
+	startsInTime := to.IsZero() || start.Before(to)
+	return startsInTime && (from.IsZero() || end.After(from))
+}
+
 // startsMidProcess reports whether the process was already running when the node's log starts.
 func (n *Node) startsMidProcess() bool {
-	return len(n.Lifetimes) > 0 && n.Lifetimes[0].Start == nil && n.Lifetimes[0].Blank == nil && !n.Lifetimes[0].Failed
+	if len(n.Lifetimes) == 0 {
+		return false
+	}
+	first := n.Lifetimes[0]
+	return first.Start == nil && first.Blank == nil && !first.Failed
 }
 
 // lacksRaftLog reports whether a controller opened its Raft storage but its log has no Raft messages.

@@ -22,7 +22,9 @@ func selectWitnesses(ns []*Node) {
 		}
 		return
 	}
-	rank, ids, applied := map[*Node]int{}, map[string]*Node{}, map[*Node]int{}
+	rank := map[*Node]int{}
+	ids := map[string]*Node{}
+	applied := map[*Node]int{}
 	for i, n := range ns {
 		rank[n] = i
 		if n.ID != "" && ids[n.ID] == nil {
@@ -68,7 +70,8 @@ func (n *Node) connectedPeers(ids map[string]*Node) []*Node {
 				continue
 			}
 			if o := ids[m.Capture("peer")]; o != nil && o != n && !slices.Contains(out, o) {
-				if out = append(out, o); len(out) == witnessSampleSize {
+				out = append(out, o)
+				if len(out) == witnessSampleSize {
 					return out
 				}
 			}

@@ -38,7 +38,8 @@ func Add(add func(...*event.Match), lines ...string) {
 func ConnectedPair(more ...string) []string {
 	return append([]string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2",
 		"ctrl1 1 storage-opened", "ctrl2 1 storage-opened", "ctrl1 1 became-follower", "ctrl2 1 became-follower",
-		"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 2 peer-connected peer=ctrl1 address=tls:a:1"}, more...)
+		"ctrl1 2 peer-connected peer=ctrl2 address=tls:b:1",
+		"ctrl2 2 peer-connected peer=ctrl1 address=tls:a:1"}, more...)
 }
 
 // AppliedLines returns the lines in which a node applies the Raft entries from one index to another, one per second.
