@@ -101,7 +101,8 @@ func (l *Log) Append(next *Log) {
 // add records e. m is its line, or nil if e already has a copy.
 func (l *Log) add(e Event, m *event.Match) {
 	if l.retried == nil {
-		l.channels, l.retried = map[string]string{}, map[Key]bool{}
+		l.channels = map[string]string{}
+		l.retried = map[Key]bool{}
 	}
 	if e.Channel != "" {
 		e.Peer = l.nameChannel(e.Channel, e.Peer)
@@ -150,7 +151,8 @@ func (l *Log) nameChannel(channel, name string) string {
 
 // Restart records that the process started, which ends all its connections.
 func (l *Log) Restart() {
-	l.run, l.restarted = len(l.events), true
+	l.run = len(l.events)
+	l.restarted = true
 	clear(l.channels)
 	clear(l.retried)
 }
