@@ -178,7 +178,8 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	}
 	set("intercept", n.failingClient(d))
 	set("ingress-router", c["router"])
-	out["client-login"], out["client-session"] = out["intercept"], out["intercept"]
+	out["client-login"] = out["intercept"]
+	out["client-session"] = out["intercept"]
 	return out
 }
 
@@ -217,10 +218,12 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 			}
 			break
 		}
-		optional := step == "egress-router" || step == "server" || step == "host" && d.Step != ""
+		optionalHost := step == "host" && d.Step != ""
+		optional := step == "egress-router" || step == "server" || optionalHost
+		uninformative := hop.Node == "" || hop.State != diagnosis.StepOK && d.Step != ""
 		switch {
 		case step == "client-login", step == "client-session", step == "path":
-		case optional && (hop.Node == "" || hop.State != diagnosis.StepOK && d.Step != ""):
+		case optional && uninformative:
 		case step == "host" && hop.Node != "" && hop.Node == nodes["egress-router"]: // the router hosts it itself
 		default:
 			hops = append(hops, hop)

@@ -69,8 +69,8 @@ func (c *change) when(n *Network) time.Time { return n.commonTime(c.log, c.match
 // canCause reports whether a change can explain the failing step of d.
 func (c *change) canCause(n *Network, d *Dial) bool {
 	about := strings.Fields(c.affects)
-	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) &&
-		(c.service == "" || n.names.Services.Name(c.service) == d.Service)
+	affectsStep := slices.Contains(about, d.Step) || slices.Contains(about, d.Why)
+	return affectsStep && (c.service == "" || n.names.Services.Name(c.service) == d.Service)
 }
 
 // findChanges records in d the changes between the last success and the first failure that can affect the failing step.
@@ -82,8 +82,9 @@ func (n *Network) findChanges(d *Dial) {
 	from := since.Add(-changeLookback)
 	var lastSuccess time.Time
 	for _, k := range d.successes {
-		if t := k.lastTime(); t.Before(since) && t.After(lastSuccess) &&
-			(k.clientKey == d.failing[0].clientKey || d.failing[0].clientKey == "") {
+		t := k.lastTime()
+		isLatestBefore := t.Before(since) && t.After(lastSuccess)
+		if isLatestBefore && (k.clientKey == d.failing[0].clientKey || d.failing[0].clientKey == "") {
 			lastSuccess = t
 		}
 	}
@@ -107,7 +108,8 @@ func (n *Network) findChanges(d *Dial) {
 	for _, c := range n.changes {
 		t := c.when(n)
 		concerns := c.router == "" || len(routers) == 0 || routers[c.router]
-		if t.After(from) && !t.After(since) && concerns && c.canCause(n, d) {
+		inPeriod := t.After(from) && !t.After(since)
+		if inPeriod && concerns && c.canCause(n, d) {
 			d.changes = append(d.changes, c)
 		}
 	}
@@ -121,11 +123,13 @@ func (n *Network) refineReason(d *Dial) {
 	lost := slices.ContainsFunc(d.changes, func(c *change) bool { return c.match.Capture("link") != "" })
 	for _, c := range d.changes {
 		if was, is, _ := strings.Cut(c.refinement, " "); was != "" && was == d.Why && !lost {
-			d.Why, d.originLines = is, append(d.originLines, c.match)
+			d.Why = is
+			d.originLines = append(d.originLines, c.match)
 			d.captures["router"] = c.router
 		}
 		if d.Why == "router-gone" && c.router != "" && !traced {
-			d.captures["egress"], d.originLines = c.router, []*event.Match{c.match}
+			d.captures["egress"] = c.router
+			d.originLines = []*event.Match{c.match}
 		}
 		if c.match.Capture("kind") != "" && c.match.Capture("anonymous") == "" {
 			d.captures["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " +
@@ -150,8 +154,11 @@ func (n *Network) Changes(from, to time.Time) (all []Change) {
 	n.correlate()
 	earlier := map[string]map[time.Time]bool{} // the ten-minute periods in which a change was made
 	for _, c := range n.changes {
-		at, m := c.when(n), c.match
-		m.Node, m.At, m.LastAt = n.nodeOf(m.Source, m.Stream), at, at
+		at := c.when(n)
+		m := c.match
+		m.Node = n.nodeOf(m.Source, m.Stream)
+		m.At = at
+		m.LastAt = at
 		if at.After(to) || from.Sub(at) > 24*time.Hour {
 			continue
 		}
@@ -191,7 +198,8 @@ func (c *change) describeLocal() string {
 // about failed dials in a period.
 func (n *Network) FailureReasons(from, to time.Time) map[string]bool {
 	n.correlate()
-	counts, total := map[string]int{}, 0
+	counts := map[string]int{}
+	total := 0
 	for _, l := range n.orderedLogs {
 		for _, o := range selectDials(l.observations, false, from, to) {
 			counts[o.step] += o.dials

@@ -57,7 +57,8 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 		}
 		for _, e := range l.connections.Events() {
 			// A controller may learn of a link long after it was established.
-			if e.Kind == diagnosis.RouterLink && e.State == connection.Up && e.Instance != "" && e.Iteration != "" {
+			linkEstablished := e.Kind == diagnosis.RouterLink && e.State == connection.Up
+			if linkEstablished && e.Instance != "" && e.Iteration != "" {
 				see(e.Instance+" "+e.Iteration, sighting{log: l, at: e.Time, exact: true})
 			}
 		}
@@ -111,7 +112,8 @@ func (l *processLog) offsetsFrom(routers map[string][]*observation) (offsets []p
 		}))
 		// Two dials suffice only for an offset as unlikely as a whole number of hours.
 		wholeHours := (ahead - ahead.Round(time.Hour)).Abs() <= time.Second
-		if dials > 2*max(rival, 1) || dials == 2 && rival < 2 && wholeHours {
+		twoSuffice := dials == 2 && rival < 2 && wholeHours
+		if dials > 2*max(rival, 1) || twoSuffice {
 			offsets = append(offsets, pairing{router, ahead, dials})
 		}
 	}
@@ -137,11 +139,13 @@ func (o *observation) pairingSubjects() map[string]int {
 	} else if conn != "" && (o.reason != "unanswered" || o.service == "") {
 		subjects["connection "+conn] = byConnection
 	}
-	if o.service != "" && (o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok) { // a host logs no circuit
+	reachedHost := o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok
+	if o.service != "" && reachedHost { // a host logs no circuit
 		subjects["service "+o.service] = byService
 		subjects["hosted"] = byService // the router may know only the ID of the service, and the host only its name
 	}
-	if !o.ok && o.circuit == 0 && o.reason != "" && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
+	failedWithoutCircuit := !o.ok && o.circuit == 0 && o.reason != ""
+	if failedWithoutCircuit && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
 		subjects["failure "+o.reason+" "+o.service] = byService
 	}
 	return subjects
@@ -152,7 +156,9 @@ func (o *observation) pairingSubjects() map[string]int {
 func (n *Network) placeUndatedLogs() {
 	var undated []*processLog
 	for _, l := range n.orderedLogs {
-		if l.clockOffset, l.aligned = l.nodeOffset, l.dated; !l.dated && len(l.observations) > 0 {
+		l.clockOffset = l.nodeOffset
+		l.aligned = l.dated
+		if !l.dated && len(l.observations) > 0 {
 			undated = append(undated, l)
 		}
 	}
@@ -215,7 +221,8 @@ func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 		for _, o := range lines {
 			for _, other := range index[subject] {
 				pair := [2]*observation{o, other}
-				if other.log != l && (weight == byCircuit || o.loggedBy != other.loggedBy) && !paired[pair] {
+				isCounterpart := other.log != l && (weight == byCircuit || o.loggedBy != other.loggedBy)
+				if isCounterpart && !paired[pair] {
 					paired[pair] = true
 					pairs = append(pairs, pairing{other.log, o.time.Sub(other.time), weight})
 				}
@@ -228,13 +235,15 @@ func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 // bestOffset returns the time difference with the most weight, and that weight. It sorts pairs.
 func bestOffset(pairs []pairing) (best time.Duration, most int) {
 	slices.SortFunc(pairs, func(a, b pairing) int { return cmp.Compare(a.ahead, b.ahead) })
-	sum, end := 0, 0
+	sum := 0
+	end := 0
 	for i, p := range pairs {
 		for ; end < len(pairs) && pairs[end].ahead-p.ahead <= offsetBucket; end++ {
 			sum += pairs[end].weight
 		}
 		if sum > most || sum == most && p.ahead.Abs() < best.Abs() {
-			best, most = pairs[(i+end)/2].ahead, sum
+			best = pairs[(i+end)/2].ahead
+			most = sum
 		}
 		sum -= p.weight
 	}

@@ -148,7 +148,8 @@ func emptyNetwork() *Network {
 func (n *Network) add(line *record.Line, f *folder, old bool) {
 	for i, model := range line.Model {
 		l := n.ensureLog(model)
-		if l.latest = line.Time; model.Effect == effect.Dial {
+		l.latest = line.Time
+		if model.Effect == effect.Dial {
 			f.add(n.observe(l, line, i, old))
 			continue
 		}
@@ -166,7 +167,8 @@ func (n *Network) add(line *record.Line, f *folder, old bool) {
 func (n *Network) merge(later *Network) {
 	for _, l := range later.orderedLogs {
 		l.order = len(n.orderedLogs)
-		n.logs[logKey{l.source, l.stream}], n.orderedLogs = l, append(n.orderedLogs, l)
+		n.logs[logKey{l.source, l.stream}] = l
+		n.orderedLogs = append(n.orderedLogs, l)
 	}
 	n.names.Merge(later.names)
 	for service, routers := range later.terminators {
@@ -175,7 +177,8 @@ func (n *Network) merge(later *Network) {
 		}
 	}
 	n.changes = append(n.changes, later.changes...)
-	n.failed, n.correlated = n.failed || later.failed, false
+	n.failed = n.failed || later.failed
+	n.correlated = false
 }
 
 // AddTerminator records a row of a terminator list, which supplies the names that circuit events lack.
@@ -240,11 +243,14 @@ func (n *Network) observe(l *processLog, line *record.Line, i int, old bool) obs
 		kind: n.kindOf(l, line.Model[i]), line: line.Number, time: line.Time, circuit: line.Circuit,
 		dials: line.Count, span: line.Span, folded: line.Count > 1, old: old,
 	}
-	if k.service = k.loggedService; !k.ok {
-		k.match, n.failed = line.Match(i), true
+	k.service = k.loggedService
+	if !k.ok {
+		k.match = line.Match(i)
+		n.failed = true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
-		l.exit, l.ran = nil, true
+		l.exit = nil
+		l.ran = true
 	}
 	return k
 }
@@ -261,7 +267,8 @@ func (n *Network) kindOf(l *processLog, model *event.Match) *kind {
 		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
 	}
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
-	n.kinds[model], l.steps[k.loggedBy] = k, true
+	n.kinds[model] = k
+	l.steps[k.loggedBy] = true
 	return k
 }
 
@@ -286,9 +293,11 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	switch get("self") {
 	case "router":
 		l.router = cmp.Or(get("router-id"), l.router)
-		l.exit, l.ran = nil, true
+		l.exit = nil
+		l.ran = true
 	case "client":
-		l.authFailure, l.authenticated = nil, true
+		l.authFailure = nil
+		l.authenticated = true
 		l.client = cmp.Or(l.client, get("client"))
 		l.ingress = cmp.Or(get("ingress"), l.ingress)
 	}
@@ -298,10 +307,12 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		return
 	case get("starts") != "":
 		l.started = true
-		l.exit, l.ran = nil, true
+		l.exit = nil
+		l.ran = true
 		l.connections.Restart()
 	case get("sees")+get("hosts") != "":
-		l.exit, l.ran = nil, true
+		l.exit = nil
+		l.ran = true
 	}
 	switch {
 	case get("login") != "":
@@ -314,7 +325,8 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 			l.bindRejected[service] = m
 		}
 	case get("role") == "client":
-		l.intercepts, l.intercepted[service] = true, m
+		l.intercepts = true
+		l.intercepted[service] = m
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
 	case get("hosts") != "":
@@ -323,7 +335,8 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		delete(l.bindRejected, service)
 	}
 	if sees := get("sees"); sees != "" {
-		if l.hasAccess[service] = sees == "yes"; !l.hasAccess[service] {
+		l.hasAccess[service] = sees == "yes"
+		if !l.hasAccess[service] {
 			l.removed[service] = m
 		}
 	}

@@ -96,12 +96,14 @@ func (n *Network) inferServicesByTime() {
 			if x.firstTime().After(k.firstTime().Add(maxLogDelay)) {
 				break
 			}
-			if x.log != k.log && x.maybeSameDial(k) && (best == nil || x.timeDistance(k) < best.timeDistance(k)) {
+			isCounterpart := x.log != k.log && x.maybeSameDial(k)
+			if isCounterpart && (best == nil || x.timeDistance(k) < best.timeDistance(k)) {
 				best = x
 			}
 		}
 		if best != nil {
-			if k.service = best.service; k.clientAlias() == "" {
+			k.service = best.service
+			if k.clientAlias() == "" {
 				k.clientKey = best.clientAlias()
 			} else {
 				n.names.Clients.Union(best.clientAlias(), k.clientAlias())
@@ -147,7 +149,8 @@ func (l *processLog) clientKey() string { return "log " + l.source + " " + l.str
 
 // identifyClients merges the names that refer to the same client, and sets the client of each observation.
 func (n *Network) identifyClients() {
-	circuits, identities := map[uint64]string{}, map[string]bool{}
+	circuits := map[uint64]string{}
+	identities := map[string]bool{}
 	for _, l := range n.orderedLogs {
 		if l.client != "" {
 			n.names.Clients.Union(l.clientKey(), "name "+l.client)
@@ -171,7 +174,8 @@ func (n *Network) identifyClients() {
 	}
 	for _, l := range n.orderedLogs {
 		for _, k := range l.observations {
-			if k.clientKey = n.names.Clients.Find(k.clientAlias()); k.clientKey == "" && k.circuit != 0 {
+			k.clientKey = n.names.Clients.Find(k.clientAlias())
+			if k.clientKey == "" && k.circuit != 0 {
 				k.clientKey = n.names.Clients.Find(circuits[k.circuit])
 			}
 		}

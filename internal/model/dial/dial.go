@@ -109,7 +109,8 @@ func (o *observation) vantagePoint() string {
 // sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry, and is used only if
 // no other log shows a dial.
 func countDials(observations []*observation) int {
-	counts, seen := map[string]int{}, map[sighting]bool{}
+	counts := map[string]int{}
+	seen := map[sighting]bool{}
 	for _, k := range observations {
 		if k.circuit != 0 {
 			key := sighting{place: k.vantagePoint(), circuit: k.circuit}
@@ -135,7 +136,8 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 	if !slices.ContainsFunc(observations, func(k *observation) bool { return !k.ok }) {
 		return nil
 	}
-	established, failed := map[uint64]bool{}, map[uint64]bool{}
+	established := map[uint64]bool{}
+	failed := map[uint64]bool{}
 	for _, k := range observations {
 		switch {
 		case k.circuit == 0:
@@ -149,7 +151,8 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 		in              *processLog
 		service, client string
 	}
-	out, unpaired := map[*observation]bool{}, map[caller][]*observation{} // later failures, the earliest last
+	out := map[*observation]bool{}
+	unpaired := map[caller][]*observation{} // later failures, the earliest last
 	for _, k := range slices.Backward(observations) {
 		if k.refuted || failed[k.circuit] && k.ok != established[k.circuit] {
 			out[k] = true
@@ -160,7 +163,8 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 			case !k.ok:
 				unpaired[c] = append(later, k)
 			case len(later) > 0 && later[len(later)-1].time.Sub(k.time) < routerWait:
-				out[k], unpaired[c] = true, later[:len(later)-1]
+				out[k] = true
+				unpaired[c] = later[:len(later)-1]
 			}
 		}
 	}
@@ -180,7 +184,8 @@ func currentFailures(failures, successes []*observation) []*observation {
 	var current []*observation
 	var latest time.Time
 	for _, k := range failures {
-		t, client := k.firstTime(), k.clientKey
+		t := k.firstTime()
+		client := k.clientKey
 		if isServiceWide(k.reason) {
 			client = ""
 		}
@@ -188,7 +193,8 @@ func currentFailures(failures, successes []*observation) []*observation {
 			continue
 		}
 		// Circuit events include every success, so a pause between them does not end an incident.
-		if len(current) > 0 && t.Sub(latest) > maxIncidentGap && (!k.event || !current[0].event) {
+		paused := len(current) > 0 && t.Sub(latest) > maxIncidentGap
+		if paused && (!k.event || !current[0].event) {
 			current = nil
 		}
 		if k.lastTime().After(latest) {
@@ -225,7 +231,8 @@ func (d *Dial) latestFailureRun() []*observation {
 		if len(run) > 0 && k.capture("cause") != run[0].capture("cause") {
 			break
 		}
-		seen[k.circuit], run = true, append(run, k)
+		seen[k.circuit] = true
+		run = append(run, k)
 	}
 	if countDials(run) < minFailedCircuits {
 		return nil
@@ -246,12 +253,14 @@ func (n *Network) classifyFailures(d *Dial) {
 			return k.lastTime().Before(first.firstTime().Add(-routerWait))
 		})
 	}
-	votes, best := map[string]int{}, ""
+	votes := map[string]int{}
+	best := ""
 	for _, k := range recent {
 		reason := k.step + " " + k.reason
 		votes[reason] += max(k.match.Count, 1)
 		tied := votes[reason] == votes[best] && stepIndex(k.step) > stepIndex(best)
-		if k.step != stepUnsure && (best == "" || votes[reason] > votes[best] || tied) {
+		leads := best == "" || votes[reason] > votes[best] || tied
+		if k.step != stepUnsure && leads {
 			best = reason
 		}
 	}
@@ -294,7 +303,9 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 		d.Step = "host"
 		for _, k := range d.all {
 			if k.log == host && k.ok && !k.firstTime().Before(d.Since().Add(-routerWait)) {
-				d.Step, d.Why, d.captures["server"] = "server", "no-answer", k.server
+				d.Step = "server"
+				d.Why = "no-answer"
+				d.captures["server"] = k.server
 			}
 		}
 	case d.Why == "host-refused", d.Why == "host-silent":
@@ -354,18 +365,21 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	if n.blameClientAccess(d) {
 		return
 	}
-	succeeded, attributed := map[string]bool{}, false // by client
+	succeeded := map[string]bool{} // by client
+	attributed := false
 	for _, k := range d.successes {
 		succeeded[k.clientKey] = true
 		attributed = attributed || k.clientKey != ""
 	}
 	for _, l := range n.possibleClients() {
-		if (l.intercepts || l.steps["client"]) && (d.client == nil || !succeeded[n.names.Clients.Find(l.clientKey())]) {
+		isClient := l.intercepts || l.steps["client"]
+		if isClient && (d.client == nil || !succeeded[n.names.Clients.Find(l.clientKey())]) {
 			d.client = l
 		}
 	}
+	knownToWork := len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].event)
 	switch {
-	case d.client == nil && len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].event):
+	case d.client == nil && knownToWork:
 		d.Step = stepNone
 	case d.client == nil:
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
@@ -374,7 +388,9 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	case succeeded[n.names.Clients.Find(d.client.clientKey())]:
 		d.Step = stepNone
 	case attributed && d.client.intercepted[d.Service] != nil:
-		d.Step, d.Why, d.originLines = "intercept", "not-caught", append(d.originLines, d.client.intercepted[d.Service])
+		d.Step = "intercept"
+		d.Why = "not-caught"
+		d.originLines = append(d.originLines, d.client.intercepted[d.Service])
 		d.captures["client"] = n.nameOf(d.client)
 	default:
 		d.Missing = append(
@@ -389,18 +405,26 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 func (n *Network) blameClientAccess(d *Dial) bool {
 	for _, l := range n.possibleClients() {
 		if _, hosts := l.hosts[d.Service]; l.authFailure != nil && !hosts {
-			d.Step, d.Why, d.client = "client-login", "not-logged-in", l
+			d.Step = "client-login"
+			d.Why = "not-logged-in"
+			d.client = l
 			d.originLines = append(d.originLines, l.authFailure)
 			d.captures["client"] = n.nameOf(l)
 			return true
 		}
 	}
 	for _, l := range n.possibleClients() {
-		if sees, known := l.hasAccess[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
-			d.Step, d.Why, d.client = "intercept", "not-offered", l
+		sees, known := l.hasAccess[d.Service]
+		neverOffered := l.started && !known
+		withdrawn := known && !sees
+		if l.intercepts && (neverOffered || withdrawn) {
+			d.Step = "intercept"
+			d.Why = "not-offered"
+			d.client = l
 			d.captures["client"] = n.nameOf(l)
 			if m := l.removed[d.Service]; m != nil && known {
-				d.originLines, d.captures["withdrawn"] = append(d.originLines, m), n.timeOfDay(m)
+				d.originLines = append(d.originLines, m)
+				d.captures["withdrawn"] = n.timeOfDay(m)
 			}
 			return true
 		}

@@ -72,7 +72,8 @@ func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
 	var out []*event.Match
 	if asked != "" {
 		d := n.AnalyzeService(asked)
-		if asked = d.Service; d.hasKnownReason() {
+		asked = d.Service
+		if d.hasKnownReason() {
 			out = append(out, n.dialFailsFact([]*Dial{d}, logs))
 		}
 	}
@@ -140,7 +141,8 @@ func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 	captures["services"] = textutil.AndAtMost(services, maxNamedServices, "other services")
 	captures["service-count"] = strconv.Itoa(len(group))
 	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
-	captures["failed"], captures["dials"] = strconv.Itoa(about.Failed), strconv.Itoa(dials)
+	captures["failed"] = strconv.Itoa(about.Failed)
+	captures["dials"] = strconv.Itoa(dials)
 	f.Captures = sortedFields(captures)
 	n.incidents[f] = &about
 	return f
@@ -200,18 +202,25 @@ func (n *Network) newFact(name string, logs NodeResolver, evidence func(yield fu
 			return
 		}
 		seen[m] = true
-		m.Node, m.At = logs.Node(m.Source, m.Stream), n.commonTime(n.logOf(m), m.Time)
+		m.Node = logs.Node(m.Source, m.Stream)
+		m.At = n.commonTime(n.logOf(m), m.Time)
 		m.LastAt = m.At.Add(m.Last.Sub(m.Time))
 		f.Because = append(f.Because, m)
 		if len(f.Because) == 1 {
-			f.Node, f.Source, f.Line = m.Node, m.Source, m.Line
-			f.Time, f.At, f.Last, f.LastAt = m.Time, m.At, m.Last, m.LastAt
+			f.Node = m.Node
+			f.Source, f.Line = m.Source, m.Line
+			f.Time = m.Time
+			f.At = m.At
+			f.Last = m.Last
+			f.LastAt = m.LastAt
 		}
 		if m.At.Before(f.At) {
-			f.Time, f.At = m.Time, m.At
+			f.Time = m.Time
+			f.At = m.At
 		}
 		if m.LastAt.After(f.LastAt) {
-			f.Last, f.LastAt = m.Last, m.LastAt
+			f.Last = m.Last
+			f.LastAt = m.LastAt
 		}
 	})
 	return f
@@ -235,13 +244,16 @@ func (n *Network) captures(d *Dial) map[string]string {
 	for _, k := range d.failing {
 		switch {
 		case k.loggedBy == "client":
-			all["client"], all["ingress"] = cmp.Or(all["client"], k.log.client), cmp.Or(all["ingress"], k.log.ingress)
+			all["client"] = cmp.Or(all["client"], k.log.client)
+			all["ingress"] = cmp.Or(all["ingress"], k.log.ingress)
 		case k.loggedBy == "ingress-router" && all["router"] == "":
 			all["router"] = n.nameOf(k.log)
 		}
 	}
 	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
-	all["service"], all["step"], all["why"] = d.Service, d.Step, d.Why
+	all["service"] = d.Service
+	all["step"] = d.Step
+	all["why"] = d.Why
 	if since := d.Since(); !since.IsZero() {
 		all["since"] = since.UTC().Format("15:04")
 	}

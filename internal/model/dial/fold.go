@@ -38,7 +38,8 @@ func (f *folder) add(o observation) {
 		slot = &observation{}
 	}
 	*slot = o
-	if f.pending = append(f.pending, slot); len(f.pending) == 2*foldBatch {
+	f.pending = append(f.pending, slot)
+	if len(f.pending) == 2*foldBatch {
 		f.flush(foldBatch)
 	}
 }
@@ -81,13 +82,16 @@ func (f *folder) fold(o *observation) bool {
 	if run != nil {
 		after = o.time.Sub(run.time)
 	}
-	if run == nil || run.service != o.service || after < 0 || !o.ok && after-run.span > health.RetryGap {
-		o.circuit, o.folded = 0, true
+	followsRun := run != nil && run.service == o.service && after >= 0
+	if !followsRun || !o.ok && after-run.span > health.RetryGap {
+		o.circuit = 0
+		o.folded = true
 		o.run = o
 		return false
 	}
 	run.dials += o.dials
-	if run.span = max(run.span, after+o.span); o.dials > 0 {
+	run.span = max(run.span, after+o.span)
+	if o.dials > 0 {
 		run.repeats = append(run.repeats, after)
 	}
 	if m := run.match; m != nil {
@@ -115,8 +119,10 @@ func (o *observation) between(from, to time.Time) *observation {
 		return nil
 	}
 	part := *o
-	part.time, part.span = o.time.Add(within[0]), within[len(within)-1]-within[0]
-	part.dials, part.repeats = len(within), nil
+	part.time = o.time.Add(within[0])
+	part.span = within[len(within)-1] - within[0]
+	part.dials = len(within)
+	part.repeats = nil
 	return &part
 }
 

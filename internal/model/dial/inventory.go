@@ -92,7 +92,8 @@ func (n *Network) addClientIDs(inv *inventory.Inventory) {
 func (n *Network) UseClocks(offsetOf func(source, stream string) time.Duration) {
 	for _, l := range n.orderedLogs {
 		if offset := offsetOf(l.source, l.stream); offset != l.nodeOffset {
-			l.nodeOffset, n.correlated = offset, false
+			l.nodeOffset = offset
+			n.correlated = false
 		}
 	}
 }
@@ -123,7 +124,8 @@ func (n *Network) Connections(source, stream string) []connection.Event {
 		case diagnosis.HostedService:
 		case connection.ReportedLink:
 			a, b := nodeOf(n.linkEnds[e.Instance][0]), nodeOf(n.linkEnds[e.Instance][1])
-			e.Ends, e.Peer = [2]string{a, b}, min(a, b)+" "+max(a, b)
+			e.Ends = [2]string{a, b}
+			e.Peer = min(a, b) + " " + max(a, b)
 		default:
 			e.Peer = nodeOf(e.Peer)
 		}
@@ -152,7 +154,8 @@ func (n *Network) UseConnections(spans map[string]health.Spans) { n.spans = span
 // A router logs only the hostname of a client, which counts if some log shows an identity of that name.
 func (n *Network) FailingClients(services []string, from, to time.Time) map[string][]string {
 	n.correlate()
-	identities, nodes := map[string]string{}, map[string]string{}
+	identities := map[string]string{}
+	nodes := map[string]string{}
 	for _, l := range n.orderedLogs {
 		if node := n.nodeOf(l.source, l.stream); l.client != "" && node != diagnosis.ThisNode {
 			nodes[n.names.Clients.Find(l.clientKey())] = node
@@ -167,7 +170,8 @@ func (n *Network) FailingClients(services []string, from, to time.Time) map[stri
 	for _, service := range services {
 		failing := map[string]bool{}
 		for _, o := range n.byService[n.names.Services.Name(service)] {
-			if !o.ok && o.loggedBy == "ingress-router" && !o.firstTime().After(to) && !o.lastTime().Before(from) {
+			failedAtIngress := !o.ok && o.loggedBy == "ingress-router"
+			if failedAtIngress && !o.firstTime().After(to) && !o.lastTime().Before(from) {
 				failing[cmp.Or(nodes[o.clientKey], identities[strings.ToLower(o.peer)])] = true
 			}
 		}

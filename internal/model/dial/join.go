@@ -13,7 +13,8 @@ func (n *Network) Join(pieces []streams.Key) {
 	var whole *processLog
 	for _, key := range pieces {
 		l := n.logs[logKey{key.Source, key.Stream}].joined()
-		if whole = cmp.Or(whole, l); l == nil || l == whole {
+		whole = cmp.Or(whole, l)
+		if l == nil || l == whole {
 			continue
 		}
 		whole.continueWith(l)
@@ -25,7 +26,8 @@ func (n *Network) Join(pieces []streams.Key) {
 		for i, o := range n.orderedLogs {
 			o.order = i
 		}
-		n.last, n.correlated = nil, false
+		n.last = nil
+		n.correlated = false
 	}
 }
 

@@ -38,7 +38,8 @@ func (n *Network) findLinkEnds() {
 			from, to := cmp.Or(e.Origin, l.router), cmp.Or(e.Peer, l.router)
 			named := slices.DeleteFunc([]string{e.Origin, e.Peer, from, to}, func(id string) bool { return id == "" })
 			if len(named) > best[e.Instance] {
-				n.linkEnds[e.Instance], best[e.Instance] = [2]string{from, to}, len(named)
+				n.linkEnds[e.Instance] = [2]string{from, to}
+				best[e.Instance] = len(named)
 			}
 		}
 	}
@@ -112,10 +113,12 @@ func listOverlappingOutages(facts []*event.Match) {
 		func(f *event.Match) bool { return f.Signature != "fact:link-lost" || f.Capture("now") != "no" })
 	slices.SortStableFunc(over, event.ByTime)
 	for len(over) > 0 {
-		n, last := 0, over[0]
+		n := 0
+		last := over[0]
 		links := map[string]bool{}
 		for ; n < len(over) && !over[n].At.After(last.LastAt); n++ {
-			if links[over[n].Capture("from")+" → "+over[n].Capture("to")] = true; over[n].LastAt.After(last.LastAt) {
+			links[over[n].Capture("from")+" → "+over[n].Capture("to")] = true
+			if over[n].LastAt.After(last.LastAt) {
 				last = over[n]
 			}
 		}
@@ -166,9 +169,11 @@ func (n *Network) linkFact(name string, logs NodeResolver, k *link, outages heal
 	}
 	if until := n.restoredAt(k.bestWitness(), last); !until.IsZero() {
 		if name == "link-lost" { // no line is logged while the link stays down
-			f.Last, f.LastAt = f.Last.Add(until.Sub(f.LastAt)), until
+			f.Last = f.Last.Add(until.Sub(f.LastAt))
+			f.LastAt = until
 		}
-		known["now"], known["until"] = "no", until.UTC().Format("15:04")
+		known["now"] = "no"
+		known["until"] = until.UTC().Format("15:04")
 		known["for"] = until.Sub(last.Time).Round(time.Second).String()
 	}
 	if cut > 0 {

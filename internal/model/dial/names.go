@@ -108,7 +108,8 @@ func (n *Network) identifyRoutersByLinks() {
 	for _, l := range n.orderedLogs {
 		for _, e := range l.connections.Events() {
 			both := ends[e.Instance]
-			if l.router == "" && e.Kind == diagnosis.RouterLink && len(both) == 2 && both[e.Peer] {
+			ownEndUnknown := l.router == "" && e.Kind == diagnosis.RouterLink
+			if ownEndUnknown && len(both) == 2 && both[e.Peer] {
 				ids := slices.Sorted(maps.Keys(both))
 				l.router = ids[1-slices.Index(ids, e.Peer)]
 			}

@@ -18,7 +18,8 @@ func (n *Network) traceRootCause(d *Dial) {
 	switch d.Why {
 	case "nobody-hosts", "host-left":
 		if !n.blameHostingSide(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
-			d.Step, d.Missing = "", append(d.Missing, hostLogRequest(d))
+			d.Step = ""
+			d.Missing = append(d.Missing, hostLogRequest(d))
 		}
 	case "host-silent":
 		n.blameHostingSide(d)
@@ -42,14 +43,17 @@ func (n *Network) traceRootCause(d *Dial) {
 
 // blame sets d's failing step to step and its reason to why, and adds the lines in proof as evidence of the root cause.
 func (d *Dial) blame(step, why string, proof ...*event.Match) {
-	d.Step, d.Why, d.Missing = step, why, nil
+	d.Step = step
+	d.Why = why
+	d.Missing = nil
 	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
 }
 
 // stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
 // clocks cannot be compared. In a log that would not show the recovery, the line must be recent.
 func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
-	last, l := d.lastFailure(), n.logOf(m)
+	last := d.lastFailure()
+	l := n.logOf(m)
 	if last.firstTime().IsZero() || l != last.log && !l.aligned {
 		return true
 	}
@@ -119,7 +123,9 @@ func (n *Network) blameHostConnection(d *Dial) bool {
 			continue
 		}
 		d.blame("egress-router", "host-lost-router", c.Match, c.Retry())
-		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.Peer, n.timeOfDay(c.Match)
+		d.captures["host"] = n.nameOf(host)
+		d.captures["egress"] = c.Peer
+		d.captures["lost"] = n.timeOfDay(c.Match)
 		if len(n.logsOfRouter(c.Peer)) == 0 {
 			d.Missing = append(d.Missing, routerLogRequest(c.Peer, "the terminating router"))
 		}
@@ -133,12 +139,13 @@ func (n *Network) blameHostConnection(d *Dial) bool {
 func (n *Network) blameBind(d *Dial) bool {
 	hosts := n.hostLogs(d.Service)
 	for _, l := range n.orderedLogs {
+		mayBeHost := len(hosts) == 0 && !l.steps["client"]
 		switch {
 		case l.bindRejected[d.Service] != nil:
 			d.blame("host", "host-barred", l.bindRejected[d.Service])
 		case slices.Contains(hosts, l) && l.removed[d.Service] != nil && !l.hasAccess[d.Service]:
 			d.blame("host", "host-barred", l.removed[d.Service])
-		case l.authFailure != nil && !l.steps["client"] && len(hosts) == 0 && n.stillApplies(d, l.authFailure):
+		case l.authFailure != nil && mayBeHost && n.stillApplies(d, l.authFailure):
 			d.blame("host", "host-not-logged-in", l.authFailure)
 		default:
 			continue
@@ -147,7 +154,9 @@ func (n *Network) blameBind(d *Dial) bool {
 		return true
 	}
 	for _, l := range n.orderedLogs { // a host of other services that intercepts this one instead
-		if (len(l.hosts) > 0 || l.steps["host"]) && l.intercepted[d.Service] != nil && len(hosts) == 0 && !l.dialed(d) {
+		hostsOthers := len(l.hosts) > 0 || l.steps["host"]
+		interceptsInstead := hostsOthers && l.intercepted[d.Service] != nil
+		if interceptsInstead && len(hosts) == 0 && !l.dialed(d) {
 			d.blame("host", "host-may-not", l.intercepted[d.Service])
 			d.captures["host"] = n.nameOf(l)
 			return true
@@ -166,7 +175,8 @@ func (n *Network) mayHaveHostLog(d *Dial) bool {
 	return n.firstHostLog(d.Service) != nil || slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
 		isTunneler := l.client != "" || l.started || len(l.hasAccess) > 0
 		isClient := l.intercepted[d.Service] != nil || l.dialed(d)
-		return isTunneler && !isClient && (l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts)
+		mayHost := l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts
+		return isTunneler && !isClient && mayHost
 	})
 }
 
@@ -219,7 +229,8 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 // outageOf returns the state of a router at the time of the last failure. A router that any controller still has a
 // connection to is not disconnected.
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
-	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
+	o := routerOutage{name: name, logged: len(logs) > 0}
+	connected := false
 	node := n.routerNodes()(name)
 	for _, l := range n.orderedLogs {
 		all := slices.DeleteFunc(n.connectionsDuring(d, l, diagnosis.ControlChannel),
@@ -235,14 +246,19 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 		if l.exit != nil && n.stillApplies(d, l.exit) {
 			o.stopped = l.exit
 		} else if c := n.lastLost(d, n.connectionsDuring(d, l, diagnosis.ControlChannel)); c != nil {
-			o.lost, o.retry = c.Match, c.Retry()
+			o.lost = c.Match
+			o.retry = c.Retry()
 		}
 	}
 	if o.lost != nil && o.disconnected != nil && o.disconnected.Time.Sub(o.lost.Time).Abs() > 24*time.Hour {
-		o.lost, o.retry = nil, nil // the router's clock is wrong, and would misdate the outage
+		// The router's clock is wrong, and would misdate the outage.
+		o.lost = nil
+		o.retry = nil
 	}
 	if connected && d.Why != "router-gone" {
-		o.lost, o.retry, o.disconnected = nil, nil, nil
+		o.lost = nil
+		o.retry = nil
+		o.disconnected = nil
 	}
 	return o
 }
@@ -310,6 +326,7 @@ func (n *Network) dropEarlierFailures(d *Dial) {
 	}
 	earlier := func(k *observation) bool { return !k.firstTime().IsZero() && k.lastTime().Before(worked) }
 	if decisive := slices.DeleteFunc(slices.Clone(d.decisive), earlier); len(decisive) > 0 {
-		d.decisive, d.failing = decisive, slices.DeleteFunc(slices.Clone(d.failing), earlier)
+		d.decisive = decisive
+		d.failing = slices.DeleteFunc(slices.Clone(d.failing), earlier)
 	}
 }

@@ -56,7 +56,9 @@ func (n *Network) recordAffectedScope(d *Dial) {
 // countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
 // so it counts at each step separately and returns the highest count.
 func countClients(observations []*observation) int {
-	seen, counts, most := map[[2]string]bool{}, map[string]int{}, 0
+	seen := map[[2]string]bool{}
+	counts := map[string]int{}
+	most := 0
 	for _, k := range observations {
 		if key := [2]string{k.loggedBy, k.clientKey}; k.clientKey != "" && !seen[key] {
 			seen[key] = true
@@ -69,7 +71,8 @@ func countClients(observations []*observation) int {
 
 // clientsAndRouters returns the clients and the initiating routers of some dials.
 func clientsAndRouters(observations []*observation) (clients map[string]bool, routers map[*processLog]bool) {
-	clients, routers = map[string]bool{}, map[*processLog]bool{}
+	clients = map[string]bool{}
+	routers = map[*processLog]bool{}
 	for _, k := range observations {
 		if k.clientKey != "" {
 			clients[k.clientKey] = true

@@ -70,7 +70,8 @@ func (n *Network) involves(s *diagnosis.Subject) func(*observation) bool {
 	if s.Kind == string(inventory.Service) {
 		return func(o *observation) bool { return o.service == s.Name }
 	}
-	clients, own := n.clientsByKey(), map[*processLog]bool{}
+	clients := n.clientsByKey()
+	own := map[*processLog]bool{}
 	for _, l := range n.orderedLogs {
 		own[l] = s.Logged && n.nodeOf(l.source, l.stream) == s.Name
 	}
@@ -92,7 +93,8 @@ func (n *Network) Runs(s *diagnosis.Subject) (runs []diagnosis.DialRun) {
 		if count > 0 {
 			run := diagnosis.DialRun{From: successes[0], To: successes[count-1]}
 			within := selectDials(dials, true, run.From, run.To)
-			run.Dials, run.Services = countDials(within), servicesOf(within)
+			run.Dials = countDials(within)
+			run.Services = servicesOf(within)
 			runs = append(runs, run)
 			successes = successes[count:]
 		}

@@ -25,7 +25,8 @@ func (n *Network) outcomes(service string) []*observation {
 	superseded := supersededObservations(all)
 	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
 		// A router reports that it passed a dial on, whatever becomes of it.
-		return superseded[o] || o.firstTime().IsZero() || o.ok && o.loggedBy == "egress-router"
+		onlyForwarded := o.ok && o.loggedBy == "egress-router"
+		return superseded[o] || o.firstTime().IsZero() || onlyForwarded
 	})
 	return n.outcomesOf[service]
 }
@@ -224,8 +225,8 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 			if linksDown && o.step == "path" {
 				return false
 			}
-			cutOff := o.step == "path" || o.step == "client-login" || o.reason == "no-router" ||
-				o.controllerUnreachable()
+			noRoute := o.step == "path" || o.reason == "no-router"
+			cutOff := noRoute || o.step == "client-login" || o.controllerUnreachable()
 			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log.source, o.log.stream))
 		})
 		if countDials(failures) >= minDials {
