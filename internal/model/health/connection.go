@@ -101,10 +101,12 @@ func (all Spans) Connected(from, to time.Time) (always, ever []string, ok bool) 
 		if s.Peer == "" {
 			return nil, nil, false
 		}
-		if ok = ok || s.Covers(from); s.State != connection.Up {
+		ok = ok || s.Covers(from)
+		if s.State != connection.Up {
 			continue
 		}
-		if ever = append(ever, s.Peer); s.Covers(from) && s.Covers(to) {
+		ever = append(ever, s.Peer)
+		if s.Covers(from) && s.Covers(to) {
 			always = append(always, s.Peer)
 		}
 	}
@@ -116,7 +118,8 @@ func (all Spans) Connected(from, to time.Time) (always, ever []string, ok bool) 
 // endWith makes next the span that follows s.
 func (s *Span) endWith(next *Span) {
 	next.Previous = s.State
-	s.Until, s.Recovery = next.Time, nil
+	s.Until = next.Time
+	s.Recovery = nil
 	if next.State == connection.Up {
 		s.Recovery = next
 	}
@@ -137,7 +140,8 @@ func (r *replay) exit(at time.Time) {
 }
 
 func (r *replay) add(e *connection.Event) {
-	key, state := e.Key, e.State
+	key := e.Key
+	state := e.State
 	if key.Peer == "" {
 		key.Peer = e.Channel
 	}
@@ -152,11 +156,12 @@ func (r *replay) add(e *connection.Event) {
 		return
 	}
 	// A Raft member dials a peer only while it needs it, and logs no recovery after a stall.
-	resumes := s != nil && e.Kind == diagnosis.RaftPeer && state == connection.Down &&
-		e.Time.Sub(s.Last) > MaxRedialPause
+	raftPeerDown := e.Kind == diagnosis.RaftPeer && state == connection.Down
+	resumes := s != nil && raftPeerDown && e.Time.Sub(s.Last) > MaxRedialPause
 	if s == nil || s.State != state || resumes {
 		s = &Span{Event: *e}
-		s.State, s.Circuits = state, 0
+		s.State = state
+		s.Circuits = 0
 		r.begin(key, s)
 	}
 	s.Last = event.Later(s.Last, e.Time.Add(e.Repeated))

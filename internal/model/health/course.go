@@ -30,7 +30,8 @@ func (c *Course) Duration() time.Duration { return diagnosis.TotalDuration(c.Occ
 // node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final
 // status of any place; From and Until are those of the last occurrence with that status.
 func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
-	c.Occurrences, c.Status = nil, ""
+	c.Occurrences = nil
+	c.Status = ""
 	all := slices.Concat(places...)
 	if len(all) == 0 {
 		return
@@ -56,7 +57,9 @@ func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
 			last = o
 		}
 	}
-	c.From, c.Until, c.Status = last.From, last.Until, last.Status
+	c.From = last.From
+	c.Until = last.Until
+	c.Status = last.Status
 }
 
 // EndOccurrences records that c is over. Occurrences without a recovery end with their last line.
@@ -66,7 +69,9 @@ func (c *Course) EndOccurrences() {
 		if o.Until.IsZero() {
 			o.Until = o.Last
 		}
-		o.Status, c.From, c.Until = diagnosis.Resolved, o.From, o.Until
+		o.Status = diagnosis.Resolved
+		c.From = o.From
+		c.Until = o.Until
 	}
 	c.Status = diagnosis.Resolved
 }
@@ -76,7 +81,8 @@ func extend(o *diagnosis.Occurrence, p diagnosis.Occurrence) {
 	if p.Last.After(o.Last.Time) {
 		o.Last = p.Last
 	}
-	if o.Status = worseStatus(o.Status, p.Status); o.Status != diagnosis.Resolved {
+	o.Status = worseStatus(o.Status, p.Status)
+	if o.Status != diagnosis.Resolved {
 		o.Until = diagnosis.Time{}
 	} else if p.Until.After(o.Until.Time) {
 		o.Until = p.Until

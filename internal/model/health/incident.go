@@ -54,6 +54,7 @@ const (
 // Outcome returns the status of an incident and, if it is resolved, its end.
 func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 	lead := &in.Lead
+	leadPersists := lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats
 	switch {
 	case in.ClockCorrected:
 		return diagnosis.Resolved, in.Last
@@ -61,7 +62,7 @@ func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 		return diagnosis.Ongoing, time.Time{}
 	case lead.Concluded && lead.Status == diagnosis.Resolved:
 		return lead.Status, lead.Until.Time
-	case lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats && !in.hasCauseEnded(),
+	case leadPersists && !in.hasCauseEnded(),
 		in.any(func(s Symptom) bool { return s.AwaitsSuccess }):
 		return diagnosis.Ongoing, time.Time{}
 	case lead.Status == diagnosis.Resolved && in.Last.Sub(lead.Until.Time) <= lateFailure:
@@ -140,7 +141,8 @@ func (in *Incident) mayStillRetry(s Symptom) bool {
 func (in *Incident) hasCauseEnded() bool {
 	p := paceOf(in.Cause)
 	outlasted := in.Last.Sub(p.last) > lateFailure
-	effectsEnded := in.ObservedUntil.Sub(in.Last) > lateFailure && (in.CauseRestored || !outlasted && !in.AwaitsDial)
+	silenceIsConclusive := in.CauseRestored || !outlasted && !in.AwaitsDial
+	effectsEnded := in.ObservedUntil.Sub(in.Last) > lateFailure && silenceIsConclusive
 	return p.isSteady() && in.ObservedUntil.Sub(p.last) > p.overdue() && effectsEnded
 }
 
@@ -153,7 +155,8 @@ func (in *Incident) hasFallenSilent() bool {
 			lines = append(lines, s.Lines...)
 		}
 	}
-	p, quiet := paceOf(lines), in.ObservedUntil.Sub(in.Last)
+	p := paceOf(lines)
+	quiet := in.ObservedUntil.Sub(in.Last)
 	if p.attempts < 2 || in.any(in.mayStillRetry) {
 		return false
 	}

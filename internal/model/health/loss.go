@@ -31,7 +31,8 @@ func (s *Span) Conclude(around LossContext) LossEnd {
 		return end
 	}
 	imply := func(at time.Time, why string) {
-		if at = event.Later(at, s.Last); end.At.IsZero() || at.Before(end.At) {
+		at = event.Later(at, s.Last)
+		if end.At.IsZero() || at.Before(end.At) {
 			end = LossEnd{At: at, Why: why}
 		}
 	}

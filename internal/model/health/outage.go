@@ -64,11 +64,14 @@ func (b *Track) Outages(failures []Outage) []Outage {
 			if since := f.From.Sub(e.Last); since > time.Second { // one attempt may write several lines
 				pause = since
 			}
-			e.Last, e.Lines = event.Later(e.Last, f.Last), append(e.Lines, f.Lines...)
+			e.Last = event.Later(e.Last, f.Last)
+			e.Lines = append(e.Lines, f.Lines...)
 			continue
 		}
-		f.Lines, pause = slices.Clip(f.Lines), 0
-		f.Until, f.End = time.Time{}, Open
+		f.Lines = slices.Clip(f.Lines)
+		pause = 0
+		f.Until = time.Time{}
+		f.End = Open
 		out = append(out, f)
 	}
 	if n := len(out); n > 0 {
@@ -80,7 +83,8 @@ func (b *Track) Outages(failures []Outage) []Outage {
 // Conclude decides whether e is over when the log ends. If it is a pattern of several episodes, it remains open after a
 // success, until the log has been quiet for longer than the episodes were apart.
 func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
-	quiet, loggedOnce := b.End.Sub(e.Last), b.Gap == 0
+	quiet := b.End.Sub(e.Last)
+	loggedOnce := b.Gap == 0
 	floor := event.Settled
 	if b.OnDemand && e.End != Success {
 		floor = DemandPatience
@@ -92,9 +96,11 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 	case pattern == diagnosis.Persistent:
 		e.End = Unobserved
 	case e.End == Open && !loggedOnce:
-		e.Until, e.End = e.Last, Silence
+		e.Until = e.Last
+		e.End = Silence
 	}
-	if e.End == Open && loggedOnce && b.NeverSucceeds && quiet > e.requiredSilence(event.Unrelated) {
+	endUnobservable := loggedOnce && b.NeverSucceeds
+	if e.End == Open && endUnobservable && quiet > e.requiredSilence(event.Unrelated) {
 		e.End = Unobserved
 	}
 }
@@ -116,9 +122,11 @@ func (b *Track) tryEnd(e *Outage, next time.Time, pause time.Duration) bool {
 	silence := next.Sub(e.Last)
 	switch {
 	case restarted && (!ok || success.Sub(restart) > b.Limit):
-		e.Until, e.End = restart, Restart
+		e.Until = restart
+		e.End = Restart
 	case ok:
-		e.Until, e.End = success, Success
+		e.Until = success
+		e.End = Success
 	case next.IsZero() || b.Gap == 0 || silence <= b.Gap:
 		return false
 	case repeats && silence <= backoffGap && silence <= 3*pause:
@@ -126,7 +134,8 @@ func (b *Track) tryEnd(e *Outage, next time.Time, pause time.Duration) bool {
 	case b.Asleep != nil && silence > event.Unrelated && silence-b.Asleep(e.Last, next) <= b.Gap:
 		return false
 	default:
-		e.Until, e.End = e.Last, Silence
+		e.Until = e.Last
+		e.End = Silence
 	}
 	return true
 }
@@ -163,7 +172,8 @@ func (e *Outage) Occurrence() diagnosis.Occurrence {
 	case Unobserved:
 		o.Status = diagnosis.UnknownStatus
 	default:
-		o.Until.Time, o.Status = e.Until, diagnosis.Resolved
+		o.Until.Time = e.Until
+		o.Status = diagnosis.Resolved
 	}
 	return o
 }
@@ -182,7 +192,8 @@ func PersistentOccurrences(
 	}
 	var out []diagnosis.Occurrence
 	for _, e := range tl.Outages(failures) {
-		if e.End == Silence || e.End == Open && !observable && end.Sub(e.Last) > event.Unrelated {
+		stale := e.End == Open && !observable && end.Sub(e.Last) > event.Unrelated
+		if e.End == Silence || stale {
 			e.End = Unobserved
 		}
 		out = append(out, e.Occurrence())
@@ -203,7 +214,8 @@ func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Tim
 		if silence := end.Sub(e.Last); e.End == Open && silence > event.Unrelated {
 			first, _ := slices.BinarySearchFunc(failures, e, ByStart)
 			if last := Merge(failures[first:]); silence > last.requiredSilence(event.Unrelated) {
-				e.Until, e.End = e.Last, Silence
+				e.Until = e.Last
+				e.End = Silence
 			}
 		}
 		out = append(out, e.Occurrence())
@@ -239,9 +251,11 @@ func ByStart(a, b Outage) int { return a.From.Compare(b.From) }
 // Merge returns one outage that spans all of es, which must be in order, and ends as the last one does.
 func Merge(es []Outage) Outage {
 	out := es[len(es)-1]
-	out.From, out.Lines = es[0].From, nil
+	out.From = es[0].From
+	out.Lines = nil
 	for _, e := range es {
-		out.Last, out.Lines = event.Later(out.Last, e.Last), append(out.Lines, e.Lines...)
+		out.Last = event.Later(out.Last, e.Last)
+		out.Lines = append(out.Lines, e.Lines...)
 	}
 	return out
 }
@@ -253,7 +267,8 @@ func SplitAtGaps(es []Outage, gap time.Duration) [][]Outage {
 	start := 0
 	for i, e := range es {
 		if i > 0 && e.From.Sub(last) > gap {
-			out, start = append(out, es[start:i]), i
+			out = append(out, es[start:i])
+			start = i
 		}
 		last = event.Later(last, e.Last)
 	}

@@ -60,9 +60,11 @@ func (s *Span) split(witnessed Spans) (rest Spans) {
 			break
 		}
 		if seen.State != s.State {
-			seen.Until, seen.Recovery = s.Until, s.Recovery
+			seen.Until = s.Until
+			seen.Recovery = s.Recovery
 			s.endWith(seen)
-			s, rest = seen, append(rest, seen)
+			s = seen
+			rest = append(rest, seen)
 		}
 	}
 	return rest
