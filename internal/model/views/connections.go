@@ -38,7 +38,9 @@ func (v *Views) connectionsAt(n *cluster.Node, at time.Time) []diagnosis.Link {
 
 // unloggedControlChannels returns the control channels of a router that a controller has lost at a time, and that are
 // not among the known ones because the router's log starts after they were established.
-func (v *Views) unloggedControlChannels(n *cluster.Node, known []diagnosis.Link, at time.Time) (links []diagnosis.Link) {
+func (v *Views) unloggedControlChannels(
+	n *cluster.Node, known []diagnosis.Link, at time.Time,
+) (links []diagnosis.Link) {
 	for _, peer := range v.Nodes {
 		if v.Kind(peer) != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
 			return l.Kind == diagnosis.ControlChannel && (l.Peer == peer.Name || l.Peer == "")
@@ -46,7 +48,9 @@ func (v *Views) unloggedControlChannels(n *cluster.Node, known []diagnosis.Link,
 			continue
 		}
 		up := health.Span{}
-		up.Kind, up.Peer, up.Time = diagnosis.ControlChannel, peer.Name, n.First
+		up.Kind = diagnosis.ControlChannel
+		up.Peer = peer.Name
+		up.Time = n.First
 		if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
 			up.Time = run.From
 		}
@@ -71,9 +75,10 @@ func (v *Views) doubtByPeer(link *diagnosis.Link, n *cluster.Node, up *health.Sp
 	peer := v.Node(up.Peer)
 	for i := 0; peer != nil && i < len(peer.Connections); i++ {
 		c := peer.Connections[i]
-		if c.Kind == up.Kind && c.Peer == n.Name && c.State == connection.Down &&
-			c.Time.Sub(up.Time) > event.Nearby && c.Covers(at) {
-			link.Up, link.Lost.Time = "unknown", c.Time
+		lostByPeer := c.Kind == up.Kind && c.Peer == n.Name && c.State == connection.Down
+		if lostByPeer && c.Time.Sub(up.Time) > event.Nearby && c.Covers(at) {
+			link.Up = "unknown"
+			link.Lost.Time = c.Time
 			link.Why = "lost by " + peer.Name + " at " + timeSeenFrom(c.Time, at) + ", but not yet noticed here"
 			return
 		}
@@ -85,7 +90,8 @@ func (v *Views) doubtByPeer(link *diagnosis.Link, n *cluster.Node, up *health.Sp
 func (v *Views) doubtHosting(link *diagnosis.Link, at time.Time) {
 	for i := range v.incidents {
 		if in := &v.incidents[i]; slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) {
-			link.Up, link.Incident = "unknown", in.Finding
+			link.Up = "unknown"
+			link.Incident = in.Finding
 			link.Why = "configured " + link.Why + ", but it is unavailable"
 			return
 		}
@@ -97,11 +103,13 @@ func (v *Views) doubtHosting(link *diagnosis.Link, at time.Time) {
 func (v *Views) addConnectionMoments(l *momentList, n *cluster.Node) {
 	minor := map[connection.Key]bool{} // the latest loss was shown only in the full timeline
 	for _, c := range n.Connections {
-		weight, note := routine, ""
+		weight := routine
+		note := ""
 		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "no"}
 		switch {
 		case c.State == connection.Up && (c.Previous == "" || minor[c.Key]):
-			link.Up, weight = "yes", detail
+			link.Up = "yes"
+			weight = detail
 		case c.State == connection.Up:
 			link.Up = "yes"
 		case c.State == connection.Removed && c.Previous != connection.Up:
@@ -109,10 +117,12 @@ func (v *Views) addConnectionMoments(l *momentList, n *cluster.Node) {
 		case c.Kind == diagnosis.RouterLink:
 			weight = notable
 		}
-		if minor[c.Key] = false; c.State == connection.Down {
+		minor[c.Key] = false
+		if c.State == connection.Down {
 			lost := loss{c, n}
 			end := v.endOf(lost)
-			if minor[c.Key] = len(v.incidents) > 0 && lost.isRoutine(end); minor[c.Key] {
+			minor[c.Key] = len(v.incidents) > 0 && lost.isRoutine(end)
+			if minor[c.Key] {
 				weight = detail
 			}
 			if end.Unknown || end.Why != "" {

@@ -28,7 +28,8 @@ func (v *Views) incidentSpans(node string) []diagnosis.IncidentSpan {
 	for i := range v.incidents {
 		if in := &v.incidents[i]; in.Listed && in.Parts[node] != "" {
 			span := diagnosis.IncidentSpan{From: in.From, Finding: in.Finding, Status: in.Status, Part: in.Parts[node]}
-			if span.To.Time = in.End(); in.Status == diagnosis.Ongoing {
+			span.To.Time = in.End()
+			if in.Status == diagnosis.Ongoing {
 				span.To.Time = event.Later(span.To.Time, v.End())
 			}
 			out = append(out, span)
@@ -65,7 +66,8 @@ func (v *Views) endOf(l loss) lossEnd {
 func (l loss) isRoutine(end lossEnd) bool {
 	involved := end.incident != nil && end.incident.Parts[l.node.Name] != ""
 	d := end.At.Sub(l.Time)
-	return l.Recovery != nil && (d < minTimelineOutage || d <= event.Nearby && !involved)
+	brief := d < minTimelineOutage || d <= event.Nearby && !involved
+	return l.Recovery != nil && brief
 }
 
 // incidentOf returns the incident during which a loss began, or nil. It must involve the node, or have the peer as its
@@ -84,10 +86,16 @@ func (v *Views) incidentOf(l loss) *Incident {
 		if !in.Overlaps(l.Time, to) {
 			continue
 		}
-		concerned := in.Parts[l.node.Name] == diagnosis.AtFault || in.Parts[l.Peer] == diagnosis.AtFault ||
-			in.Parts[l.node.Name] != "" && !witness || in.Parts[l.Peer] != "" && in.isAboutPeerOf(l)
-		if concerned &&
-			(found == nil || l.Recovery == nil && in.Status == diagnosis.Ongoing && found.Status != diagnosis.Ongoing) {
+		nodePart := in.Parts[l.node.Name]
+		peerPart := in.Parts[l.Peer]
+		eitherAtFault := nodePart == diagnosis.AtFault || peerPart == diagnosis.AtFault
+		involvesNode := eitherAtFault || nodePart != "" && !witness
+		relevant := involvesNode || peerPart != "" && in.isAboutPeerOf(l)
+		if !relevant {
+			continue
+		}
+		bothOngoing := l.Recovery == nil && in.Status == diagnosis.Ongoing
+		if found == nil || bothOngoing && found.Status != diagnosis.Ongoing {
 			found = in
 		}
 	}
@@ -159,14 +167,18 @@ func (v *Views) peerStayedDown(l loss) bool {
 // describeLoss sets the state of a link at a time after the start of a loss.
 func (v *Views) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
 	end := v.endOf(l)
-	link.Up, link.Why, link.Lost.Time = "no", "since "+timeSeenFrom(l.Time, at), l.Time
+	link.Up = "no"
+	link.Why = "since " + timeSeenFrom(l.Time, at)
+	link.Lost.Time = l.Time
 	if end.incident != nil {
 		link.Incident = end.incident.Finding
 	}
-	if end.At.IsZero() || at.Before(end.At) || !end.Unknown && end.Why == "" {
+	stillDown := end.At.IsZero() || at.Before(end.At)
+	if stillDown || !end.Unknown && end.Why == "" {
 		return
 	}
-	link.Up, link.Why = "unknown", "lost at "+timeSeenFrom(l.Time, at)+", and no reconnect is logged"
+	link.Up = "unknown"
+	link.Why = "lost at " + timeSeenFrom(l.Time, at) + ", and no reconnect is logged"
 	if end.Why != "" {
 		link.Why += "; " + end.Why + " at " + timeSeenFrom(end.At, at)
 	}

@@ -82,7 +82,8 @@ func backdate(links []diagnosis.DownLink, other diagnosis.DownLink) {
 
 // fillLanes adds the spans of the nodes of one cluster to the lanes that laneOf returns.
 func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
-	dead, end := v.NodesDownAfterLogEnd(), v.End()
+	dead := v.NodesDownAfterLogEnd()
+	end := v.End()
 	for _, n := range v.Nodes {
 		l := laneOf(n.Name)
 		l.Spans = append(l.Spans, processSpans(n, v.EstimateLifetimes(n), end, dead[n.Name])...)
@@ -100,16 +101,20 @@ func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 // that the leader has exited, or that there was none when it restarted.
 func (v *Views) leaderLostAt(n *cluster.Node, c *cluster.LeaderlessPeriod) time.Time {
 	first := c.Evidence[0]
-	if r := n.LifetimeAt(c.From); r != nil && r.Start != nil && r.Blank == nil && r != n.Lifetimes[0] &&
-		first.Effect == effect.LostLeader && first.Capture("leader") == "" && c.From.Sub(r.From) <= cluster.MaxDetectionTime {
-		return r.From
+	if r := n.LifetimeAt(c.From); r != nil {
+		restartedWithState := r.Start != nil && r.Blank == nil && r != n.Lifetimes[0]
+		foundNoLeader := first.Effect == effect.LostLeader && first.Capture("leader") == ""
+		if restartedWithState && foundNoLeader && c.From.Sub(r.From) <= cluster.MaxDetectionTime {
+			return r.From
+		}
 	}
 	leader := v.FindNode(first.Capture("leader"), "")
 	if leader == nil || leader == n {
 		return c.From
 	}
-	if r := leader.LifetimeAt(c.From); r != nil && r.End != nil && r.To.Before(c.From) &&
-		c.From.Sub(r.To) <= cluster.MaxDetectionTime && n.RanThroughout(r.To, c.From) {
+	r := leader.LifetimeAt(c.From)
+	leaderExited := r != nil && r.End != nil && r.To.Before(c.From)
+	if leaderExited && c.From.Sub(r.To) <= cluster.MaxDetectionTime && n.RanThroughout(r.To, c.From) {
 		return r.To
 	}
 	return c.From
@@ -126,7 +131,8 @@ func (v *Views) downLinks(n *cluster.Node) []laneLink {
 	var out []laneLink
 	add := func(lane, peer, why string, from time.Time, end lossEnd) {
 		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.Unknown}
-		k.From.Time, k.To.Time = from, event.Later(from, cmp.Or(end.At, n.Last))
+		k.From.Time = from
+		k.To.Time = event.Later(from, cmp.Or(end.At, n.Last))
 		if end.incident != nil {
 			k.Incident = end.incident.Finding
 		}
@@ -164,14 +170,16 @@ const (
 // sideAtFault returns the end of a router's or tunneler's connection that the loss cut off. A router or controller that
 // only lost a failing peer has its other connections, but a tunneler may have no other.
 func (v *Views) sideAtFault(l loss, end lossEnd) side {
-	in, kind := end.incident, v.Kind(l.node)
+	in := end.incident
+	kind := v.Kind(l.node)
+	listed := in != nil && in.Listed
 	switch {
 	case l.isRoutine(end):
 		return noSide
 	case l.Kind != diagnosis.RouterLink && l.Kind != diagnosis.ControlChannel,
-		in != nil && in.Listed && in.Parts[l.node.Name] != "" && kind != diagnosis.Controller:
+		listed && in.Parts[l.node.Name] != "" && kind != diagnosis.Controller:
 		return ownSide
-	case in != nil && in.Listed && in.Parts[l.Peer] == diagnosis.AtFault:
+	case listed && in.Parts[l.Peer] == diagnosis.AtFault:
 		return peerSide
 	case kind == diagnosis.Controller, v.peerExit(l) >= 0, in != nil && in.Parts[l.node.Name] == "":
 		return noSide
@@ -219,7 +227,8 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 			r.To = end
 		}
 		out = append(out, newSpan(from, r.To, "up", "", why))
-		next, state := end, "down"
+		next := end
+		state := "down"
 		if i+1 < len(runs) {
 			next = runs[i+1].From
 		} else if r.Exit == cluster.ExitLogEnd && !dead {
@@ -232,7 +241,8 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 			why = "log ends"
 		}
 		if r.ExitUnknown {
-			state, why = "unseen", "exited at an unknown time"
+			state = "unseen"
+			why = "exited at an unknown time"
 		}
 		if next.Sub(r.To) > 100*time.Millisecond {
 			out = append(out, newSpan(r.To, next, state, "", why))

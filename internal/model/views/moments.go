@@ -81,8 +81,12 @@ func promoteChangesBefore(all []*moment, start time.Time) {
 	found := 0
 	for _, m := range slices.Backward(all) {
 		isChange := m.Kind == diagnosis.ProcessStarted || m.Kind == diagnosis.ProcessExited
-		if isChange && found < maxChanges && m.Time.Before(start) && start.Sub(m.Time.Time) <= window {
-			m.weight, found = math.MaxInt, found+1
+		if !isChange || found >= maxChanges {
+			continue
+		}
+		if m.Time.Before(start) && start.Sub(m.Time.Time) <= window {
+			m.weight = math.MaxInt
+			found++
 		}
 	}
 }
@@ -92,7 +96,9 @@ func promoteChangesBefore(all []*moment, start time.Time) {
 func (v *Views) foldedMoments(node string) []*moment {
 	fold := func(of *Views) []*moment {
 		return foldMoments(slices.DeleteFunc(of.collectMoments(), func(m *moment) bool {
-			return !m.Time.IsZero() && m.Time.Before(v.Since) || node != "" && m.Node != node
+			tooEarly := !m.Time.IsZero() && m.Time.Before(v.Since)
+			ofOtherNode := node != "" && m.Node != node
+			return tooEarly || ofOtherNode
 		}))
 	}
 	if len(v.parts) == 0 {
@@ -113,7 +119,8 @@ const foldWindow = 10 * time.Second
 // merge moments if that would reorder a node's events. A merged moment has the time of its first node, and says how
 // much later the others followed, if that is more than the clocks' accuracy of one second.
 func foldMoments(in []*moment) []*moment {
-	out, spread := in[:0], map[*moment]time.Duration{}
+	out := in[:0]
+	spread := map[*moment]time.Duration{}
 	for _, m := range in {
 		joined := false
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < foldWindow; i-- {
@@ -132,7 +139,8 @@ func foldMoments(in []*moment) []*moment {
 			} else {
 				nodes := append(strings.Split(o.Node, ", "), m.Node)
 				slices.Sort(nodes)
-				o.Node, spread[o] = strings.Join(nodes, ", "), m.Time.Sub(o.Time.Time)
+				o.Node = strings.Join(nodes, ", ")
+				spread[o] = m.Time.Sub(o.Time.Time)
 			}
 			break
 		}

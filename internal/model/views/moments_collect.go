@@ -67,17 +67,20 @@ func (l *momentList) addFailedStart(n *cluster.Node, runs []cluster.EstimatedLif
 		(*l)[len(*l)-1].Count += runs[i].End.Count
 		return
 	}
-	r, what := runs[i], "failed to start"
+	r := runs[i]
+	what := "failed to start"
 	if cmp.Or(r.FirstLine, r.End).Untimed {
 		what += diagnosis.UntimedNote
 	}
 	m := l.add(alarming, r.From, n.Name, what, r.End)
-	m.Kind, m.Count = diagnosis.ProcessExited, r.End.Count
+	m.Kind = diagnosis.ProcessExited
+	m.Count = r.End.Count
 }
 
 // addStart adds the start of the node's i-th process, if the log shows it.
 func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
-	r, version := runs[i], ""
+	r := runs[i]
+	version := ""
 	if r.Version != "" && r.Version != "v0.0.0" {
 		version = " (" + r.Version + ")"
 	}
@@ -85,19 +88,22 @@ func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime,
 	case r.Start != nil && i == 0:
 		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.Start != nil:
-		weight, what := notable, "restarted"
+		weight := notable
+		what := "restarted"
 		if runs[i-1].Exit == cluster.ExitClean {
 			weight = routine
 		}
 		previous := runs[lastToRun(runs[:i])]
-		if downtime := r.From.Sub(previous.To); downtime > 0 && !previous.ExitUnknown && previous.Exit != cluster.ExitInGap {
+		exitTimeKnown := !previous.ExitUnknown && previous.Exit != cluster.ExitInGap
+		if downtime := r.From.Sub(previous.To); downtime > 0 && exitTimeKnown {
 			what += " after " + cluster.FormatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.FirstLine != nil && i > 0 && !cluster.IsController(n):
 		what := "restarted"
 		last := lastToRun(runs[:i])
-		if runs[last].Exit == cluster.ExitSilent { // its exit has no time, but the next process may have failed to start
+		// A silent exit has no time, but the next process may have failed to start.
+		if runs[last].Exit == cluster.ExitSilent {
 			last++
 		}
 		if last < i {
@@ -111,7 +117,8 @@ func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime,
 
 // addExit adds the exit of the node's i-th process, if it exited.
 func (l *momentList) addExit(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
-	r, weight := runs[i], alarming
+	r := runs[i]
+	weight := alarming
 	switch {
 	case r.Exit == cluster.ExitLogEnd, r.Exit == cluster.ExitInGap, r.Exit == cluster.ExitSilent && i == len(runs)-1:
 		return
@@ -154,7 +161,8 @@ func (v *Views) addOutageMoments(l *momentList) {
 			if o.To.Sub(o.From) < cluster.MinOutage {
 				continue
 			}
-			end, what := v.outageEnd(o), "lost contact with "+o.Peer
+			end := v.outageEnd(o)
+			what := "lost contact with " + o.Peer
 			switch d := end.At.Sub(o.FirstLine().At); {
 			case d < time.Second:
 			case end.Unknown:
@@ -275,7 +283,8 @@ func describeClockSkew(f *event.Match) string {
 
 // addRaftEventMoments adds the events that a single log line shows.
 func (v *Views) addRaftEventMoments(l *momentList) {
-	next, ledUntil := 0, map[string]time.Time{} // the next tenure, and the end of each node's latest one
+	next := 0                          // the next tenure
+	ledUntil := map[string]time.Time{} // the end of each node's latest tenure
 	for _, m := range v.Significant {
 		if m.Effect != effect.BecameFollower {
 			if weight, what := describeRaftEvent(m); what != "" {
@@ -340,7 +349,8 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 
 // timeSeenFrom formats t as a time of day, with its date unless that is the date of now.
 func timeSeenFrom(t, now time.Time) string {
-	if t = t.UTC(); t.Year() > 1970 && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
+	t = t.UTC()
+	if t.Year() > 1970 && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
 		return t.Format("2 Jan ") + event.TimeOfDay(t)
 	}
 	return event.TimeOfDay(t)

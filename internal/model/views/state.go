@@ -40,7 +40,8 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 	}
 	for i := range out {
 		st := &out[i]
-		st.Voter, st.Links = "no", []diagnosis.Link{}
+		st.Voter = "no"
+		st.Links = []diagnosis.Link{}
 		if st.Raft {
 			st.Voter = v.voterStatusAt(st.ID, at)
 			st.Links = append(st.Links, v.raftLinksAt(st, at, out)...)
@@ -79,16 +80,21 @@ func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 		Role: "running", Certainty: "known", Why: "its log covers this time",
 	}
 	if at.Before(n.First) {
-		st.Role, st.Certainty, st.Why = "unknown", "unknown", "log starts at "+timeSeenFrom(n.First, at)
+		st.Role = "unknown"
+		st.Certainty = "unknown"
+		st.Why = "log starts at " + timeSeenFrom(n.First, at)
 		return st
 	}
 	confirmed := replayRoles(n, &st, at)
 	st.Index = n.AppliedIndexAt(at)
+	pastStartup := min(at.Sub(confirmed), n.Last.Sub(confirmed)) > cluster.AssumeStartedAfter
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
-		st.Role, st.Why, st.Certainty = "follower", "has applied Raft log entries", "inferred"
+		st.Role = "follower"
+		st.Why = "has applied Raft log entries"
+		st.Certainty = "inferred"
 		st.Source, st.Line = "", 0 // its startup line does not show this
-	case booting && (!st.Raft || at.Sub(confirmed) > cluster.AssumeStartedAfter && n.Last.Sub(confirmed) > cluster.AssumeStartedAfter):
+	case booting && (!st.Raft || pastStartup):
 		st.Role = "running"
 	}
 	if mb := v.removalOf(n.ID, at); mb != nil && st.Role == "follower" {
@@ -96,10 +102,11 @@ func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 		st.Source, st.Line = mb.Match.Source, mb.Match.Line
 	}
 	runs := v.EstimateLifetimes(n)
-	if len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil && at.Before(runs[1].From) {
+	firstStartupMissing := len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil
+	if firstStartupMissing && at.Before(runs[1].From) {
 		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
 	}
-	markGoneIfExited(n, &st, runs, at)
+	markGoneIfExited(&st, runs, at)
 	for _, g := range n.Gaps {
 		if g.Kind == cluster.GapHole && !g.From.Before(confirmed) && !g.From.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.From, at) + " to " +
@@ -112,10 +119,16 @@ func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 		return st
 	}
 	if m := v.refusedAfterLogEnd(n, at); m != nil {
-		st.Role, st.Certainty, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
+		st.Role = "gone"
+		st.Certainty = "inferred"
+		st.Source, st.Line = m.Source, m.Line
 		st.Why = "log ends at " + timeSeenFrom(n.Last, at) + ", and " + m.Node + " got connection refused"
-	} else if st.Certainty = "unknown"; st.Role == "running" {
-		st.Why, st.Source, st.Line = "as of its last log line at "+timeSeenFrom(n.Last, at), "", 0
+		return st
+	}
+	st.Certainty = "unknown"
+	if st.Role == "running" {
+		st.Why = "as of its last log line at " + timeSeenFrom(n.Last, at)
+		st.Source, st.Line = "", 0
 	} else {
 		st.Why += "; as of its last log line at " + timeSeenFrom(n.Last, at)
 	}
@@ -149,7 +162,8 @@ func replayRoles(n *cluster.Node, st *diagnosis.State, at time.Time) (confirmed 
 		case effect.ElectionWon, effect.BecameCandidate:
 			st.Term = cmp.Or(m.Capture("term"), st.Term)
 		case effect.Started:
-			st.Term, st.Version = "", cmp.Or(m.Capture("version"), st.Version) // terms pass while it is down
+			st.Term = "" // terms pass while it is down
+			st.Version = cmp.Or(m.Capture("version"), st.Version)
 		}
 		role, why := roleAfter(n, m, st.Role, at)
 		if role == "" {
@@ -158,7 +172,10 @@ func replayRoles(n *cluster.Node, st *diagnosis.State, at time.Time) (confirmed 
 		if role != st.Role || st.Since.IsZero() {
 			st.Since = diagnosis.Time{Time: m.At}
 		}
-		st.Role, st.Why, st.Source, st.Line, confirmed = role, why, m.Source, m.Line, m.At
+		st.Role = role
+		st.Why = why
+		st.Source, st.Line = m.Source, m.Line
+		confirmed = m.At
 	}
 	return confirmed
 }
@@ -204,10 +221,11 @@ func roleAfter(n *cluster.Node, m *event.Match, current string, at time.Time) (r
 
 // markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
 // time of that exit is unknown.
-func markGoneIfExited(n *cluster.Node, st *diagnosis.State, runs []cluster.EstimatedLifetime, at time.Time) {
+func markGoneIfExited(st *diagnosis.State, runs []cluster.EstimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
-		if r.Exit == cluster.ExitSilent && r.To.Equal(next.From) && !at.Before(r.From) && at.Before(r.To) {
+		exitTimeUnknown := r.Exit == cluster.ExitSilent && r.To.Equal(next.From)
+		if exitTimeUnknown && !at.Before(r.From) && at.Before(r.To) {
 			st.Certainty = "inferred"
 			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
 		}
@@ -215,24 +233,31 @@ func markGoneIfExited(n *cluster.Node, st *diagnosis.State, runs []cluster.Estim
 		if r.Exit == cluster.ExitClean || !hasExited || !next.From.After(at) {
 			continue
 		}
-		st.Role, st.Certainty, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
-		exit, then := exitDescriptions[r.Exit], "; restarted at "
+		st.Role = "gone"
+		st.Certainty = "known"
+		st.Since = diagnosis.Time{Time: r.To}
+		exit := exitDescriptions[r.Exit]
+		then := "; restarted at "
 		if r.IsFailedStart() {
-			if exit = "failed to start"; i > 1 && runs[i-2].IsFailedStart() && runs[i-2].To.Equal(r.To) {
+			exit = "failed to start"
+			if i > 1 && runs[i-2].IsFailedStart() && runs[i-2].To.Equal(r.To) {
 				exit += " repeatedly" // lines without timestamps all get the time of the line before them
 			}
 		}
 		if r.End != nil && r.End.Untimed {
-			st.Certainty, exit = "inferred", exit+" after "+timeSeenFrom(r.To, at)
+			st.Certainty = "inferred"
+			exit += " after " + timeSeenFrom(r.To, at)
 		}
 		if next.IsFailedStart() {
-			if then = "; failed to start again at "; cmp.Or(next.FirstLine, next.End).Untimed {
+			then = "; failed to start again at "
+			if cmp.Or(next.FirstLine, next.End).Untimed {
 				then = "; failed to start again after "
 			}
 		}
 		st.Why = exit + then + timeSeenFrom(next.From, at)
 		if r.ExitUnknown {
-			st.Role, st.Certainty = "unknown", "unknown"
+			st.Role = "unknown"
+			st.Certainty = "unknown"
 			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
 				timeSeenFrom(next.From, at)
 		}
@@ -251,7 +276,7 @@ func (v *Views) refusedAfterLogEnd(n *cluster.Node, at time.Time) *event.Match {
 		if m.At.After(at) {
 			return nil
 		}
-		if m.Effect == effect.Unreachable && m.Capture("why") == "refused" && m.At.After(n.Last) &&
+		if cluster.IsConnectionRefused(m) && m.At.After(n.Last) &&
 			v.FindNode(m.Capture("peer"), m.Capture("address")) == n {
 			return m
 		}
@@ -272,19 +297,25 @@ func (v *Views) missingMemberStateAt(sv cluster.Server, at time.Time) diagnosis.
 		same := m.Capture("peer") == sv.ID || m.Capture("address") == sv.Address
 		switch {
 		case m.Effect == effect.BecameFollower && m.Capture("leader") == sv.ID:
-			st.Role, st.Why = "leader", "followed by "+m.Node
+			st.Role = "leader"
+			st.Why = "followed by " + m.Node
 		case same && m.Effect == effect.PeerConnected:
-			if st.Why = "connected to " + m.Node; st.Role != "leader" {
+			st.Why = "connected to " + m.Node
+			if st.Role != "leader" {
 				st.Role = "running"
 			}
 		case same && m.Effect == effect.Unreachable && m.Capture("why") == "refused":
-			st.Role, st.Why = "gone", m.Node+" got connection refused"
+			st.Role = "gone"
+			st.Why = m.Node + " got connection refused"
 		case same && (m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed):
-			st.Role, st.Why = "unknown", "unreachable from "+m.Node
+			st.Role = "unknown"
+			st.Why = "unreachable from " + m.Node
 		default:
 			continue
 		}
-		st.Certainty, st.Source, st.Line, st.Since = "inferred", m.Source, m.Line, diagnosis.Time{Time: m.At}
+		st.Certainty = "inferred"
+		st.Source, st.Line = m.Source, m.Line
+		st.Since = diagnosis.Time{Time: m.At}
 	}
 	return st
 }
@@ -316,7 +347,8 @@ func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.S
 		}
 		link := diagnosis.Link{Kind: diagnosis.RaftPeer, Peer: peer.Node, Up: "unknown", Why: "not logged"}
 		if isDown(st) {
-			link.Up, link.Why = "no", "the process is not running"
+			link.Up = "no"
+			link.Why = "the process is not running"
 		} else if n != nil {
 			v.describeRaftLink(n, &link, peer, at)
 		}
@@ -336,9 +368,11 @@ func (v *Views) describeRaftLink(n *cluster.Node, link *diagnosis.Link, peer *di
 		case s.State == connection.Down:
 			v.describeLoss(link, loss{s, n}, at)
 		case s.Previous == "" && s.Match.Effect != effect.PeerConnected: // the line shows only that it is in use
-			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)+" or earlier"
+			link.Up = "yes"
+			link.Why = "since " + timeSeenFrom(s.Time, at) + " or earlier"
 		default:
-			link.Up, link.Why = "yes", "since "+timeSeenFrom(s.Time, at)
+			link.Up = "yes"
+			link.Why = "since " + timeSeenFrom(s.Time, at)
 		}
 	}
 }
