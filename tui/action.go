@@ -81,20 +81,20 @@ func openActions() []action {
 			disabledHint: hintTree, run: func(m *Model) tea.Cmd { return m.answer.fold(m) }},
 		{name: "open-line", key: newBinding("Enter", "show in log", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool {
-				return u.source != "" || !u.folds && u.finding == nil && u.commandNumber == 0 && !u.time.IsZero()
+				return u.source != "" || !u.folds && u.finding == nil && u.step.Command == "" && !u.time.IsZero()
 			}),
 			disabledHint: hintNeedsRow, run: into},
 		{
 			name:         "copy-step",
 			key:          newBinding("Enter", "copy command", "enter"),
 			footerRank:   1,
-			enabled:      onKind(func(u *answerItem) bool { return u.commandNumber > 0 }),
+			enabled:      onKind(func(u *answerItem) bool { return u.step.Command != "" }),
 			disabledHint: hintNeedsRow,
 			run:          into,
 		},
 		{name: "copy-text", key: newBinding("Enter", "copy text", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool {
-				return u.source == "" && !u.folds && u.finding == nil && u.commandNumber == 0 && u.time.IsZero()
+				return u.source == "" && !u.folds && u.finding == nil && u.step.Command == "" && u.time.IsZero()
 			}),
 			disabledHint: hintNeedsRow, run: into},
 		{

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,10 +43,9 @@ func (p *answerPage) build(m *Model, w int) {
 
 // answerBuilder lays out the items of the Answer page for one width.
 type answerBuilder struct {
-	page         *answerPage
-	m            *Model
-	w            int
-	commandCount int // commands added so far, in the order of shellCommands
+	page *answerPage
+	m    *Model
+	w    int
 }
 
 func (b *answerBuilder) add(u answerItem) { b.page.items = append(b.page.items, u) }
@@ -95,12 +95,13 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	b.addBlankLine()
 	b.addChain(root, b.m.h-b.m.stripHeight()-b.lineCount()-b.reservedLines(d))
 	b.addBlankLine()
-	title := summary.StepsTitle(b.m.result, d)
-	if root.finding != d { // their commands have the times and names of the reported occurrence
-		title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+	for _, s := range summary.Actions(b.m.result, d) {
+		if s.Kind == summary.KindSteps && root.finding != d { // they have the times and names of the reported one
+			s.Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+		}
+		b.addSections(d.ID, s)
 	}
-	b.addSteps(d, title)
-	b.addDetails(d, a)
+	b.addDetails(d)
 }
 
 // addExplanation adds the status, cause, impact and dial path of in, whose summary is a.
@@ -129,7 +130,7 @@ func (b *answerBuilder) reservedLines(d *diagnosis.Diagnosis) int {
 	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
 	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
 	trial.addBlankLine()
-	trial.addSteps(&diagnosis.Diagnosis{Remediation: d.Remediation[:min(len(d.Remediation), 1)]}, "")
+	trial.addSections("", summary.StepList("", d.Remediation[:min(len(d.Remediation), 1)])...)
 	return frame + min(trial.lineCount(), max(b.m.h/3-6, 2))
 }
 
@@ -158,34 +159,30 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 	b.add(answerItem{lines: lines})
 }
 
-// addSteps adds one item per remediation step and confirmation command.
-func (b *answerBuilder) addSteps(d *diagnosis.Diagnosis, title string) {
-	if len(d.Remediation) > 0 {
-		b.addHeading(title, "")
-	}
-	for i, s := range d.Remediation {
-		u := answerItem{key: fmt.Sprint("step ", i), ignorePattern: d.ID}
-		b.appendWrapped(&u, fmt.Sprintf("%d  ", i+1), s.Instruction(), b.m.styles.plain.Render)
-		if s.Danger != "" { // above the command, so that scrolling never shows the command alone
-			style := b.m.styles.danger
-			if summary.LosesData(d.Remediation[i:]) {
-				style = b.m.styles.critical
+// addSections adds each section under its title. ignorePattern is what the ignore key hides on its items.
+func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Section) {
+	for _, s := range sections {
+		b.addHeading(s.Title, "")
+		for i, item := range s.Items {
+			lead := b.m.symbols.missing + " "
+			if s.Kind == summary.KindSteps {
+				lead = fmt.Sprintf("%d  ", i+1)
 			}
-			b.appendWrapped(&u, "   ", "Warning: "+summary.EnsurePeriod(s.Danger), style.Render)
+			u := answerItem{key: fmt.Sprint(cmp.Or(s.Label, s.Title), i), ignorePattern: ignorePattern, step: item}
+			b.appendWrapped(&u, lead, item.Text, b.m.styles.plain.Render)
+			b.appendWrapped(&u, "", item.Check, b.m.styles.plain.Render)
+			if item.Warning != "" { // above the command, so that scrolling never shows the command alone
+				style := b.m.styles.danger
+				if item.LosesData {
+					style = b.m.styles.critical
+				}
+				b.appendWrapped(&u, "   ", "Warning: "+item.Warning, style.Render)
+			}
+			for _, l := range wrap(sanitize(item.Command), b.w-8) { // never truncated
+				u.lines = append(u.lines, "       "+b.m.styles.command.Render(l))
+			}
+			b.add(u)
 		}
-		if s.Command != "" {
-			b.appendCommand(&u, s.Command)
-		}
-		b.add(u)
-	}
-	for i, c := range d.Confirm {
-		if i == 0 {
-			b.addHeading("Confirm the diagnosis", "read-only commands")
-		}
-		u := answerItem{key: fmt.Sprint("confirm ", i), ignorePattern: d.ID}
-		b.appendWrapped(&u, "", "Expected result: "+c.Expect, b.m.styles.plain.Render)
-		b.appendCommand(&u, c.Command)
-		b.add(u)
 	}
 }
 
@@ -199,41 +196,20 @@ func (b *answerBuilder) appendWrapped(u *answerItem, lead, text string, style fu
 	}
 }
 
-// appendCommand appends a shell command to u. Commands are wrapped, never truncated.
-func (b *answerBuilder) appendCommand(u *answerItem, text string) {
-	b.commandCount++
-	u.commandNumber = b.commandCount
-	for _, l := range wrap(sanitize(text), b.w-8) {
-		u.lines = append(u.lines, "       "+b.m.styles.command.Render(l))
-	}
-}
-
-// addDetails adds the full cause, alternative causes, prevention advice and references.
-func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis, a *summary.Answer) {
+// addDetails adds the possible causes, the background and the rule of d, with labels in place of titles.
+func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis) {
 	b.addHeading("Details", "")
-	add := func(key, label, text string) {
-		if text != "" {
-			u := answerItem{key: key, ignorePattern: d.ID}
-			b.appendWrapped(&u, fitWidth(label, 12), text, b.m.styles.plain.Render)
-			b.add(u)
+	add := func(label string, i int, text string) {
+		u := answerItem{key: fmt.Sprint(label, i), ignorePattern: d.ID}
+		b.appendWrapped(&u, fitWidth(label, 12), text, b.m.styles.plain.Render)
+		b.add(u)
+	}
+	for _, s := range slices.Concat(summary.Causes(d), summary.Background(d)) {
+		for i, item := range s.Items {
+			add(s.Label, i, strings.TrimSpace(item.Text+" "+item.Check))
 		}
 	}
-	if cause := d.EstablishedCause(); !strings.Contains(a.Explanation, cause) {
-		add("cause", "Cause", cause)
-	}
-	for i, r := range d.Alternatives {
-		text := summary.EnsurePeriod(r.Cause)
-		if r.Check != "" {
-			text += " Check: " + summary.EnsurePeriod(r.Check)
-		}
-		add(fmt.Sprint("rival ", i), "Possibly", text)
-	}
-	add("prevent", "Prevention", d.Prevention)
-	role := strings.ReplaceAll(string(d.Role), "-", " ")
-	add("rated", "Rule", fmt.Sprintf("%s (%s, %s, %s)", d.Label(), d.Severity, role, d.Confidence))
-	for i, r := range d.References {
-		add(fmt.Sprint("see ", i), "See", r)
-	}
+	add("Rule", 0, fmt.Sprintf("%s (%s, %s, %s)", d.Label(), d.Severity, summary.Words(d.Role), d.Confidence))
 }
 
 // addNoFindings explains that no problem was found, or why the logs could not be assessed.

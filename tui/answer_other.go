@@ -3,7 +3,6 @@ package tui
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -29,7 +28,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 		}
 		d := in.Finding
 		u := b.incidentItem("also ", d, in.key())
-		right := " " + strings.ReplaceAll(string(d.Role), "-", " ")
+		right := " " + summary.Words(d.Role)
 		if n := len(d.Occurrences); n > 1 {
 			right = " last of " + textutil.Thousands(n) + " ·" + right
 		}
@@ -41,12 +40,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 	}
 	b.addUnrecognized()
 	b.addKnownMessages()
-	for i, n := range b.m.result.Wanted {
-		u := answerItem{key: fmt.Sprint("wanted ", i)}
-		b.appendWrapped(&u, b.m.symbols.missing+" ", "Missing: "+n.What+". "+capitalize(summary.EnsurePeriod(n.Why)),
-			b.m.styles.plain.Render)
-		b.add(u)
-	}
+	b.addSections("", summary.MissingData(b.m.result)...)
 	if b.m.latest.Live || b.page.finding == nil {
 		b.addLatestLines()
 	}

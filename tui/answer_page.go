@@ -45,7 +45,7 @@ type answerItem struct {
 	time           diagnosis.Time
 	source         string // set, with line, if the item is a log line
 	line           int
-	commandNumber  int // 1-based index into shellCommands; 0 if there is no command
+	step           summary.Item // has the command to copy, if there is one
 	ignorePattern  string
 	incident       incidentKey // the incident that Enter selects
 	inIncidentList bool
@@ -284,8 +284,8 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 		p.selectBestEvidence(m)
 		m.unseenKey = ""
 		return nil
-	case u.commandNumber > 0:
-		return m.copyShellCommand(shellCommands(p.finding)[u.commandNumber-1])
+	case u.step.Command != "":
+		return m.copyShellCommand(u.step)
 	case !u.time.IsZero():
 		if id, ok := m.findFirstMatch(u); ok {
 			e := m.opt.Log.Head(id)
@@ -321,15 +321,30 @@ func (m *Model) findFirstMatch(u *answerItem) (uint32, bool) {
 }
 
 // currentCommand returns the command under the cursor, or else the finding's default command.
-func (p *answerPage) currentCommand() (shellCommand, bool) {
-	all := shellCommands(p.finding)
-	if len(all) == 0 {
-		return shellCommand{}, false
+func (m *Model) currentCommand() (summary.Item, bool) {
+	if u := m.answer.currentItem(); u != nil && u.step.Command != "" {
+		return u.step, true
 	}
-	if u := p.currentItem(); u != nil && u.commandNumber > 0 {
-		return all[u.commandNumber-1], true
+	all := m.shellCommands()
+	if len(all) == 0 {
+		return summary.Item{}, false
 	}
 	return all[defaultCommandIndex(all)], true
+}
+
+// shellCommands returns the actions of the selected finding that have a command.
+func (m *Model) shellCommands() (all []summary.Item) {
+	if d := m.answer.finding; d != nil {
+		for _, s := range summary.Actions(m.result, d) {
+			all = append(all, s.Items...)
+		}
+	}
+	return slices.DeleteFunc(all, func(item summary.Item) bool { return item.Command == "" })
+}
+
+// defaultCommandIndex returns the command to copy if none is selected: the first without a warning, or else the first.
+func defaultCommandIndex(all []summary.Item) int {
+	return max(0, slices.IndexFunc(all, func(item summary.Item) bool { return item.Warning == "" }))
 }
 
 func (p *answerPage) status(*Model) string { return "" }

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report/summary"
 )
 
 // clipboard copies text with the OSC 52 escape sequence, which works over SSH. It falls back to a file in dir.
@@ -131,8 +132,8 @@ func (m *Model) copyCurrent() tea.Cmd {
 		return m.copy("the path", m.result.Sources[m.page().row()].Name)
 	case m.hasCursorLine():
 		return m.copyLine()
-	case m.view == viewAnswer && u.commandNumber > 0:
-		return m.copyShellCommand(shellCommands(m.answer.finding)[u.commandNumber-1])
+	case m.view == viewAnswer && u.step.Command != "":
+		return m.copyShellCommand(u.step)
 	case m.view == viewAnswer:
 		return m.copy("the text", u.text())
 	}
@@ -195,7 +196,7 @@ func (m *Model) copyView() tea.Cmd {
 
 // copyCommand copies the command under the cursor, or else the finding's default command.
 func (m *Model) copyCommand() tea.Cmd {
-	o, ok := m.answer.currentCommand()
+	o, ok := m.currentCommand()
 	if !ok {
 		return m.notifyError("this finding has no command; press y, then f to copy the finding")
 	}
@@ -203,12 +204,12 @@ func (m *Model) copyCommand() tea.Cmd {
 }
 
 // copyShellCommand copies o and shows its warning, if it has one.
-func (m *Model) copyShellCommand(o shellCommand) tea.Cmd {
-	copied := m.copy("“"+o.text+"”", o.paste)
+func (m *Model) copyShellCommand(o summary.Item) tea.Cmd {
+	copied := m.copy("“"+o.Command+"”", o.Paste)
 	return func() tea.Msg {
 		msg, ok := copied().(noteMsg)
-		if ok && o.danger != "" {
-			msg.text, msg.isError = msg.text+". Warning: "+o.danger, true
+		if ok && o.Warning != "" {
+			msg.text, msg.isError = msg.text+". Warning: "+o.Warning, true
 		}
 		return msg
 	}

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // filesPage is page 4. It lists the input files and any problems with reading them.
@@ -94,30 +95,13 @@ func (p *filesPage) drawDetails(m *Model, s *diagnosis.Source, w int) []string {
 	sh := &labeledText{m: m, w: w, indent: 9}
 	plain := m.styles.plain.Render
 	sh.addParagraph("Error", s.Error, m.styles.critical.Render)
-	format := s.Format
-	if s.Wrapper != "" {
-		format += " in " + s.Wrapper
-	}
 	sh.addParagraph("Name", m.sourceLabel(s.Name), m.styles.bold.Render)
 	sh.addParagraph("Node", s.Node, plain)
-	sh.addParagraph("Format", format, plain)
+	sh.addParagraph("Format", summary.SourceFormat(s), plain)
 	sh.addParagraph("Time", formatTimeRange(s.First.Time, s.Last.Time), plain)
-	lines := textutil.Thousands(s.Lines) + ", " + formatBytes(s.Bytes) + ": " + plural(s.Events, "record")
-	for _, part := range []struct {
-		n     int
-		label string
-	}{{s.Continuation, "continuation"}, {s.Blank, "blank"}, {s.Unparsed, "not parsed"}} {
-		if part.n > 0 {
-			lines += ", " + textutil.Thousands(part.n) + " " + part.label
-		}
-	}
-	sh.addParagraph("Lines", lines, plain)
-	if s.CutBytes > 0 {
-		sh.addParagraph("Skipped", formatBytes(s.CutBytes)+" past the line length limit", m.styles.danger.Render)
-	}
-	for i, g := range s.Gaps {
-		sh.addParagraph(map[bool]string{true: "Gaps"}[i == 0], formatTimeRange(g.From.Time, g.To.Time)+": "+g.Reason,
-			m.styles.danger.Render)
+	sh.addParagraph("Size", formatBytes(s.Bytes)+", "+summary.SourceLines(s), plain)
+	for _, loss := range summary.SourceLosses(s, m.overallSummary().Clock.At) {
+		sh.addParagraph("Warning", loss, m.styles.danger.Render)
 	}
 	return append([]string{m.heading("Selected file", "Enter: show in log", w)}, sh.lines...)
 }

@@ -65,7 +65,7 @@ var keyTests = map[string]struct {
 	"follow":              {[]string{"LIVE", "2", "g"}, func(s *testScreen) bool { return s.m.log.follow && s.m.log.cur == 59 }},
 	"copy":                {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "copy  y line  c command  p link") }},
 	"copy-this":           {[]string{"2"}, func(s *testScreen) bool { return strings.Contains(s.onlyFileContent(), ":10:") }},
-	"copy-text":           {[]string{"G"}, func(s *testScreen) bool { return s.onlyFileContent() == "+ Missing: the log of ctrl2. It was there.\n" }},
+	"copy-text":           {[]string{"G"}, func(s *testScreen) bool { return s.onlyFileContent() == "+ the log of ctrl2: it was there.\n" }},
 	"ignore":              {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.ignorePattern == "quorum-lost" }},
 	"save":                {[]string{"2"}, func(s *testScreen) bool { return strings.Count(s.onlyFileContent(), "\n") == 60 }},
 	"report": {nil, func(s *testScreen) bool {
@@ -194,7 +194,7 @@ func TestCopy_CurrentRow(t *testing.T) {
 	for keys, want := range map[string]string{
 		"":      "ctrl1.log:10:{",
 		"j j":   "ziti rebuild",
-		"G":     "+ Missing: the log of ctrl2",
+		"G":     "+ the log of ctrl2",
 		"2 j":   "ctrl1.log:11:{",
 		"2 v j": "ctrl1.log:10:{",
 		"4":     "logs/ctrl1.log",
@@ -384,7 +384,7 @@ func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 				s.press(key)
 				seen += s.text()
 			}
-			if !strings.Contains(seen, "Missing: the log") || !strings.Contains(seen, "The disk is slow") {
+			if !strings.Contains(seen, "the log of ctrl2: it was there") || !strings.Contains(seen, "The disk is slow") {
 				t.Errorf("%s does not reach the end", key)
 			}
 			for i := range all {

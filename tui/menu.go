@@ -49,7 +49,7 @@ func (m *Model) openCopyMenu() tea.Cmd {
 		n.items = nil
 		add("y", "selected lines", (*Model).copySelected)
 	}
-	if _, ok := m.answer.currentCommand(); ok {
+	if _, ok := m.currentCommand(); ok {
 		add("c", "command", (*Model).copyCommand)
 	}
 	add("p", "link", (*Model).copyReopenCommand)

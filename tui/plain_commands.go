@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report"
+	"zlog/internal/report/summary"
 )
 
 func (p *plainSession) printLabeled(label, text string) {
@@ -23,7 +24,7 @@ func (p *plainSession) printCommand(label, text string) {
 
 // copy copies command n of the current finding, or its default command if n is empty.
 func (p *plainSession) copy(n string) {
-	all := shellCommands(p.currentFinding())
+	all := p.m.shellCommands()
 	if len(all) == 0 {
 		p.printWrapped("This finding has no command.")
 		return
@@ -205,10 +206,9 @@ func (m *Model) describeSource(s *diagnosis.Source) string {
 	if s.Error != "" {
 		t += "error: " + sanitize(s.Error) + "; "
 	}
-	t += plural(s.Lines, "line") + ", " + plural(s.Events, "event") + ", " + textutil.Thousands(s.Unparsed) +
-		" not parsed"
-	for _, g := range s.Gaps {
-		t += "; gap " + formatTimeRange(g.From.Time, g.To.Time) + ": " + sanitize(g.Reason)
+	t += summary.SourceLines(s)
+	for _, loss := range summary.SourceLosses(s, m.overallSummary().Clock.At) {
+		t += "; " + sanitize(loss)
 	}
 	return t + "."
 }

@@ -89,9 +89,6 @@ func (p *plainSession) printFinding(n int) {
 	p.printLabeled(name, summary.EnsurePeriod(a.Headline))
 	p.printLabeled("Status", summary.EnsurePeriod(spoken(a.Subtitle)))
 	p.printLabeled("Summary", a.Cause)
-	if cause := d.EstablishedCause(); !strings.Contains(a.Cause, cause) {
-		p.printLabeled("Cause", cause)
-	}
 	p.printLabeled("Impact", a.Impact)
 	if d.Dial != nil {
 		p.printLabeled("Dial path", describeDialPath(d.Dial.Path))
@@ -100,8 +97,8 @@ func (p *plainSession) printFinding(n int) {
 	if len(d.Occurrences) > 1 {
 		p.printWrapped("It occurred %d times. Type occurrence to list them.", len(d.Occurrences))
 	}
-	p.printSteps(d)
-	p.printWrapped("Rule %s (%s, %s). Evidence: %s.", d.ID, strings.ReplaceAll(string(d.Role), "-", " "), d.Confidence,
+	p.printSections(slices.Concat(summary.Actions(p.m.result, d), summary.Causes(d), summary.Background(d)))
+	p.printWrapped("Rule %s (%s, %s). Evidence: %s.", d.ID, summary.Words(d.Role), d.Confidence,
 		plural(len(d.Evidence), "line"))
 }
 
@@ -166,23 +163,21 @@ func describeDialPath(hops []diagnosis.Hop) string {
 	return strings.Join(labels, ", ") + "."
 }
 
-func (p *plainSession) printSteps(d *diagnosis.Diagnosis) {
-	for i, s := range d.Remediation {
-		p.printLabeled(fmt.Sprintf("Step %d", i+1), s.Instruction())
-		p.printLabeled("Warning", s.Danger)
-		p.printCommand("Command", s.Command)
-	}
-	for _, c := range d.Confirm {
-		p.printCommand("To confirm, run this read-only command", c.Command)
-		p.printLabeled("Expected result", c.Expect)
-	}
-	for _, r := range d.Alternatives {
-		p.printLabeled("Other possible cause", r.Cause)
-		p.printLabeled("Check", r.Check)
-	}
-	p.printLabeled("Prevention", d.Prevention)
-	for _, r := range d.References {
-		p.printLabeled("See", r)
+// printSections prints each item after a label, so that it makes sense when read aloud on its own.
+func (p *plainSession) printSections(sections []summary.Section) {
+	for _, s := range sections {
+		for i, item := range s.Items {
+			label := cmp.Or(s.Label, s.Title)
+			if s.Kind == summary.KindSteps {
+				p.printLabeled(fmt.Sprintf("%s %d", label, i+1), item.Text)
+				p.printLabeled("Warning", item.Warning)
+				p.printCommand("Command", item.Command)
+				continue
+			}
+			p.printLabeled(label, item.Text)
+			p.printCommand(label, item.Command)
+			p.printWrapped("%s", sanitize(item.Check))
+		}
 	}
 }
 

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"strings"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -19,7 +18,7 @@ func (m *Model) showReasoning() tea.Cmd {
 	}
 	for _, a := range d.Reasoning {
 		text := m.overallSummary().Clock.RewriteTimestamps(a.Text)
-		add(strings.ReplaceAll(string(a.Kind), "-", " "), text, a.Source, a.Line)
+		add(summary.Words(a.Kind), text, a.Source, a.Line)
 	}
 	quote := func(kind string, lines []diagnosis.Evidence) {
 		for _, e := range lines {

@@ -201,8 +201,8 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 	for i, d := range all {
 		about, m := summary.ForFinding(r, d), &markdownBuilder{}
 		m.printf("**%s**\n%s · %s · confidence: %s · `%s`\n\n",
-			escapeMarkdown(elideMiddleBytes(about.Headline, 200)), escapeMarkdown(about.Subtitle), roleName(d.Role),
-			d.Confidence, d.Label())
+			escapeMarkdown(elideMiddleBytes(about.Headline, 200)), escapeMarkdown(about.Subtitle),
+			summary.Words(d.Role), d.Confidence, d.Label())
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(elideMiddleBytes(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
@@ -217,8 +217,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			if lines.Len() > 0 {
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
-			m.writeReasoning(reasoningSections(f.cite,
-				&diagnosis.Diagnosis{Changes: d.Changes, NewMessages: d.NewMessages}))
+			m.writeSections(f.cite.reasoning(&diagnosis.Diagnosis{Changes: d.Changes, NewMessages: d.NewMessages}))
 		} else if d.Role != diagnosis.Consequence {
 			m.writeParagraphs(failingDial(r, d).String())
 		}

@@ -74,6 +74,12 @@ func (f *citationFormatter) location(source string, line int) string {
 	return fmt.Sprintf("%s:%d", f.source(source), line)
 }
 
+// reasoning returns the sections that explain how d was reached.
+func (f *citationFormatter) reasoning(d *diagnosis.Diagnosis) []summary.Section {
+	quote := func(record string) string { return elideMiddleBytes(ReadableMessage(record), briefContextWidth) }
+	return summary.Reasoning(d, f.clock, f.location, quote)
+}
+
 // correctedTime returns t corrected for node's clock offset, for ordering times across nodes.
 func (f *citationFormatter) correctedTime(node string, t diagnosis.Time) time.Time {
 	return t.Add(-f.clockOffsets[node])

@@ -66,7 +66,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	}
 	t.dialEvidence("Changes before the first failure", linesNotIn(d.Changed, d.Evidence), status, "")
 	if o.Verbose && a != nil {
-		t.causeList("Possible causes, most likely first", unconfirmedCauses(a.Finding), true)
+		t.sections(summary.CauseList("Possible causes, most likely first", unconfirmedCauses(a.Finding), true))
 	}
 	t.stepList("Next steps", steps)
 	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || len(d.Incident.Place) == 0) {

@@ -169,9 +169,9 @@ func (tw *termWriter) explanation(x *Explanation, verbose bool) {
 		others = append(others, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 	}
 	if len(others) == 1 {
-		tw.causeList("Likely cause", others, true)
+		tw.sections(summary.CauseList("Likely cause", others, true))
 	} else {
-		tw.causeList("Possible causes, most likely first", others, true)
+		tw.sections(summary.CauseList("Possible causes, most likely first", others, true))
 	}
 	tw.writeOmittedCount(len(causes) - len(others))
 
@@ -182,12 +182,7 @@ func (tw *termWriter) explanation(x *Explanation, verbose bool) {
 	if verbose {
 		tw.ruleSection("See also", x.SeeAlso)
 	}
-	if len(x.References) > 0 {
-		tw.heading("References", "")
-		for _, r := range x.References {
-			tw.line(indentBy(2), span{r, plain})
-		}
-	}
+	tw.writeUnwrappedSection("References", x.References)
 }
 
 // firstUnless returns the first n elements of list, or all of them if all is set.

@@ -30,18 +30,19 @@ var pageJS string
 // pageTemplate is parsed on first use, to keep startup fast.
 var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page.html").Funcs(template.FuncMap{
-		"iso":      func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
-		"stamp":    dateTime,
-		"dated":    func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
-		"num":      textutil.Thousands[int],
-		"plural":   textutil.Plural,
-		"sentence": summary.EnsurePeriod,
-		"split":    splitAtBackticks,
-		"options":  splitAtOptions,
-		"odd":      func(n int) bool { return n%2 == 1 },
-		"join":     func(s []string) string { return strings.Join(s, ", ") },
-		"hops":     HopLabels,
-		"warning":  warningOf,
+		"iso":     func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
+		"stamp":   dateTime,
+		"dated":   func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
+		"num":     textutil.Thousands[int],
+		"plural":  textutil.Plural,
+		"split":   splitAtBackticks,
+		"options": splitAtOptions,
+		"odd":     func(n int) bool { return n%2 == 1 },
+		"join":    func(s []string) string { return strings.Join(s, ", ") },
+		"hops":    HopLabels,
+		"items":   summary.StepItems,
+		"format":  summary.SourceFormat,
+		"losses":  func(s *diagnosis.Source) []string { return summary.SourceLosses(s, dateTime) },
 	}).ParseFS(pageTemplates, "page/*.html"))
 })
 
@@ -65,16 +66,6 @@ func splitAtOptions(command string) []string {
 		parts, end = append(parts, command[end:at[2]], command[at[2]:at[3]]), at[3]
 	}
 	return append(parts, command[end:])
-}
-
-// pageWarning is the warning of a step. Only those about losing data are emphasized.
-type pageWarning struct {
-	Text      string
-	LosesData bool
-}
-
-func warningOf(steps []diagnosis.Step, i int) pageWarning {
-	return pageWarning{steps[i].Danger, summary.LosesData(steps[i:])}
 }
 
 func formatTime(t diagnosis.Time, layout string) string {
@@ -110,7 +101,7 @@ type htmlPage struct {
 	Sources          []diagnosis.Source
 	Unknown          []pageUnknown
 	Signatures       []diagnosis.Signature
-	Undecided        []diagnosis.Unassessed
+	Missing          []summary.Section
 
 	// Notes that are shown only if they are not empty.
 	Unredacted, AliasNote, TimeZoneNote                                 string
@@ -139,7 +130,8 @@ type pageDiagnosis struct {
 	Number                                      int // among several findings, from 1
 	Shown, More                                 []pageEvidence
 
-	Why        []reasoningSection
+	Actions    []summary.Section // above the evidence
+	Details    []summary.Section // below it
 	ImpactText string
 	Picture    *pageMap
 	Path       *dialPath
@@ -165,7 +157,7 @@ func HTML(w io.Writer, p Page) error {
 	r := sanitizeResult(p.Result)
 	a, pl := summary.ForResult(r), newCitationFormatter(r)
 	v := htmlPage{
-		R: r, A: a, TimeRange: formatLogRange(r), TimeZoneNote: timeZoneNote(r), Undecided: undecidedDiagnoses(r),
+		R: r, A: a, TimeRange: formatLogRange(r), TimeZoneNote: timeZoneNote(r), Missing: summary.MissingData(r),
 		FindingRef: anchorOf(r, a.Finding),
 		AliasNote:  aliasNote(r), Unredacted: unredactedWarning(r),
 		CSS: template.CSS(pageCSS), JS: template.JS(pageJS), //nolint:gosec // embedded at build time
@@ -253,7 +245,8 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
 		pd := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
-			RoleLabel: roleName(d.Role), Why: reasoningSections(newCitationFormatter(r), d),
+			RoleLabel: summary.Words(d.Role), Actions: summary.Actions(r, d),
+			Details: slices.Concat(summary.Causes(d), pl.reasoning(d), summary.Background(d)),
 		}
 		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
 			pd.ImpactText = d.Impact.Statement
@@ -340,10 +333,7 @@ func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		if m.Source != "" {
 			at = pl.location(m.Source, m.Line)
 		}
-		if m.Count > 1 {
-			m.What += fmt.Sprintf(" ×%d", m.Count)
-		}
-		h.Events = append(h.Events, pageEvent{pl.time(m.Time), m.Node, m.What, at})
+		h.Events = append(h.Events, pageEvent{pl.time(m.Time), m.Node, summary.DescribeEvent(&m), at})
 	}
 	for _, u := range r.Unrecognized[:min(len(r.Unrecognized), maxPageUnrecognized)] {
 		h.Unknown = append(h.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), ReadableMessage(u.Text)})

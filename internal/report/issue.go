@@ -35,9 +35,11 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 			m.printf("**Impact:** %s\n\n", escapeProse(elideMiddleBytes(impact, maxIssueProse)))
 		}
 		m.writeParagraphs(failingDial(r, d).String())
-		changes = []string{"zlog linked no restart or configuration change to this incident."}
-		for _, s := range reasoningSections(m.cite, &diagnosis.Diagnosis{Changes: d.Changes}) {
-			changes = s.Items
+		for _, e := range d.Changes {
+			changes = append(changes, a.Clock.DescribeChange(&e, m.cite.location(e.Source, e.Line)))
+		}
+		if len(changes) == 0 {
+			changes = []string{"zlog linked no restart or configuration change to this incident."}
 		}
 		newMessages = issueNewMessages(m.cite, a)
 	}

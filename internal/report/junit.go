@@ -176,6 +176,6 @@ func junitDetails(d *diagnosis.Diagnosis) string {
 	for _, e := range d.Evidence[:min(len(d.Evidence), maxPageEvidence)] {
 		fmt.Fprintf(&b, "%s:%d %s\n", textutil.Escape(e.Source), e.Line, textutil.Escape(clipText(e.Text)))
 	}
-	fmt.Fprintf(&b, "\n%s, %s, %s", d.Severity, roleName(d.Role), d.Confidence)
+	fmt.Fprintf(&b, "\n%s, %s, %s", d.Severity, summary.Words(d.Role), d.Confidence)
 	return b.String()
 }

@@ -48,7 +48,8 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
-			m.writeDetails(d)
+			m.writeSections(summary.Actions(r, d), summary.Causes(d), m.cite.reasoning(d), summary.Background(d))
+			m.writeEvidence(d, mdMaxEvidence)
 		}
 		m.endSection(escapeMarkdown(d.Title))
 	}
@@ -169,7 +170,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	m.printf("%s\n\n", provenanceLine(r))
 	m.writeParagraphs(aliasNote(r))
 	if a.Finding == nil {
-		m.writeSteps(a.Steps)
+		m.writeSections(summary.StepList("Next steps", a.Steps))
 	}
 }
 
@@ -243,7 +244,8 @@ func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
 				continue
 			}
 			nodes := textutil.AndAtMost(strings.Split(s.Node, ", "), mdMaxNames, "more")
-			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.clock.At(s.Time)), escapeCell(nodes), escapeCell(s.What))
+			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.clock.At(s.Time)), escapeCell(nodes),
+				escapeCell(summary.DescribeEvent(&s)))
 		}
 		m.printf("\n")
 		if omitted > 0 {
@@ -255,7 +257,7 @@ func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
 // writeIntro writes the heading, status and cause of a diagnosis.
 func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	m.printf("### %s\n\n", escapeMarkdown(summary.Title(d)))
-	facts := []string{string(d.Severity), roleName(d.Role), string(d.Confidence)}
+	facts := []string{string(d.Severity), summary.Words(d.Role), string(d.Confidence)}
 	if len(d.Nodes) > 0 {
 		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
 	}
@@ -269,54 +271,43 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	})...)
 }
 
-// writeDetails writes the steps, alternatives and evidence of a diagnosis.
-func (m *markdownBuilder) writeDetails(d *diagnosis.Diagnosis) {
-	m.writeSteps(d.Remediation)
-	if len(d.Confirm) > 0 {
-		m.printf("**How to confirm** (these commands make no changes)\n\n")
-	}
-	for _, c := range d.Confirm {
-		m.writeCodeBlock(c.Command, "", "sh")
-		if c.Expect != "" {
-			m.printf("Expected: %s\n\n", escapeProse(c.Expect))
-		}
-	}
-	if len(d.Alternatives) > 0 {
-		m.printf("**Other possible causes**\n\n")
-		for i, r := range d.Alternatives {
-			m.printf("%d. %s", i+1, escapeProse(summary.EnsurePeriod(r.Cause)))
-			if r.Check != "" {
-				m.printf(" Check: %s", escapeProse(summary.EnsurePeriod(r.Check)))
+// writeSections writes each section under its title.
+func (m *markdownBuilder) writeSections(groups ...[]summary.Section) {
+	for _, s := range slices.Concat(groups...) {
+		m.printf("**%s**\n\n", s.Title)
+		for i, item := range s.Items {
+			switch s.Kind {
+			case summary.KindSteps:
+				m.writeStep(fmt.Sprintf("%d. ", i+1), item)
+			case summary.KindCommands:
+				m.writeCodeBlock(item.Command, "", "sh")
+				m.writeParagraphs(item.Check)
+			case summary.KindCauses:
+				m.printf("%d. %s\n", i+1, strings.TrimSpace(escapeProse(item.Text)+" "+escapeProse(item.Check)))
+			case summary.KindProse:
+				m.writeParagraphs(item.Text)
+			case summary.KindLinks:
+				m.printf("- %s\n", formatLink(item.Text))
+			case summary.KindList:
+				m.printf("- %s\n", escapeProse(item.Text))
+			default:
+				m.printf("- %s\n", escapeMarkdown(item.Text))
 			}
+		}
+		if !strings.HasSuffix(m.b.String(), "\n\n") { // ends a list
 			m.printf("\n")
 		}
-		m.printf("\n")
 	}
-	m.writeReasoning(reasoningSections(m.cite, d))
-	if d.Prevention != "" {
-		m.printf("**Prevention:** %s\n\n", escapeProse(d.Prevention))
-	}
-	if len(d.References) > 0 {
-		m.printf("**References:** %s\n\n", formatLinks(d.References))
-	}
-	m.writeEvidence(d, mdMaxEvidence)
 }
 
-func (m *markdownBuilder) writeSteps(steps []diagnosis.Step) {
-	if len(steps) == 0 {
-		return
+func (m *markdownBuilder) writeStep(marker string, s summary.Item) {
+	indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
+	m.printf("%s%s\n\n", marker, escapeProse(s.Text))
+	if s.Warning != "" {
+		m.printf("%s**Warning:** %s\n\n", indent, escapeProse(s.Warning))
 	}
-	m.printf("**Next steps**\n\n")
-	for i, s := range steps {
-		marker := fmt.Sprintf("%d. ", i+1)
-		indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
-		m.printf("%s%s\n\n", marker, escapeProse(s.Instruction()))
-		if s.Danger != "" {
-			m.printf("%s**Warning:** %s\n\n", indent, escapeProse(summary.EnsurePeriod(s.Danger)))
-		}
-		if s.Command != "" {
-			m.writeCodeBlock(s.Command, indent, "sh")
-		}
+	if s.Command != "" {
+		m.writeCodeBlock(s.Command, indent, "sh")
 	}
 }
 
@@ -332,9 +323,7 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
 				m.printf("\n\n")
 				m.writeCodeBlock(clipText(e.Text), "", "text")
 			}
-			if s := truncationNote(len(d.Evidence), limit, "lines of evidence"); s != "" {
-				m.printf("%s\n\n", s)
-			}
+			m.writeParagraphs(truncationNote(len(d.Evidence), limit, "lines of evidence"))
 		})
 	}
 }
@@ -347,27 +336,17 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 				m.printf("%d × %s, %s\n\n", u.Count, u.Level, escapeMarkdown(m.cite.location(u.Source, u.Line)))
 				m.writeCodeBlock(clipText(u.Text), "", "text")
 			}
-			if s := truncationNote(n, mdMaxUnrecognized, "message types"); s != "" {
-				m.printf("%s\n\n", s)
-			}
+			m.writeParagraphs(truncationNote(n, mdMaxUnrecognized, "message types"))
 		})
 	}
-	if len(r.Wanted)+len(r.NotAssessable) > 0 {
-		m.writeCollapsed("Missing data", func() {
-			for _, w := range r.Wanted {
-				m.printf("- %s: %s\n", escapeProse(w.What), escapeProse(w.Why))
-			}
-			for _, n := range undecidedDiagnoses(r) {
-				m.printf("- `%s` could not be confirmed or ruled out: %s\n", n.ID, escapeProse(n.Reason))
-			}
-			m.printf("\n")
-		})
+	if missing := summary.MissingData(r); len(missing) > 0 {
+		m.writeCollapsed("Missing data", func() { m.writeSections(missing) })
 	}
 	m.writeCollapsed("Sources", func() {
 		m.printf("| Source | Node | Format | Lines | Unparsed | From | To |\n")
 		m.printf("| --- | --- | --- | ---: | ---: | --- | --- |\n")
 		for _, s := range r.Sources[:min(len(r.Sources), mdMaxRows)] {
-			form := s.Format
+			form := summary.SourceFormat(&s)
 			if s.Error != "" {
 				form = "read error: " + s.Error
 			}
@@ -377,9 +356,7 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 		}
 		m.printf("\n")
 		m.writeParagraphs(truncationNote(len(r.Sources), mdMaxRows, "sources"))
-		if s := timeZoneNote(r); s != "" {
-			m.printf("%s\n\n", escapeMarkdown(s))
-		}
+		m.writeParagraphs(timeZoneNote(r))
 		if all, by := redactionSummary(r.Redaction); all != "" {
 			m.printf("%s\n\n", escapeMarkdown(all))
 			for _, s := range by {

@@ -6,17 +6,12 @@ import (
 	"strings"
 )
 
-// formatLinks formats references. Only https URLs become links.
-func formatLinks(all []string) string {
-	var out []string
-	for _, r := range all {
-		if u, err := url.Parse(r); err == nil && u.Scheme == "https" && !strings.ContainsAny(r, "<> \n") {
-			out = append(out, "<"+r+">")
-		} else {
-			out = append(out, escapeMarkdown(r))
-		}
+// formatLink formats a reference. Only an https URL becomes a link.
+func formatLink(ref string) string {
+	if u, err := url.Parse(ref); err == nil && u.Scheme == "https" && !strings.ContainsAny(ref, "<> \n") {
+		return "<" + ref + ">"
 	}
-	return strings.Join(out, " · ")
+	return escapeMarkdown(ref)
 }
 
 // writeCodeBlock writes a code block whose fences are longer than any run of backticks in text.

@@ -145,10 +145,8 @@ func truncationNote(all, shown int, what string) string {
 // omittedEventsNote returns a sentence that tells the reader to run zlog timeline to see the n events that the report
 // leaves out.
 func omittedEventsNote(n int) string {
-	return "Run zlog timeline to see at least " + textutil.Count(n, "more event", "more events") + "."
+	return "Run zlog timeline for at least " + textutil.Count(n, "more event", "more events") + "."
 }
-
-func roleName(r diagnosis.Role) string { return strings.ReplaceAll(string(r), "-", " ") }
 
 // allDiagnoses returns r's diagnoses, followed by its inconclusive ones.
 func allDiagnoses(r *diagnosis.Result) []*diagnosis.Diagnosis {

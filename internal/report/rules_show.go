@@ -21,10 +21,10 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		p.ruleTitle(proc.Title, proc.ID)
 		p.ruleText(proc.Summary)
 		p.blank()
-		p.step("  ", []diagnosis.Step{{
-			Do:      "The steps depend on your deployment.",
+		p.step("  ", summary.Item{
+			Text:    "The steps depend on your deployment.",
 			Command: "zlog rules show " + proc.ID + proc.Flags + " " + strings.Join(missing, " "),
-		}}, map[string]bool{})
+		}, map[string]bool{})
 		return p.flush(w, o)
 	}
 	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(proc.Steps), "step", "steps"))
@@ -34,8 +34,8 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		for _, text := range proc.Requires {
 			p.wrapped(span{"  - ", bold}, summary.EnsurePeriod(text), plain)
 		}
-		for i := range proc.Setup {
-			p.step("  - ", proc.Setup[i:], map[string]bool{})
+		for _, step := range summary.StepItems(proc.Setup) {
+			p.step("  - ", step, map[string]bool{})
 		}
 	}
 	switch {
@@ -87,7 +87,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 		c.Check = ""
 		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Check: check})
 	}
-	tw.causeList("Possible causes", causes, true)
+	tw.sections(summary.CauseList("Possible causes", causes, true))
 	tw.stepList("Steps", diagnosis.AskForBranch(set.ExpandSteps(s.Steps.Get()), nil))
 	tw.ruleSection("See also", s.SeeAlso.Get())
 	tw.writeUnwrappedSection("References", s.References)
@@ -128,7 +128,7 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 			set.ExpandSteps([]rules.RemediationStep{{Do: "Look for " + c.Expect, Command: c.Command}})...)
 	}
 	tw.stepList("To confirm", checks)
-	tw.causeList("Alternative explanations", d.Alternatives.Get(), true)
+	tw.sections(summary.CauseList("Alternative explanations", d.Alternatives.Get(), true))
 	tw.ruleSection("Prevention", d.Prevention)
 	tw.writeUnwrappedSection("References", d.References)
 

@@ -50,7 +50,7 @@ func (tw *termWriter) tracedReasoning(r *diagnosis.Result, id string) (found boo
 	for i := range r.Diagnoses {
 		if d := &r.Diagnoses[i]; d.Fault != "" && (d.ID == id || d.Fault == id) {
 			tw.ruleText("Reported as " + d.Fault + ": " + summary.EnsurePeriod(d.Headline))
-			tw.reasoning(reasoningSections(newCitationFormatter(r), d))
+			tw.sections(newCitationFormatter(r).reasoning(d))
 			found = true
 		}
 	}

@@ -166,7 +166,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 			body.dialPath(dial.Path)
 		}
 		body.briefEvidence(a, l.evidence, l.compact)
-		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
+		body.sections(summary.CauseList("Possible causes", causes[:min(len(causes), l.causes)], false))
 		const stepsHeading = 2
 		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1
 		body.stepList(summary.StepsTitle(t.r, a.Finding), referToVerbose(a.StepsUpToFix(l.steps)))

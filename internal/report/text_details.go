@@ -36,9 +36,8 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 	t.otherEvents(shown)
 	t.timeline()
 	t.messagesWithoutFinding()
-	t.writeUndecidedDiagnoses()
 	t.writeUnrecognizedMessages()
-	t.writeHelpfulInput()
+	t.sections(summary.MissingData(t.r))
 	t.writeSourcesSection()
 }
 
@@ -54,32 +53,7 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 		t.heading("Evidence", "")
 		t.allEvidence(d.Evidence)
 	}
-	t.reasoning(reasoningSections(t.cite, d))
-	if causes := unconfirmedCauses(d); len(causes) > 0 {
-		t.causeList("Possible causes, most likely first", causes, true)
-	} else {
-		t.causeList("Other possible explanations", d.Alternatives, true)
-	}
-	t.stepList("Next steps", d.Remediation)
-	if len(d.Confirm) > 0 {
-		t.heading("To confirm (read-only)", "")
-	}
-	for _, c := range d.Confirm {
-		t.writeIndentedCommand(2, c.Command)
-		if c.Expect != "" {
-			t.wrapped(indentBy(4), "Expected: "+summary.EnsurePeriod(c.Expect), plain)
-		}
-	}
-	if d.Prevention != "" {
-		t.heading("Prevention", "")
-		t.wrapped(indentBy(2), d.Prevention, plain)
-	}
-	if len(d.References) > 0 {
-		t.heading("References", "")
-	}
-	for _, r := range d.References {
-		t.line(indentBy(2), span{r, plain})
-	}
+	t.sections(slices.Concat(t.cite.reasoning(d), summary.Causes(d), summary.Actions(t.r, d), summary.Background(d)))
 	if consequences := t.collectConsequences(d, shown); len(consequences) > 0 {
 		t.heading("Consequences", "")
 		for _, c := range consequences {
@@ -127,8 +101,8 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	}
 	for _, d := range informational {
 		t.minorFinding(d)
-		for _, s := range d.Remediation {
-			t.step("    - ", []diagnosis.Step{s}, map[string]bool{})
+		for _, s := range summary.StepItems(d.Remediation) {
+			t.step("    - ", s, map[string]bool{})
 		}
 	}
 	if len(recovered) > 0 {
@@ -157,10 +131,7 @@ func (t *textReport) timeline() {
 		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
 	}
 	for _, m := range t.r.Events {
-		what := m.What
-		if m.Count > 1 {
-			what += fmt.Sprintf(" ×%d", m.Count)
-		}
+		what := summary.DescribeEvent(&m)
 		if m.Source != "" {
 			what += " (" + t.cite.location(m.Source, m.Line) + ")"
 		}
@@ -175,11 +146,7 @@ func (t *textReport) timeline() {
 		t.wrapped(span{lead, dim}, what, plain)
 	}
 	if t.r.OmittedEvents > 0 {
-		t.wrapped(
-			indentBy(2),
-			"Run zlog timeline for at least "+textutil.Count(t.r.OmittedEvents, "more event", "more events")+".",
-			dim,
-		)
+		t.wrapped(indentBy(2), omittedEventsNote(t.r.OmittedEvents), dim)
 	}
 }
 
@@ -231,23 +198,6 @@ func (t *textReport) signatureLine(s *diagnosis.Signature) string {
 	return out
 }
 
-// writeUndecidedDiagnoses lists the diagnoses that the logs can neither confirm nor rule out.
-func (t *textReport) writeUndecidedDiagnoses() {
-	all := undecidedDiagnoses(t.r)
-	if len(all) > 0 {
-		t.heading("Not enough data to rule out", "")
-	}
-	for _, u := range all {
-		t.wrapped(span{"  - ", plain}, u.ID+": "+summary.EnsurePeriod(u.Reason), plain)
-	}
-}
-
-// undecidedDiagnoses returns the diagnoses that the logs can neither confirm nor rule out. It omits the entries of
-// r.NotAssessable that describe a limitation of the input rather than a diagnosis.
-func undecidedDiagnoses(r *diagnosis.Result) []diagnosis.Unassessed {
-	return slices.DeleteFunc(slices.Clone(r.NotAssessable), diagnosis.Unassessed.IsLimitation)
-}
-
 // writeUnrecognizedMessages lists the warnings and errors that match no rule, with an example of each.
 func (t *textReport) writeUnrecognizedMessages() {
 	if len(t.r.Unrecognized) > 0 {
@@ -269,15 +219,5 @@ func (t *textReport) writeUnrecognizedMessages() {
 			quote = textutil.Clip(textutil.Escape(ReadableMessage(u.Text)), 1000)
 		}
 		t.wrapped(indentBy(4), quote, plain)
-	}
-}
-
-// writeHelpfulInput lists the input that would improve the answer.
-func (t *textReport) writeHelpfulInput() {
-	if len(t.r.Wanted) > 0 {
-		t.heading("Input that would help", "")
-	}
-	for _, w := range t.r.Wanted {
-		t.wrapped(span{"  - ", plain}, w.What+": "+summary.EnsurePeriod(w.Why), plain)
 	}
 }

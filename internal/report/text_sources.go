@@ -109,11 +109,7 @@ func (t *textReport) sourceRow(s *diagnosis.Source) []string {
 			version = n.Version
 		}
 	}
-	format := s.Format
-	if s.Wrapper != "" {
-		format += " in " + s.Wrapper
-	}
-	cells := []string{t.cite.source(s.Name), s.Node, version, format,
+	cells := []string{t.cite.source(s.Name), s.Node, version, summary.SourceFormat(s),
 		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.cite.clock.At(s.First), t.cite.clock.At(s.Last)}
 	for i := range cells {
 		if cells[i] = textutil.Escape(cells[i]); cells[i] == "" {
@@ -126,31 +122,18 @@ func (t *textReport) sourceRow(s *diagnosis.Source) []string {
 // sourceNotes reports a source's read error, duplicates, gaps and line counts.
 func (t *textReport) sourceNotes(s *diagnosis.Source) {
 	name := t.cite.source(s.Name)
-	warn := func(format string, args ...any) { t.wrapped(span{"  ! ", yellow}, fmt.Sprintf(format, args...), plain) }
 	if s.Error != "" {
-		warn("%s", summary.SourceError(s, t.cite.commonDir))
+		t.wrapped(span{"  ! ", yellow}, summary.SourceError(s, t.cite.commonDir), plain)
 	}
 	if s.Repeats != "" {
 		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
 			name, t.cite.source(s.Repeats)), plain)
 	}
-	if s.CutBytes > 0 {
-		warn("%s: skipped %s of overlong lines", name, FormatBytes(s.CutBytes))
-	}
-	for _, g := range s.Gaps {
-		warn("%s: gap from %s to %s: %s", name, t.cite.time(g.From), t.cite.time(g.To), g.Reason)
+	for _, loss := range summary.SourceLosses(s, t.cite.time) {
+		t.wrapped(span{"  ! ", yellow}, name+": "+loss, plain)
 	}
 	if s.Lines > 0 {
-		t.wrapped(span{"  - ", plain}, fmt.Sprintf(
-			"%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
-			name,
-			FormatBytes(s.Bytes),
-			textutil.Count(s.Lines, "line", "lines"),
-			textutil.Count(s.Events, "event", "events"),
-			textutil.Thousands(s.Continuation),
-			textutil.Thousands(s.Blank),
-			textutil.Thousands(s.Unparsed),
-		), dim)
+		t.wrapped(span{"  - ", plain}, name+": "+FormatBytes(s.Bytes)+", "+summary.SourceLines(s), dim)
 	}
 }
 

@@ -44,6 +44,17 @@ func EnsurePeriod(s string) string {
 	return s + "."
 }
 
+// labeled returns text as a sentence after label, or "" if text is empty.
+func labeled(label, text string) string {
+	if text == "" {
+		return ""
+	}
+	return label + ": " + EnsurePeriod(text)
+}
+
+// Words returns a constant such as "root-cause" as it is shown to the reader.
+func Words[T ~string](constant T) string { return strings.ReplaceAll(string(constant), "-", " ") }
+
 func capitalize(s string) string {
 	r, n := utf8.DecodeRuneInString(s)
 	return string(unicode.ToUpper(r)) + s[n:]

@@ -28,9 +28,9 @@ func StepsTitle(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	return "Next steps"
 }
 
-// LosesData reports whether the first of steps discards a controller's data, so that its warning must stand out from
+// losesData reports whether the first of steps discards a controller's data, so that its warning must stand out from
 // the others. A step without a command may introduce the procedure that follows it, and then stands for all of it.
-func LosesData(steps []diagnosis.Step) bool {
+func losesData(steps []diagnosis.Step) bool {
 	n := 1
 	for steps[0].Command == "" && steps[0].Recipe == nil && n < len(steps) && steps[n].Recipe != nil {
 		n++

@@ -1,5 +1,5 @@
-// Package summary decides what a reader sees first: the headline, the cause, the strongest evidence and the next
-// steps. Every output format starts from the same Answer, so that they agree; layout is left to the format.
+// Package summary decides what a reader sees: first an Answer, with the headline, the cause, the strongest evidence and
+// the next steps, and then each Section of details. All output formats share these, and only lay them out.
 package summary
 
 import (

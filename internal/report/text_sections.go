@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -11,24 +10,44 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// stepList writes numbered steps under a title.
-func (tw *termWriter) stepList(title string, steps []diagnosis.Step) {
-	if len(steps) == 0 {
-		return
-	}
-	tw.heading(title, "")
-	defined := map[string]bool{}
-	for i := range steps {
-		tw.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), steps[i:], defined)
+// sections writes each section under its title.
+func (tw *termWriter) sections(sections []summary.Section) {
+	for _, s := range sections {
+		tw.heading(s.Title, "")
+		defined := map[string]bool{}
+		for i, item := range s.Items {
+			lead := "  - "
+			switch s.Kind {
+			case summary.KindSteps:
+				tw.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(s.Items))), i+1), item, defined)
+			case summary.KindCommands:
+				tw.writeIndentedCommand(2, item.Command)
+			case summary.KindCauses:
+				lead = fmt.Sprintf("  %d. ", i+1)
+				tw.wrapped(span{lead, plain}, item.Text, plain)
+			case summary.KindProse:
+				tw.wrapped(indentBy(2), item.Text, plain)
+			case summary.KindLinks:
+				tw.line(indentBy(2), span{item.Text, plain})
+			default:
+				tw.wrapped(span{lead, plain}, item.Text, plain)
+			}
+			if item.Check != "" {
+				tw.wrapped(indentBy(len(lead)), item.Check, plain)
+			}
+		}
 	}
 }
 
-// step writes the first of steps with its command and warning. defined records the shell variables that earlier steps
-// explained.
-func (tw *termWriter) step(lead string, steps []diagnosis.Step, defined map[string]bool) {
-	s := steps[0]
+// stepList writes numbered steps under a title.
+func (tw *termWriter) stepList(title string, steps []diagnosis.Step) {
+	tw.sections(summary.StepList(title, steps))
+}
+
+// step writes s with its command and warning. defined records the shell variables that earlier steps explained.
+func (tw *termWriter) step(lead string, s summary.Item, defined map[string]bool) {
 	command, definitions := shortenVariables(s.Command, defined)
-	instruction := summary.EnsurePeriod(s.Instruction())
+	instruction := s.Text
 	if len(definitions) > 0 {
 		instruction += " Set " + textutil.And(definitions) + "."
 	}
@@ -37,12 +56,12 @@ func (tw *termWriter) step(lead string, steps []diagnosis.Step, defined map[stri
 	}
 	tw.wrapped(span{lead, bold}, instruction, plain)
 	tw.writeIndentedCommand(len(lead)+2, command)
-	if s.Danger != "" {
+	if s.Warning != "" {
 		color := yellow
-		if summary.LosesData(steps) {
+		if s.LosesData {
 			color = red
 		}
-		tw.wrapped(indentBy(len(lead)), "Warning: "+summary.EnsurePeriod(s.Danger), color)
+		tw.wrapped(indentBy(len(lead)), "Warning: "+s.Warning, color)
 	}
 }
 
@@ -66,25 +85,6 @@ func (tw *termWriter) writeIndentedCommand(indent int, command string) {
 	for line := range strings.Lines(command) {
 		if line = strings.TrimSpace(line); line != "" {
 			tw.line(indentBy(indent), span{line, cyan})
-		}
-	}
-}
-
-// causeList writes numbered causes under a title, optionally with the way to check each.
-func (tw *termWriter) causeList(title string, causes []diagnosis.AlternativeCause, withChecks bool) {
-	causes = slices.DeleteFunc(slices.Clone(causes), func(c diagnosis.AlternativeCause) bool { return c.Cause == "" })
-	if len(causes) == 0 {
-		return
-	}
-	if len(causes) == 1 {
-		title = strings.Replace(title, "causes", "cause", 1)
-	}
-	tw.heading(title, "")
-	for i, c := range causes {
-		lead := fmt.Sprintf("  %d. ", i+1)
-		tw.wrapped(span{lead, plain}, summary.EnsurePeriod(c.Cause), plain)
-		if withChecks && c.Check != "" {
-			tw.wrapped(indentBy(len(lead)), "Check: "+summary.EnsurePeriod(c.Check), plain)
 		}
 	}
 }

@@ -1,0 +1,144 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// A Section is a titled part of the details of an answer. Its items are not escaped.
+type Section struct {
+	Kind  Kind
+	Title string
+	Label string // names one item, in layouts without headings
+	Items []Item
+}
+
+// Kind says what the items of a section are, which determines their layout.
+type Kind string
+
+// The kinds of section. The HTML template refers to their values.
+const (
+	KindSteps    Kind = "steps"
+	KindCommands Kind = "commands" // read-only, and without Text
+	KindCauses   Kind = "causes"
+	KindList     Kind = "list"
+	KindQuotes   Kind = "quotes" // a list with log text, in which backticks do not mark code
+	KindProse    Kind = "prose"
+	KindLinks    Kind = "links"
+)
+
+// An Item is an entry in a section. Any of its fields may be empty.
+type Item struct {
+	Text      string
+	Warning   string // must be shown wherever Command is
+	LosesData bool   // Warning must stand out from the others
+	Command   string
+	Paste     string // Command as it is copied, with its host, versions and warning
+	Check     string // a labeled sentence: how to check a cause, or what output to expect
+}
+
+// Actions returns the full procedure for d, and the commands that confirm the diagnosis.
+func Actions(r *diagnosis.Result, d *diagnosis.Diagnosis) []Section {
+	confirm := Section{Kind: KindCommands, Title: "To confirm (read-only)"}
+	for _, c := range d.Confirm {
+		confirm.add(Item{Command: c.Command, Paste: c.Command, Check: labeled("Expected", c.Expect)})
+	}
+	return append(StepList(StepsTitle(r, d), d.Remediation), nonEmpty(confirm)...)
+}
+
+// StepList returns a section for steps, if there are any.
+func StepList(title string, steps []diagnosis.Step) []Section {
+	return nonEmpty(Section{Kind: KindSteps, Title: title, Label: "Step", Items: StepItems(steps)})
+}
+
+// StepItems returns an item for each step.
+func StepItems(steps []diagnosis.Step) []Item {
+	var items []Item
+	for i, s := range steps {
+		items = append(items, Item{
+			Text: EnsurePeriod(s.Instruction()), Command: s.Command, Paste: s.Paste(),
+			Warning: EnsurePeriod(s.Danger), LosesData: losesData(steps[i:]),
+		})
+	}
+	return items
+}
+
+// Causes returns the possible causes of d or, if the logs establish its cause, the alternatives to that.
+func Causes(d *diagnosis.Diagnosis) []Section {
+	if d.EstablishedCause() == "" {
+		return CauseList("Possible causes, most likely first", d.Alternatives, true)
+	}
+	return CauseList("Other possible explanations", d.Alternatives, true)
+}
+
+// CauseList returns a section for causes, if there are any, optionally with the way to check each.
+func CauseList(title string, causes []diagnosis.AlternativeCause, withChecks bool) []Section {
+	s := Section{Kind: KindCauses, Title: title, Label: "Possibly"}
+	for _, c := range causes {
+		item := Item{Text: EnsurePeriod(c.Cause)}
+		if withChecks && c.Cause != "" {
+			item.Check = labeled("Check", c.Check)
+		}
+		s.add(item)
+	}
+	if len(s.Items) == 1 {
+		s.Title = strings.Replace(title, "causes", "cause", 1)
+	}
+	return nonEmpty(s)
+}
+
+// Background returns the prevention advice and the references of d.
+func Background(d *diagnosis.Diagnosis) []Section {
+	prevention := Section{Kind: KindProse, Title: "Prevention", Label: "Prevention"}
+	prevention.add(Item{Text: d.Prevention})
+	references := Section{Kind: KindLinks, Title: "References", Label: "See"}
+	for _, url := range d.References {
+		references.add(Item{Text: url})
+	}
+	return nonEmpty(prevention, references)
+}
+
+// Reasoning returns how d was reached, and the changes and new messages that came with it. locate formats the position
+// of a log record, and quote its text.
+func Reasoning(d *diagnosis.Diagnosis, c Clock, locate func(string, int) string, quote func(string) string) []Section {
+	arguments := Section{Kind: KindQuotes, Title: "Reasoning"}
+	for _, a := range d.Reasoning {
+		text := capitalize(Words(a.Kind)) + ": " + a.Text
+		if a.Source != "" {
+			text += " See " + locate(a.Source, a.Line) + "."
+		}
+		arguments.add(Item{Text: text})
+	}
+	changes := Section{Kind: KindQuotes, Title: "Changes shortly before"}
+	for _, e := range d.Changes {
+		changes.add(Item{Text: c.DescribeChange(&e, locate(e.Source, e.Line))})
+	}
+	messages := Section{Kind: KindQuotes, Title: "New messages at the start"}
+	for _, e := range d.NewMessages {
+		messages.add(Item{Text: c.At(e.Time) + " " + locate(e.Source, e.Line) + ": " + quote(e.Text)})
+	}
+	return nonEmpty(arguments, changes, messages)
+}
+
+// DescribeChange says what changed before an incident, and whether the two are related.
+func (c Clock) DescribeChange(e *diagnosis.Evidence, location string) string {
+	relation := "no link to the incident was found"
+	if e.Key {
+		relation = "related"
+	}
+	return fmt.Sprintf("%s %s (%s); %s.", c.At(e.Time), e.Label, location, relation)
+}
+
+// add appends item unless it is empty.
+func (s *Section) add(item Item) {
+	if item != (Item{}) {
+		s.Items = append(s.Items, item)
+	}
+}
+
+func nonEmpty(sections ...Section) []Section {
+	return slices.DeleteFunc(sections, func(s Section) bool { return len(s.Items) == 0 })
+}
