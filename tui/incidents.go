@@ -60,40 +60,14 @@ func newIncidentList(r *diagnosis.Result, a *summary.Answer) *incidentList {
 		in.id = key + strings.Repeat("+", seen[key])
 		seen[key]++
 	}
+	causedBy := summary.LinkConsequences(r)
 	for _, in := range l.all[l.count:] {
-		if in.cause = l.findCause(in); in.cause != nil {
+		if i := slices.IndexFunc(l.all, func(c *incident) bool { return c.Finding == causedBy[in.Finding] }); i >= 0 {
+			in.cause = l.all[i]
 			in.cause.effects = append(in.cause.effects, in)
 		}
 	}
 	return l
-}
-
-// findCause returns the finding that explains effect, or nil. ExplainedBy is only a rule ID, so among several findings
-// of that rule it prefers one that names the effect, and then one that overlaps it.
-func (l *incidentList) findCause(effect *incident) *incident {
-	var best *incident
-	d, bestScore := effect.Finding, -1
-	for _, in := range l.all {
-		if in.Finding.ID != d.ExplainedBy || in.Finding.Cluster != d.Cluster || in.followsFrom(effect) {
-			continue
-		}
-		score := 0
-		if slices.Contains(in.Finding.Explains, d.ID) {
-			score += 2
-		}
-		if diagnosis.AnyOverlaps(in.Finding.Occurrences, d.First.Time, d.Last.Time) {
-			score++
-		}
-		if score > bestScore {
-			best, bestScore = in, score
-		}
-	}
-	return best
-}
-
-// followsFrom reports whether in is other or one of its direct or indirect consequences.
-func (in *incident) followsFrom(other *incident) bool {
-	return in == other || in.cause != nil && in.cause.followsFrom(other)
 }
 
 // index returns the position of the finding with the given key, or -1.

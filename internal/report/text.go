@@ -20,7 +20,7 @@ type TextOptions struct {
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits
 // the width.
 func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
-	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: newCitationFormatter(r)}
+	t := newTextReport(r, o)
 	a := summary.ForResult(r)
 	switch {
 	case o.Quiet:
@@ -40,6 +40,8 @@ type textReport struct {
 	r    *diagnosis.Result
 	o    TextOptions
 	cite *citationFormatter
+
+	causedBy summary.CausedBy // set for verbose output
 }
 
 // newTermWriter returns an empty termWriter. Paragraphs are limited to 100 columns, beyond which they are hard to read.

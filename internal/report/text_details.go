@@ -13,6 +13,7 @@ import (
 // writeVerboseOutput writes the output for --verbose: every finding in full, then the timeline and the input.
 func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 	t.writeAlertsAndHeadline(a)
+	t.causedBy = summary.LinkConsequences(t.r)
 	shown := map[*diagnosis.Diagnosis]bool{}
 	if a.Finding != nil {
 		t.fullFinding(a.Finding, a.Explanation, shown)
@@ -68,7 +69,7 @@ func (t *textReport) collectConsequences(
 ) []*diagnosis.Diagnosis {
 	var out []*diagnosis.Diagnosis
 	for i := range t.r.Diagnoses {
-		if c := &t.r.Diagnoses[i]; c.ExplainedBy == d.ID && c.Cluster == d.Cluster && !shown[c] {
+		if c := &t.r.Diagnoses[i]; t.causedBy[c] == d && !shown[c] {
 			shown[c] = true
 			out = append(append(out, c), t.collectConsequences(c, shown)...)
 		}
