@@ -23,13 +23,13 @@ func (hist *History) addVersionFacts() {
 			for _, x := range a.Lifetimes {
 				for _, y := range b.Lifetimes {
 					versionsDiffer := x.Version != "" && y.Version != "" && x.Version != y.Version
-					if !versionsDiffer || reported[a.Name+b.Name] {
+					if !versionsDiffer || reported[a.Name+"\x00"+b.Name] {
 						continue
 					}
 					if x.To.Before(y.From) || y.To.Before(x.From) {
 						continue
 					}
-					reported[a.Name+b.Name] = true
+					reported[a.Name+"\x00"+b.Name] = true
 					over := "no"
 					switch {
 					case lastStartupVersion(a) == lastStartupVersion(b):
