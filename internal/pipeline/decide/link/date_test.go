@@ -1,0 +1,109 @@
+package link
+
+import "testing"
+
+func dated(s *scenario) any { return course(s.incident().Occurrence) }
+
+func TestDate_RecoveryBySuccessfulDial(t *testing.T) {
+	const dials = "a dial 10-14 t1>s1 op=dial; "
+	check(t, dated, []row{
+		{"a successful dial ends it", dials + "t2 dials 16 s1", "resolved 10-16"},
+		{"the first success counts", dials + "t2 dials 5,16,18 s1", "resolved 10-16"},
+		{"a much later success does not prolong it", dials + "t2 dials 60 s1", "resolved 10-14"},
+		{"an earlier success proves nothing", dials + "t2 dials 5 s1", "ongoing 10-"},
+		{"another service proves nothing", dials + "t2 dials 16 s2", "ongoing 10-"},
+		{"an intermittent failure outlasts a success", dials + "t2 dials 13.5,16 s1", "ongoing 10-"},
+		{"a burst is not intermittent", "a dial 10,11 t1>s1 op=dial; t2 dials 10.8,16 s1", "resolved 10-16"},
+		{"one of two services is not enough", "a dial 10-14 t1>s1,s2 op=dial; t2 dials 16 s1", "ongoing 10-"},
+		{"the last service ends it", "a dial 10-14 t1>s1,s2 op=dial; t2 dials 18 s1; t2 dials 16 s2", "resolved 10-18"},
+		{"a dial does not restore a connection", dials + "z link 10-14 r1>r2; t2 dials 16 s1", "ongoing 10-"},
+	})
+}
+
+func TestDate_RecoveryBySilence(t *testing.T) {
+	const retries, dials = "a control 10-30 r1>c1 retried; ", "a dial 10-30 t1>s1 op=dial retried; "
+	check(t, dated, []row{
+		{"more than ten missed attempts end it", retries + "r1 logs 41", "resolved 10-30"},
+		{"nine missed attempts do not", retries + "r1 logs 39", "ongoing 10-"},
+		{"an unrelated log proves nothing", retries + "t1 logs 90", "ongoing 10-"},
+		{"a timestamp far beyond the other logs proves nothing", retries + "r1 logs 900; t1 logs 30; t2 logs 30", "ongoing 10-"},
+		{"a log that ends with the others counts", retries + "r1 logs 50; t1 logs 50; t2 logs 50", "resolved 10-30"},
+		{"the host of a service is a witness", dials + "s1 needs t2; t2 logs 45", "resolved 10-30"},
+		{"a success that would be logged is awaited", dials + "t2 dials 5 s1; t1 logs 45", "ongoing 10-"},
+		{"a success is awaited for twenty attempts", dials + "t2 dials 5 s1; t1 logs 51", "resolved 10-30"},
+		{"intermittent dials await no success", dials + "t2 dials 25.5,32 s1; t1 logs 45", "resolved 10-30"},
+		{"a burst of retries ends", "a control 10-12 r1> retried; r1 logs 60", "resolved 10-12"},
+		{"a failure that is not retried stays", "a control 10-12 r1>; r1 logs 60", "ongoing 10-"},
+		{"a periodic failure will return", "a control 10-12 r1> retried pattern=periodic; r1 logs 60", "ongoing 10-"},
+		{"traced dials repeat", "a dial 10-12 t1> rule path=t1,r1!; t1 logs 60", "resolved 10-12"},
+		{"a retried certificate error ends", "a trust 10-12 r1> rule repeats; r1 logs 60", "resolved 10-12"},
+		{"a certificate error that is logged once stays", "a trust 10-12 r1> rule once; r1 logs 60", "ongoing 10-"},
+		{"a certificate rule without retries stays", "a trust 10-12 r1> rule; r1 logs 60", "ongoing 10-"},
+		{"a retried certificate signature ends", "a trust 10-12 r1> retried; r1 logs 60", "resolved 10-12"},
+		{"the history overrules silence", "a raft 10-30 c1> history; c1 logs 90", "ongoing 10-"},
+		{"the retries that show the fault stop", "a control 10-30 r1>c1 refused; z dial 32 t1>s1 op=dial; r1 logs 41", "resolved 10-32"},
+	})
+}
+
+func TestDate_RecoveryByReconnect(t *testing.T) {
+	const retries, lost = "a control 10-14 r1>c1; ", "a control 10-30 r1>c1 once; r1 logs 90"
+	check(t, dated, []row{
+		{"the observer reconnects", retries + "r1 connects 15 c1; r1 logs 20", "resolved 10-15"},
+		{"the target logs the reconnect", retries + "c1 connects 15 r1; r1 logs 20", "resolved 10-15"},
+		{"another connection proves nothing", retries + "r1 connects 15 c2; r1 logs 20", "ongoing 10-"},
+		{"a retry may still follow", retries + "r1 connects 15 c1", "ongoing 10-"},
+		{"a reconnected node has nothing to log", retries + "r1 connects 15 c1; t1 logs 60; t2 logs 60", "resolved 10-15"},
+		{"dials are not retried", "a edge 10 t1>r1; z dial 10-14 t1>s1 op=dial; t1 connects 15 r1", "resolved 10-15"},
+		{"a loss awaits its reconnect", lost, "ongoing 10-"},
+		{"a loss ends with its reconnect", lost + "; c1 connects 35 r1", "resolved 10-35"},
+		{"a quiet log would show no reconnect", lost + "; r1 is quiet", "resolved 10-30"},
+		{"a loss without a peer awaits a success", "a control 10-30 r1> once; r1 logs 90", "ongoing 10-"},
+		{"a quiet log awaits no success", "a control 10-30 r1> once; r1 logs 90; r1 is quiet", "resolved 10-30"},
+		{"a repeated line awaits no success", "a control 10-30 r1> repeats; r1 logs 90", "resolved 10-30"},
+		{"a resolved loss awaits nothing", "a control 10 r1> once resolved=20", "resolved 10-20"},
+		{"a loss at a later layer is not awaited", "a control 10 r1> resolved=20; z edge 10 t1> once", "resolved 10-20"},
+		{"every observer must reconnect", "a edge 10 t1,t2>r1 once; t1 connects 20 r1; t2 logs 30", "ongoing 10-"},
+		{"a log that ends before the reconnect is excused", "a edge 10 t1,t2>r1 once; t1 connects 20 r1", "resolved 10-20"},
+	})
+}
+
+func TestReconnectedAtEnd(t *testing.T) {
+	const dials = "z dial 10-50 t1>s1; "
+	check(t, func(s *scenario) any { return clock(s.net.reconnectedAtEnd(s.incident())) }, []row{
+		{"a success line after the last failure", dials + "a edge 10 t1> resolved=52", "52"},
+		{"the first of several", dials + "a edge 10 t1> resolved=55; b edge 10 t2> resolved=52", "52"},
+		{"shortly before the last failure", dials + "a edge 10 t1> resolved=48; t1 logs 60", "48"},
+		{"not if the log ends too soon", dials + "a edge 10 t1> resolved=48", ""},
+		{"not if the failures continue", dials + "a edge 10 t1> resolved=30; t1 logs 60", ""},
+		{"not a connection that was lost midway", dials + "a edge 28 t1> resolved=52", ""},
+		{"not a bind", dials + "a bind 10 t1> resolved=52", ""},
+		{"not mere silence", dials + "a edge 10-50 t1> resolved; t1 logs 60", ""},
+	})
+}
+
+func TestDate_RecoveryByRestartOrClock(t *testing.T) {
+	check(t, dated, []row{
+		{"a restart frees a resource", "a host 10 r1> memory; r1 starts 15; r1 logs 60", "resolved 10-15"},
+		{"no restart", "a host 10 r1> memory; r1 logs 60", "ongoing 10-"},
+		{"the log ends soon after the restart", "a host 10 r1> memory; r1 starts 15; r1 logs 30", "ongoing 10-"},
+		{"failures follow the restart", "a host 10 r1> memory; z link 25 r1>; r1 starts 15; r1 logs 60", "ongoing 10-"},
+		{"one of two nodes restarts", "a host 10 r1,r2> memory; r1 starts 15; r1 logs 60", "ongoing 10-"},
+		{"a restart fixes no other error", "a host 10 r1>; r1 starts 15; r1 logs 60", "ongoing 10-"},
+		{"a corrected clock gives the true times", "a api 110-120 t1>; t1 jumps 121 21; c1 logs 0", "resolved 10-20"},
+		{"a displaced failure does not date others", "a api 110-120 t1>; t1 jumps 121 21; z api 12 c1>", "ongoing 12-"},
+	})
+}
+
+func TestDate_LateStrays(t *testing.T) {
+	const outage = "a edge 10-30 t1>r1 resolved=31; "
+	check(t, func(s *scenario) any { return clock(s.incident().Last.Time) }, []row{
+		{"a request after the reconnect is left out", outage + "z dial 45 t1>s1 op=dial", "30"},
+		{"a vague line is left out", outage + "z dial 45 t1> symptom", "30"},
+		{"a request after a successful dial is left out", "a dial 10-30,45 t1>s1 op=dial; t2 dials 32 s1", "30"},
+		{"a tunneler that woke up is left out", outage + "z edge 45 t2>r1 resolved", "30"},
+		{"a tunneler that still fails counts", outage + "z edge 45 t2>r1", "45"},
+		{"a router's failure counts", outage + "z bind 45 r1> resolved", "45"},
+		{"a request without a recovery counts", "a dial 10-30,45 t1>s1 op=dial", "45"},
+		{"a request before the recovery counts", "a dial 10-30,45 t1>s1 op=dial; t2 dials 47 s1", "45"},
+	})
+}
