@@ -176,3 +176,117 @@ func TestDropStrayLines(t *testing.T) {
 		}
 	}
 }
+
+func TestNewGroup_Lead(t *testing.T) {
+	check(t, func(s *scenario) any {
+		g := newGroup(s.failures()...)
+		return words(g.Lead().Of.ID, "from", clock(g.start))
+	}, []row{
+		{"a late connection failure does not lead", "a control 40 r1>; z link 10 r1>", "z from 10"},
+		{"a late Raft failure does", "a raft 40 c1>; z link 10 r1>", "a from 10"},
+		{"a late request does", "a api 40 t1> op=login; z link 10 r1>", "a from 10"},
+		{"a late error about the node itself does", "a api 40 t1> rule own-cert; z link 10 r1>", "a from 10"},
+		{"a displaced failure does", "a api 900 t1>; z link 10 r1>" + threeLogs, "a from 10"},
+		{"an early vague line is not the onset", "a control 40 r1>; z link 10 t1> symptom", "a from 40"},
+		{"a recent vague line is", "a control 20 r1>; z link 10 t1> symptom", "a from 10"},
+		{"a late fatal symptom does not lead", "a control 15 r1> symptom critical; z link 10 r2>", "z from 10"},
+		{"a prompt one does", "a control 11 r1> symptom critical; z link 10 r2>", "a from 10"},
+		{"a late ordinary symptom does", "a control 15 r1> symptom; z link 10 r2>", "a from 10"},
+		{"the reason for a symptom leads", "a control 10 r1> symptom; z link 10 r1>", "z from 10"},
+		{"not a later reason", "a control 10 r1> symptom; z link 12 r1>", "a from 10"},
+		{"not a request", "a control 10 r1> symptom; z api 10 r1> op=login", "a from 10"},
+		{"not if the symptom has an error", "a control 10 r1> symptom dns; z link 10 r1>", "a from 10"},
+		{"unless the reason has no layer", "a control 10 r1> symptom dns; z - 10 r1>", "z from 10"},
+		{"several control channels say more than dials", "a control 11 r1,r2>; z control 10 t1> rule path=t1,r1!", "a from 10"},
+		{"one control channel says less", "a control 10 r1>; z control 11 t1> rule path=t1,r1!", "z from 10"},
+		{"several links say no more than one", "a link 11 r1,r2>; z link 10 r1>", "z from 10"},
+		{"a timeout of a connection names the error", "a link 11 r1>r2 silence; z link 10 r1>r2", "a from 10"},
+		{"a refused dial names the error", "a dial 11 t1>s1 refused; z dial 10 t1> refused", "a from 10"},
+		{"severity does not order connections", "a link 11 r1> critical; z link 10 r1>", "z from 10"},
+		{"severity orders unconfirmed failures", "a link 11 r1> critical unconfirmed; z link 10 r1> unconfirmed", "a from 10"},
+		{"an unconfirmed certificate error keeps its layer", "a api 11 t1> unconfirmed trust; z control 10 r1>", "a from 10"},
+		{"an unconfirmed crash keeps its layer", "a process 11 t1> unconfirmed; z control 10 r1>", "a from 10"},
+		{"a controller that explains nothing has no priority", "a api 11 c1>; z api 10 t1>", "z from 10"},
+	})
+}
+
+func TestNewGroup_Core(t *testing.T) {
+	check(t, func(s *scenario) any { return joined(newGroup(s.failures()...).core) }, []row{
+		{"both ends of a Raft connection", "a raft 10 c1>c2", "c1,c2"},
+		{"a controller is otherwise a witness", "a control 10 c1,r2>r1", "r1,r2"},
+		{"unless it names no target", "a api 10 c1>", "c1"},
+		{"a client without a router", "a edge 10 t1,r1> rule", "t1"},
+		{"a router that rejects clients", "a edge 10 r1>", "r1"},
+		{"a dial is about its service", "a dial 10 t1>s1", "s1"},
+		{"a rule is about its service", "a bind 10 t1>s1 rule", "s1"},
+		{"a bind is about its host too", "a bind 10 t1>s1", "s1,t1"},
+		{"later layers count only up to trust", "a process 10 r1>; y trust 10 r2>; z link 10 r3>", "r1,r2"},
+	})
+}
+
+func TestGroup_Explains(t *testing.T) {
+	reasons := map[int]string{
+		0: "no", byFit: "fit", byOnset: "onset", byEntity: "entity", byEntity + byOnset: "entity and onset", byOrigin: "origin",
+	}
+	check(t, func(s *scenario) any { // whether the last failure is an effect of the others
+		related(s)
+		f := s.failures()
+		return reasons[newGroup(f[:len(f)-1]...).explains(newGroup(f[len(f)-1]))]
+	}, []row{
+		{"both reasons add up", "a control 10 r1>; z link 11 r1>", "entity and onset"},
+		{"a relation", "a control 10 r1> rule explains=z; z link 15 r2> rule", "origin"},
+		{"a reversed relation", "a control 10 r1> rule; z link 15 r2> rule explains=a", "origin"},
+		{"a service depends on its host's router", "a control 10 r1>; z dial 30 t1>s1; s1 needs t2; t2 needs r1", "entity"},
+		{"soon after the recovery", "a control 10 r1> resolved=30; z link 45 r1>", "entity"},
+		{"long after the recovery", "a control 10 r1> resolved=30; z link 55 r1>", "no"},
+		{"over before the cause", "a control 20 r1> silence; z link 10 r1>", "no"},
+		{"a displaced cause", "a api 900 t1>; z edge 10 t1>" + threeLogs, "entity"},
+		{"a displaced cause on another node", "a api 900 t1>; z edge 10 t2>" + threeLogs, "no"},
+		{"a channel times out after its loss", "a control 25 r1>c1 silence; z control 10 c1>r1", "entity"},
+		{"and before its recovery", "a control 25 r1>c1 silence; z control 10 c1>r1 resolved=30", "entity"},
+		{"not after its recovery", "a control 25 r1>c1 silence; z control 10 c1>r1 resolved=12", "no"},
+		{"not later than TCP would", "a control 35 r1>c1 silence; z control 10 c1>r1", "no"},
+		{"a refusal is immediate", "a control 25 r1>c1 refused; z control 10 c1>r1", "no"},
+		{"a vague effect is noticed first", "a control 40 r1>; z link 10-40 r1> symptom", "entity"},
+		{"a crash is noticed first", "a host 40 r1>; z process 10-40 r1>", "entity"},
+		{"a bug has no other cause", "a host 10 r1>; z link 10 r1> bug", "no"},
+		{"a controller's host explains a conclusion", "a host 10 c1>; z raft 20 c1> history", "entity"},
+		{"another host does not", "a host 10 c2>; z raft 10 c1> history", "no"},
+		{"a connection does not", "a trust 10 c1>; z raft 10 c1> history", "no"},
+		{"conclusions about different nodes", "a raft 10 c2> history; z raft 10 c1> history", "no"},
+		{"a failed command causes no other error", "a api 10 t1> category=commands; z edge 20 t1>", "no"},
+		{"a failed command causes a vague one", "a api 10 t1> category=commands; z edge 20 t1> symptom", "entity"},
+		{"came and went a day later", "a api 10,3000 t1>; z edge 2000 t1> resolved", "no"},
+		{"came and went the same day", "a api 10,3000 t1>; z edge 1000 t1> resolved", "entity"},
+		{"came and stayed", "a api 10,3000 t1>; z edge 2000 t1>", "entity"},
+		{"came and went with a target", "a api 10,3000 t1>; z edge 2000 t1>r1 resolved", "entity"},
+		{"links carry no edge connections", "a link 10 r1>; z edge 30 t1>r1", "no"},
+		{"one packet loss breaks both", "a link 10 r1> silence; z edge 30 t1>r1 silence", "entity"},
+		{"a host breaks its backend connections", "a host 10 t1>; z backend 30 t1>b1", "entity"},
+		{"two messages about one backend", "a backend 10 t1>b1; z backend 30 t2>b1", "entity"},
+		{"another node's resolver and a backend", "a api 10 t1> dns; z backend 10 t2>b1 dns", "no"},
+		{"a tunneler breaks another's dials", "a process 10 t1>; z dial 11 t2>", "onset"},
+		{"the onset of an effect counts", "a control 10 r1>; y api 30 r1>; z link 30 r2>", "onset"},
+		{"the onset of a dial does not", "a control 10 r1>; y dial 30 r1>; z link 30 r2>", "no"},
+		{"unless the dial leads", "a dial 10 t1>s1; z dial 11 t2>s2", "onset"},
+		{"a common end", "a control 10-40 r1> resolved; z bind 20-40 t1>", "onset"},
+		{"the end of the logs is no common end", "a control 10-40 r1>; z bind 20-40 t1>", "no"},
+		{"a brief failure at the end", "a control 10-40 r1> resolved; z bind 39-40 t1>", "no"},
+		{"a vague dial fits any outage", "a control 10 r1>; z dial 30 t1> symptom", "fit"},
+		{"a specific error does not", "a control 10 r1>; z dial 30 t1>", "no"},
+		{"a rejection of another certificate", "a trust 10 r1>; z trust 30 t1>r2", "no"},
+		{"another node's own certificate", "a trust 10 r1>; z trust 30 t1> own-cert", "no"},
+		{"a crash rejects no certificate", "a process 10 r1>; z trust 30 t1>", "no"},
+		{"an API error with its own cause", "a process 10 c1>; z api 30 t1> dns", "no"},
+		{"sessions outlive an unclassified error", "a api 10 t1>c1; z edge 30 r1>", "no"},
+		{"only routers reject expired sessions", "a api 10 t1>c1 silence; z edge 30 t2>", "no"},
+	})
+}
+
+func TestGroupFailures_Order(t *testing.T) {
+	check(t, func(s *scenario) any { return describeGroups(groupFailures(s.failures())) }, []row{
+		{"the stronger reason wins", "a control 10 r1>; b control 30 r2>; z dial 50 r2> op=dial", "a b+z"},
+		{"a merge makes a group explain more", "a control 10 r1>; b api 30 r2>; z link 30 r1>", "a+b+z"},
+		{"a displaced failure joins any period", "a api 900 t1>; z edge 10 t1> resolved" + threeLogs, "a+z"},
+	})
+}
