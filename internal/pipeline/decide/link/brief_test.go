@@ -36,3 +36,22 @@ func TestInterruptions_SuccessiveMessagesOfANodeAreOneBurst(t *testing.T) {
 		t.Errorf("got %+v, want 2 interruptions, the longest 90s", got)
 	}
 }
+
+func TestInterruptions_Length(t *testing.T) {
+	from, later := minute("0"), minute("1")
+	for name, c := range map[string]struct {
+		outage health.Outage
+		want   time.Duration // 0 if it is no interruption
+	}{
+		"an isolated line":       {health.Outage{Last: from, End: health.Open}, 0},
+		"less than a second":     {health.Outage{Last: from.Add(time.Millisecond), End: health.Silence}, 0},
+		"an open burst":          {health.Outage{Last: later, End: health.Open}, time.Minute},
+		"a line with a recovery": {health.Outage{Last: from, Until: later, End: health.Success}, time.Minute},
+	} {
+		c.outage.From, c.outage.Lines = from, []*event.Match{{Node: "r1"}}
+		got := BriefFailures{c.outage}.Summarize([]*finding.Linked{{}}) // a finding that leads no incident
+		if (got == nil) != (c.want == 0) || got != nil && got.Longest() != c.want {
+			t.Errorf("%s: got %+v, want %v", name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,45 @@
+package link
+
+import (
+	"cmp"
+	"testing"
+
+	"zlog/internal/pipeline/decide/finding"
+)
+
+func TestRun_Changes(t *testing.T) {
+	const edit, restart = "; c1 edits 25 no-router", "; r1 logs 0; r1 starts 25"
+	check(t, onFirst(func(c *finding.Linked) any {
+		return list(c.Incident.Changes, func(c finding.Change) string { return cmp.Or(when(c.Related, "trigger"), "listed") })
+	}), []row{
+		{"an edit that can break the layer", "a edge 30-40 t1>" + edit, "trigger"},
+		{"an edit of another kind", "a link 30-40 r1>" + edit, "listed"},
+		{"an edit long before", "a edge 36-40 t1>" + edit, ""},
+		{"an edit after the onset", "a edge 24.5 t1>" + edit, ""},
+		{"no edit causes a network error", "a edge 30-40 t1> silence" + edit, "listed"},
+		{"no edit causes a known fault", "a edge 30-40 t1>r1 gateway" + edit, "listed"},
+		{"no edit causes a cluster's problem", "a edge 30-40 c1> history" + edit, "listed"},
+		{"no edit causes a crash", "a process 30-40 t1>; t1 fails 35 s1 server; c1 edits 25 server", "listed"},
+		{"an edit of the failing service", "a dial 30-40 t1>s1; t1 fails 35 s1 server; c1 edits 25 server s1", "trigger"},
+		{"an edit of another service", "a dial 30-40 t1>s1; t1 fails 35 s1 server; c1 edits 25 server s2", "listed"},
+		{"an edit of another step", "a dial 30-40 t1>s1; t1 fails 35 s1 server; c1 edits 25 path s1", "listed"},
+		{"a config can break the backend address", "a backend 30-40 t1>s1 dns; t1 fails 35 s1 server; c1 edits 25 server s1", "trigger"},
+		{"but no other address", "a dial 30-40 t1>s1 dns; t1 fails 35 s1 server; c1 edits 25 server s1", "listed"},
+
+		{"a restart of the only node", "a link 30 r1>" + restart, "trigger"},
+		{"a restart that ends just after the onset", "a link 24.5 r1>" + restart, "trigger"},
+		{"a restart of the node at fault", "a link 30-40 r2,r3>r1 trust" + restart, "trigger"},
+		{"a restart before a full disk", "a host 30-40 r1> disk-full" + restart, "trigger"},
+		{"a restart of another node", "a link 30-40 r2>" + restart, "listed"},
+		{"the startup that opens a log", "a link 30-40 r1>; r1 starts 25", "listed"},
+		{"several nodes fail alike", "a link 30-40 r1,r2>" + restart, "listed"},
+		{"an observation singles out no node", "a control 30 c1>r1,r2,r3; t1 logs 0; c1 logs 0; c1 starts 25", "listed"},
+		{"packets are lost", "a link 30-40 r1> silence" + restart, "listed"},
+		{"packets to the node are lost", "a control 30 c1>r1; z link 30-40 r2,r3>r1 silence" + restart, "listed"},
+		{"a later shutdown is the trigger", "a link 30-40 r2>r1 refused; r1 stops 29" + restart, "listed"},
+		{"a backend fails", "a backend 30-40 r1>" + restart, "listed"},
+		{"the history has weighed restarts", "a raft 30-40 r1> history" + restart, "listed"},
+		{"a single crash", "a process 30 r1>" + restart, "listed"},
+		{"repeated crashes", "a process 30,31 r1>" + restart, "trigger"},
+	})
+}
