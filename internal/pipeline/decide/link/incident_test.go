@@ -31,6 +31,8 @@ func TestRun_LinksIncidents(t *testing.T) {
 		{"a check keeps its consequence", "a control 10 r1>; b - ? r1> check explains=z; z link 10 r1>", "a; b explains=z; z<b"},
 		{"an unknown cause keeps its consequence", "a control 8 r1>; b - 10 r1> unknown; z link 10 r1> symptom",
 			"a; b explains=z; z<b"},
+		{"a declared cause leads from a later layer", "a api 10 c1> rule explains=z; z raft 10 c1> rule", explained},
+		{"a declared resource error leads another", "a api 11 c1> rule memory explains=z; z raft 10 c1> rule memory", explained},
 		{"a resource error reverses a declared link", "a api 10 c1> rule memory; z raft 10 c1> rule explains=a", explained},
 		{"a finding leads one incident and follows in another", "a control 10 r1> resolved; z link 10 r1> resolved; z link 200 r1>",
 			"a; z also follows"},

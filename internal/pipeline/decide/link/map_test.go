@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/cluster/clustertest"
@@ -156,5 +157,22 @@ func TestIsLoss(t *testing.T) {
 		if isLoss(finding.Edge{Line: &event.Match{Captures: []event.Field{{Key: "state", Value: state}}}}) != want {
 			t.Errorf("state %q: want %v", state, want)
 		}
+	}
+}
+
+func TestMapBuilder_KeepsWorstStateAndIgnoresUnnamed(t *testing.T) {
+	s := newScenario(t, "t1 logs 0; r1 logs 0")
+	client, router, unnamed := s.entity("t1"), s.entity("r1"), &inventory.Entity{Kind: inventory.Router}
+	m := newMapBuilder(s.Inventory, "")
+	for _, state := range []diagnosis.MapState{diagnosis.MapRelated, diagnosis.MapFailed, diagnosis.MapWorking} {
+		m.connect(client, router, state)
+	}
+	m.add(unnamed, diagnosis.MapFailed)
+	for _, other := range []*inventory.Entity{unnamed, nil, router} {
+		m.fail(router, other, nil, 1)
+		m.fail(other, router, nil, 1)
+	}
+	if got, want := drawMap(m.build()), "t1 r1 t1>r1!"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
