@@ -94,7 +94,7 @@ network:
   # with their kinds, {others} their peers, {other-nodes} the same with their kinds, {ports} the ports involved,
   # {numbered-ports} the same with a number, and {error} the most frequent error. {host} and {port} are an address
   # that fails, and {time} is when the node logged the fault. decide/link/explanations.go has what each one
-  # requires and what rules it out.
+  # requires and what rules it out. A claim can use only {place}.
   faults:
     - id: stopped
       name: process-stopped
