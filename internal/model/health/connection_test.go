@@ -100,3 +100,38 @@ func TestAddWitnesses_SuccessAtEitherEnd(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestSpans_Queries(t *testing.T) {
+	all := replayLog("0 link up a; 1 control-channel failed c; 2 link down a; 3 link failed a; 4 link up b; 6 link up a; " +
+		"7 link " + string(connection.Removed) + " b; 7 link " + string(connection.Removed) + " x; 9 exit")
+	at := func(n int) time.Time { return all[0].Time.Add(time.Duration(n) * time.Minute) }
+	states := func(spans Spans) any { return each(spans, func(s *Span) any { return show(s.Peer, s.State) }) }
+	check(t, []row{
+		{"a span ends as the next begins", states(all.At(at(2))), "[c down a down]"},
+		{"a removed connection is not listed", states(all.At(at(8))), "[c down a up]"},
+		{"only a known connection can be removed", len(all.After(at(6))), 1},
+		{"an exit ends all", states(all.At(at(9))), "[]"},
+		{"one kind", states(all.OfKind(diagnosis.ControlChannel)), "[c down]"},
+		{"the next reconnect of the same peer", all.NextUp("a", at(0)), at(6)},
+		{"no reconnect", all.NextUp("c", at(0)), time.Time{}},
+		{"the first attempt is no retry", all[1].Retry() != nil, false},
+		{"an attempt after a loss is", all[2].Retry() != nil, true},
+		{"only Raft stops dialing", len(replayLog("1 link failed a; 30 link failed a")), 1},
+	})
+}
+
+func TestAddWitnesses_Sources(t *testing.T) {
+	outages := func(own, witness string) any {
+		all := map[string]Spans{"a": replayLog(own), "b": replayLog(witness)}
+		all["b"][0].Ends = [2]string{"x", "a"}
+		AddWitnesses(all)
+		return describeOutages(all["a"])
+	}
+	check(t, []row{
+		{"an unnamed controller", outages("1 control-channel down", "5 control-channel up a"), " 1-5 attempts=0 restored=true"},
+		{"a link that was reported", outages("1 link down x", "5 "+string(connection.ReportedLink)+" up id"), "x 1-5 attempts=0 restored=true"},
+		{"well before its own reconnect", outages("1 link down b; 9 link up b", "5 link up a"), "b 1-5 attempts=0 restored=true"},
+		{"just before its own reconnect", outages("1 link down b; 6 link up b", "5 link up a"), "b 1-6 attempts=0 restored=true"},
+		{"a connection that is up needs no witness", outages("1 link up b", "5 link down a"), ""},
+	})
+}

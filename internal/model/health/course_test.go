@@ -40,3 +40,24 @@ func TestSetOccurrences_MergesPlaces(t *testing.T) {
 		}
 	}
 }
+
+func TestCourse_Status(t *testing.T) {
+	open := diagnosis.Occurrence{From: stamp(0), Last: stamp(2), Status: diagnosis.UnknownStatus}
+	over := diagnosis.Occurrence{From: stamp(50), Last: stamp(51), Until: stamp(53), Status: diagnosis.Resolved}
+	course := func(end bool, places ...[]diagnosis.Occurrence) any {
+		var c Course
+		if c.SetOccurrences(places...); end {
+			c.EndOccurrences()
+		}
+		return show(c.Status, since(c.From.Time)+"-"+since(c.Until.Time), c.Past())
+	}
+	check(t, []row{
+		{"no occurrences", course(false), "- false"},
+		{"the last status of a place counts", course(false, list(open, over)), "over 50-53 true"},
+		{"the worst place counts", course(false, list(open), list(over), nil), "unknown 0- false"},
+		{"ended at its last line", course(true, list(open)), "over 0-2 true"},
+		{"ended at its recovery", course(true, list(over)), "over 50-53 true"},
+		{"a symptom ends with its incident", showOccurrence(EndWith(open, over)), "over 0-53"},
+		{"or stays open with it", showOccurrence(EndWith(open, open)), "unknown 0-"},
+	})
+}

@@ -64,3 +64,43 @@ func TestIncident_Outcome(t *testing.T) {
 		t.Errorf("the last steady failure is at %v, want %v", got, last)
 	}
 }
+
+func TestIncident_OutcomeAndEnd(t *testing.T) {
+	// The last failure is at minute 0, and the logs end at end.
+	outcome := func(in Incident, end float64, symptoms ...Symptom) any {
+		in.Lead, in.Symptoms, in.Last, in.ObservedUntil = symptoms[0], symptoms, minute(0), minute(end)
+		status, until := in.Outcome()
+		return show(status, since(until))
+	}
+	over := func(s Symptom, until float64) Symptom {
+		s.Status, s.Last, s.Until = diagnosis.Resolved, stamp(min(0, until)), stamp(until)
+		return s
+	}
+	ongoing := func(s Symptom) Symptom { s.Status = diagnosis.Ongoing; return s }
+	var plain Incident
+	steady, burst := linesEvery(-12, 0, .5), linesAt(-.1, 0)
+	open, unknown := ongoing(Symptom{}), Symptom{Occurrence: diagnosis.Occurrence{Status: diagnosis.UnknownStatus}}
+	concluded := ongoing(Symptom{Concluded: true, Lines: steady})
+	check(t, []row{
+		{"the clock was corrected", outcome(Incident{ClockCorrected: true}, 0, open), "over 0"},
+		{"the history resolved it", outcome(plain, 5, over(Symptom{Concluded: true}, -9), open), "over -9"},
+		{"the history outranks a dial", outcome(Incident{Recovered: minute(1)}, 60, concluded), "ongoing"},
+		{"but not the end of the cause", outcome(Incident{Cause: steady}, 60, concluded), "over 0"},
+		{"or the silence of a repeating lead", outcome(plain, 60, ongoing(Symptom{Concluded: true, Repeats: true, Lines: steady})), "over 0"},
+		{"failures just after the lead recovered", outcome(plain, 1, over(Symptom{}, -3), open), "over 0"},
+		{"failures long after", outcome(plain, 1, over(Symptom{}, -4), open), "ongoing"},
+		{"all symptoms recovered", outcome(plain, 9, over(Symptom{}, -9), over(Symptom{}, 2)), "over 2"},
+		{"no symptom is ongoing", outcome(plain, 9, over(Symptom{}, -9), unknown), "over 0"},
+		{"nothing is known", outcome(plain, 500, unknown), "unknown"},
+		{"a dial dates the end", outcome(Incident{Recovered: minute(1)}, 2, open), "over 1"},
+		{"requests are not retried after a reconnect", outcome(Incident{Reconnected: minute(1)}, 1, ongoing(Symptom{OnDemand: true, Lines: steady})), "over 1"},
+		{"many lines show that it repeats", outcome(plain, 9, ongoing(Symptom{Lines: steady})), "over 0"},
+		{"a few do not", outcome(plain, 900, ongoing(Symptom{Lines: linesAt(-12, 0)})), "ongoing"},
+		{"a burst of requests ends soon", outcome(plain, 6, ongoing(Symptom{Repeats: true, OnDemand: true, Lines: burst})), "over 0"},
+		{"another burst ends later", outcome(plain, 21, ongoing(Symptom{Repeats: true, Lines: burst})), "over 0"},
+		{"the cause ended, but no dial followed", outcome(Incident{Cause: steady, AwaitsDial: true}, 9, open), "ongoing"},
+		{"two crashes are no loop", outcome(plain, 1, over(Symptom{Own: true, Lines: linesAt(-9, 0)}, 0)), "over 0"},
+		{"nor is one burst", outcome(plain, 0, over(Symptom{Own: true, Lines: linesAt(-1, -.5, 0)}, 0)), "over 0"},
+		{"nor are a peer's failures", outcome(plain, 1, over(Symptom{Lines: linesAt(-9, -5, 0)}, 0)), "over 0"},
+	})
+}
