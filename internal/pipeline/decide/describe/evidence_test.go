@@ -1,11 +1,13 @@
 package describe
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
 )
 
 // Otherwise a line of the first occurrence is counted for the repeats in the second.
@@ -28,4 +30,36 @@ func TestChooseLines_SamplesDoNotCrowdOutTheFirstLineOfAnOccurrence(t *testing.T
 	if chosen := chooseLines(lines, kinds, occurrences, 2); !chosen[lines[20]] || !chosen[lines[21]] {
 		t.Errorf("the second occurrence is not quoted for both nodes: %v, %v", chosen[lines[20]], chosen[lines[21]])
 	}
+}
+
+func TestFindings_Evidence(t *testing.T) {
+	lines := func(log string, options ...option) any { return quoted(described(log, options...)) }
+	numbered := func(n int, format string) (log string) {
+		for i := range n {
+			log += fmt.Sprintf(format, i)
+		}
+		return log
+	}
+	bare := func(log string) any {
+		s := newScope(log)
+		return quoted(diagnosis.Diagnosis{Evidence: buildEvidence(s, s.Matches, s.Matches)})
+	}
+	onlyFirst := func(c *finding.Linked) { c.Lines = c.Lines[:1] }
+	check(t, []row{
+		{"the first three and the last, each once", bare("failed+vague 1 9 1"), "1 2 3x6 9"},
+		{"another error is another kind", bare("failed 1 5 1; failed 4 | no space left"), "1 2 3x2 6 5"},
+		{"a second message is quoted once", bare("failed 0 | service a; failed 1 3 1 | service b"), "1 2x3"},
+		{"five messages at most", bare(numbered(7, "failed 0 | service s%d;")), "1 2 3 4 5"},
+		{"a very long list is not compared", bare("failed 1 20000 1; failed 9 | no space left"), "1 2 3x19998 20000"},
+		{"sixty lines at most", len(described(numbered(70, "failed@r%d 0;")).Evidence), 60},
+		{"a line has the title of its signature", described("failed 0").Evidence[0].Label, "Failure"},
+		{"the first line of each occurrence", lines("failed 1 9 1", occurring(1, 6)), "1 2 3x3 6x3 9"},
+		{"the lines of the best solution are key", lines("failed 1 2 1", asRule("plain")), "1* 2"},
+		{"a rule's evidence on its nodes during the incident", lines("failed 1; notice 2; notice 0; notice 11; notice@c2 2", asRule("quorum"), incident()), "1* 2"},
+		{"one line for each further layer, with its repeats",
+			lines("failed 1; no-host 2 3 1; no-host 11; no-host@c2 4; no-host 5 | service b; named 2 layer=dial; vague 2", incident("no-host", "named", "vague")), "1* 2x2"},
+		{"later repeats support the lead", each(supportDuringIncident(linked("failed 1 2 1; failed 3 | no space left; vague 2", onlyFirst, incident("vague"))), func(m *event.Match) any { return m.Line }), "[2]"},
+		{"not if it is alone", lines("failed 1 2 1", onlyFirst, incident()), "1"},
+		{"two observers show a fault", lines("failed@r1 1 2 1 peer=c1; failed@r2 3 peer=c1; failed@r3 4 peer=c1"+logged("odd"), fault("gone", "c1")), "1* 2 3* 4"},
+	})
 }

@@ -1,0 +1,353 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/evidence"
+	"zlog/internal/input/inventory"
+	"zlog/internal/input/record"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/cluster/clustertest"
+	"zlog/internal/model/dial"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// A row is one case of a table. Its values are compared as they print.
+type row struct {
+	name      string
+	got, want any
+}
+
+func check(t *testing.T, rows []row) {
+	t.Helper()
+	for _, r := range rows {
+		if got, want := fmt.Sprint(r.got), fmt.Sprint(r.want); got != want {
+			t.Errorf("%s:\ngot  %q\nwant %q", r.name, got, want)
+		}
+	}
+}
+
+func list[T any](items ...T) []T { return items }
+
+// show prints values with spaces between them, leaving out empty ones.
+func show(values ...any) string { return strings.Join(strings.Fields(fmt.Sprintln(values...)), " ") }
+
+func each[T any](items []T, of func(T) any) (out []any) {
+	for _, item := range items {
+		out = append(out, of(item))
+	}
+	return out
+}
+
+var logStart = time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
+
+// minute returns a time in minutes since the start of the logs.
+func minute(n float64) time.Time {
+	return logStart.Add(time.Duration(n * float64(time.Minute)).Round(time.Second))
+}
+
+func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
+
+// parseLog returns the matches for entries of the form "ID[+ID][@NODE] [MINUTE [UNTIL EVERY]] [KEY=VALUE...][ | TEXT]",
+// separated by semicolons. Several IDs match one line. The default node is c1.
+func parseLog(log string) (all []*event.Match) {
+	line := 0
+	for _, entry := range strings.FieldsFunc(log, func(r rune) bool { return r == ';' }) {
+		entry, text, _ := strings.Cut(entry, " | ")
+		fields := strings.Fields(entry)
+		ids, node, _ := strings.Cut(fields[0], "@")
+		base := event.Match{Node: cmp.Or(node, "c1"), Source: cmp.Or(node, "c1"), Text: text, Count: 1}
+		var n []float64
+		for _, f := range fields[1:] {
+			if key, value, ok := strings.Cut(f, "="); ok {
+				base.Captures = append(base.Captures, event.Field{Key: key, Value: strings.ReplaceAll(value, "~", " ")})
+			} else {
+				n = append(n, must(strconv.ParseFloat(f, 64)))
+			}
+		}
+		base.Effect = effect.Effect(base.Capture("effect"))
+		base.Silence = must(time.ParseDuration(cmp.Or(base.Capture("silence"), "0")))
+		times := []time.Time{{}}
+		if len(n) > 0 {
+			times[0] = minute(n[0])
+		}
+		for i := 1.0; len(n) == 3 && n[0]+i*n[2] <= n[1]; i++ {
+			times = append(times, minute(n[0]+i*n[2]))
+		}
+		for _, at := range times {
+			line++
+			for id := range strings.SplitSeq(ids, "+") {
+				m := base
+				m.Signature, m.Line, m.Seq = id, line, line
+				m.Time, m.At, m.Last, m.LastAt = at, at, at, at
+				all = append(all, &m)
+			}
+		}
+	}
+	slices.SortStableFunc(all, event.ByTime)
+	return all
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// newScope returns the scope of a log. The first letter of a node's name gives its kind, and a capture its version.
+func newScope(log string) *finding.Scope {
+	kinds := map[byte]diagnosis.Kind{'c': diagnosis.Controller, 'r': diagnosis.Router, 't': diagnosis.Tunneler}
+	in := solve.Input{Matches: parseLog(log), NodeName: func(name string) string { return name }}
+	ends := map[string]time.Time{}
+	for _, m := range in.Matches {
+		if _, seen := ends[m.Node]; !seen {
+			in.Nodes = append(in.Nodes, diagnosis.Node{Name: m.Node, Kind: kinds[m.Node[0]], ID: m.Capture("id"), Version: m.Capture("version")})
+		}
+		ends[m.Node], ends[""] = m.At, m.At
+	}
+	in.End = func(node string) time.Time { return ends[node] }
+	return &finding.Scope{Logs: solve.NewLogs(testRules(), in)}
+}
+
+func newHistory(lines ...string) *cluster.History {
+	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
+	clustertest.Add(b.Add, lines...)
+	return b.Build()
+}
+
+func traceDials(log string) *dial.Network {
+	store := record.New(nil, record.BatchBudget)
+	for _, m := range parseLog(log) {
+		m.Effect, m.Clock = effect.Dial, event.ClockZoned
+		store.Add(m)
+	}
+	n := dial.Trace(store)
+	n.SetNodeNameLookup(func(source, _ string) string { return source })
+	return n
+}
+
+// loadRules loads a pack in which capitalized words stand for the keys that most rules have in common.
+func loadRules(text string) func() *rules.Set {
+	text = strings.NewReplacer(
+		"FAILURE", "LINE, severity: error, finding: true", "INFO", "LINE, severity: info",
+		"FAULT", "RULE, kind: fault, severity: error",
+	).Replace(text)
+	text = strings.NewReplacer(
+		"LINE", "title: Failure, category: site, when: [{msg: some message}], capture: [peer]",
+		"RULE", "title: Fault, summary: Summary., cause: Cause.",
+	).Replace(text)
+	text = regexp.MustCompile(`SEE\((.*?)\)`).ReplaceAllString(text, "when: [{confidence: likely, steps: [{see: [$1], at: node, as: it}]}]")
+	return sync.OnceValue(func() *rules.Set {
+		return must(rules.Load([]rules.File{{Name: "test.yaml", Text: text}}, evidence.CheckNames))
+	})
+}
+
+var testRules = loadRules(`
+attempts:
+  - {name: connect, failure: cannot reach its controller, success: [up], layer: control}
+  - {name: login, failure: cannot authenticate, layer: api}
+  - {name: dial, failure: cannot dial, layer: dial}
+repeated: {attempts: [dial], on-demand: [dial]}
+line-values: {read-only-commands: [ls], patterns: ['tcp (?P<host>\w+):(?P<port>\d+)']}
+clues: {unknown-error: recipe-report}
+installations:
+  targets:
+    - {component: controller, run-on: the controller, commands: ctl}
+    - {run-on: the affected host}
+  types:
+    - {id: docker, pattern: in a container, wrappers: {docker: docker}, excludes: bare metal, unsupported: wipe, rewrites: [{match: ctl restart, replace: docker restart}]}
+network:
+  generic-names: [router, tunneler]
+  units: {controller: ziti-controller, router: ziti-router}
+  ports: {control: control, link: link}
+  mentions: [{kind: service, hint: service, pattern: 'service (?P<name>\w+)'}]
+  faults:
+    - {id: gone, claim: "{place} is down", headline: "{subject} is down", resolved-headline: "{subject} was down",
+       summary: Is down., resolved-summary: Was down., steps: [{do: Start.}], resolved-steps: [{do: Review.}]}
+    - {id: no-space, headline: "{subject} is full"}
+reasons:
+  - {id: no-listener, summary: refused, owner: target, class: refused, passing: true, texts: [connection refused], meaning: Closed.}
+  - {id: no-space, summary: disk full, owner: self, class: resource, texts: [no space left], meaning: Full., steps: [{do: List., command: ls}]}
+  - {id: expiry, summary: expired, owner: pki, class: trust, texts: [has expired], meaning: Expired.}
+  - {id: typo, summary: typo, owner: operator, texts: [bad address], meaning: Invalid., steps: [{do: Edit.}],
+     causes: [{cause: No port, check: Look., confirmed-by: [missing port]}]}
+recipes:
+  - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
+  - {id: recipe-report, title: Report, steps: [{do: Report.}]}
+  - {id: recipe-units, title: Units, steps: [{do: "{unit|none} {peer|none} {peer-unit|none}"}]}
+signatures:
+  - {id: failed, FAILURE, operation: connect, meaning: Meaning., remedy: Fix.}
+  - {id: named, FAILURE, headline: "{subject} cannot reach {peers}", resolved-headline: "{nodes} lost {peers} for {duration}"}
+  - {id: caused, FAILURE, remedy: Unused., steps: [{do: List., command: ls}, {do: Wipe., warning: Data is lost.}], retried: {success: [up]},
+     causes: [{cause: A proxy, check: Look., confirmed-by: [via proxy], headline: A proxy interferes}]}
+  - {id: units, FAILURE, steps: [{recipe: recipe-units}]}
+  - {id: vague, FAILURE, symptom: true, operation: login, program: router}
+  - {id: rejected, FAILURE, operation: login, program: controller}
+  - {id: no-host, FAILURE, operation: dial}
+  - {id: notice, LINE, severity: warning, remedy: Fix., harmless: [{restart: 1m}]}
+  - {id: script, FAILURE, program: deployment}
+  - {id: wrapper, title: Failure, category: raft, severity: error, texts: ["unable to load the widget catalog file: %v"]}
+  - {id: crash, title: Crash, category: site, severity: error, frames: ["mesh.(*queue).Push"]}
+  - {id: bug, FAILURE, bug: {issue: "a/b#1", fixed: [1.2.0, 2.0.1]}, steps: [{do: Wait.}]}
+  - {id: open-bug, FAILURE, bug: {issue: "a/b#2", unaffected: {title: Ordinary, remedy: Retry.}}}
+  - {id: edit, INFO, steps: [{do: Revert.}]}
+  - {id: up, INFO}
+diagnoses:
+  - {id: plain, FAULT, SEE(failed), default-installation: docker, remedy: [{do: Repair., command: ctl restart}]}
+  - {id: api, FAULT, SEE(failed), layer: api, implies: [quorum]}
+  - {id: quorum, RULE, kind: fault, severity: critical, SEE(failed), evidence: [notice], labels: {failed: "{by} lost {it.peer}"},
+     headline: No quorum, resolved-headline: "No quorum for {duration}", resolved-summary: Recovered.,
+     remedy: [{do: Prepare., if: {text: [member]}}, {do: Repair.}], after-recovery: [{do: Review.}], confirm: [{command: ctl restart, expect: A leader.}]}
+  - {id: joining-controller-bootstraps-itself, title: Bootstrap, kind: fault, severity: error, summary: "{nodes} bootstraps.", cause: Cause.,
+     SEE("fact:joining-controller-bootstraps-itself"), explains: [quorum], evidence: [failed]}
+`)
+
+type option = func(*finding.Linked)
+
+// linked returns an ongoing finding of all lines that have the first signature in a log.
+func linked(log string, options ...option) *finding.Linked {
+	s, c := newScope(log), &finding.Linked{}
+	c.ID = log[:strings.IndexAny(log, " @+")]
+	c.Scope, c.Kind, c.Signature, c.Lines = s, finding.Signature, s.Signature(c.ID), s.Of(c.ID)
+	c.Nodes = c.SummarizeLines()
+	c.Severity, c.Symptom, c.Reason = c.Signature.Severity, c.Signature.Symptom, c.ReasonIn(c.LastLine())
+	c.Status, c.From = diagnosis.Ongoing, c.First
+	for _, apply := range options {
+		apply(c)
+	}
+	return c
+}
+
+func described(log string, options ...option) diagnosis.Diagnosis {
+	return describeAll(linked(log, options...))[0]
+}
+
+func describeAll(found ...*finding.Linked) []diagnosis.Diagnosis {
+	return Findings(&diagnosis.Result{Nodes: found[0].Scope.Nodes}, found[0].Scope, found, nil, nil)
+}
+
+func resolved(c *finding.Linked) {
+	c.Status, c.Until = diagnosis.Resolved, stamp(10)
+	if c.Incident != nil {
+		c.Incident.Until = c.Until
+	}
+}
+
+func causedBy(origin *finding.Linked) option {
+	return func(c *finding.Linked) {
+		c.Origin, c.Role, origin.Explains = origin, diagnosis.Consequence, append(origin.Explains, c.ID)
+	}
+}
+
+func asRule(id string) option {
+	return func(c *finding.Linked) {
+		c.ID, c.Kind, c.Signature, c.Reason, c.Rule = id, finding.Rule, nil, nil, testRules().Diagnosis(id)
+		c.Subjects = c.Scope.EvaluateRule(c.Rule).Subjects
+		c.Best = c.Subjects[0].Solutions[0]
+	}
+}
+
+func asUnknown(c *finding.Linked) {
+	m := c.Lines[0]
+	c.Kind, c.Signature, c.Status = finding.Unknown, nil, diagnosis.UnknownStatus
+	c.Unknown = &rules.UnknownGroup{Node: m.Node, Unknown: diagnosis.Unknown{Text: m.Text, Nodes: c.Nodes, Line: m.Line, Count: 1}}
+}
+
+func withHistory(lines ...string) option {
+	return func(c *finding.Linked) { c.Scope.History = newHistory(lines...) }
+}
+
+func occurring(starts ...float64) option {
+	return func(c *finding.Linked) {
+		for _, n := range starts {
+			c.Occurrences = append(c.Occurrences, diagnosis.Occurrence{From: stamp(n), Last: stamp(n), Until: stamp(n)})
+		}
+	}
+}
+
+var knownEntities = map[string]*inventory.Entity{}
+
+// entities returns the entities with some names, whose first letters give their kinds.
+func entities(names ...string) inventory.Set {
+	kinds := map[byte]inventory.Kind{'c': inventory.Controller, 'r': inventory.Router, 't': inventory.Tunneler, 's': inventory.Service, 'b': inventory.Backend}
+	set := inventory.Set{}
+	for _, name := range names {
+		knownEntities[name] = cmp.Or(knownEntities[name], &inventory.Entity{Name: name, Kind: kinds[name[0]]})
+		set.Add(knownEntities[name])
+	}
+	return set
+}
+
+// incident makes c lead an incident of its own lines and those of other signatures. The captures peer, port and layer
+// describe the connection of a line.
+func incident(others ...string) option {
+	return func(c *finding.Linked) {
+		c.Incident = &finding.Incident{Occurrence: diagnosis.Occurrence{From: c.From, Last: stamp(10)}, Members: list(failureOf(c, c.Lines))}
+		for _, id := range others {
+			c.Incident.Members = append(c.Incident.Members, failureOf(linked(id+" 0"), c.Scope.Of(id)))
+		}
+	}
+}
+
+func failureOf(c *finding.Linked, lines []*event.Match) *finding.Failure {
+	set := testRules()
+	f := &finding.Failure{Of: c, Lines: lines, Vague: c.Symptom, OnDemand: set.IsOnDemand(c.Operation())}
+	for _, m := range lines {
+		f.Layer, f.Reason = cmp.Or(rules.Layer(m.Capture("layer")), set.LayerOf(set.Signature(m.Signature))), set.InnermostReason(m.Text)
+		f.Class, f.Observers = cmp.Or(f.Reason, &rules.Reason{}).Class, inventory.Union(f.Observers, entities(m.Node))
+		if peer := m.Capture("peer"); peer != "" {
+			f.Targets = inventory.Union(f.Targets, entities(peer))
+			f.Edges = append(f.Edges, finding.Edge{Observer: knownEntities[m.Node], Target: knownEntities[peer], Line: m,
+				Layer: f.Layer, Class: f.Class, Reason: f.Reason, Host: peer, Port: m.Capture("port")})
+		}
+	}
+	return f
+}
+
+// fault blames an incident, which it adds if necessary, on some nodes.
+func fault(id string, place ...string) option {
+	return func(c *finding.Linked) {
+		if c.Incident == nil {
+			incident()(c)
+		}
+		lead := c.Incident.Lead()
+		c.Incident.Fault = &finding.Fault{ID: id, Place: entities(place...), Edges: lead.Edges}
+		if lead.Reason != nil && lead.Reason.ID == id {
+			c.Incident.Fault.Reason = lead.Reason
+		}
+	}
+}
+
+// logged returns the text of a log entry: an error record with a message.
+func logged(message string) string {
+	return fmt.Sprintf(` | {"level":"error","msg":%q,"time":"2026-11-22T19:00:00Z"};`, message)
+}
+
+func instructions(steps []diagnosis.Step) string {
+	return show(each(steps, func(s diagnosis.Step) any { return s.Do })...)
+}
+
+func stepsOf(log string, options ...option) string {
+	return instructions(described(log, options...).Remediation)
+}
+
+// quoted returns the line numbers of the evidence, with "xN" for repeats and "*" for key lines.
+func quoted(d diagnosis.Diagnosis) string {
+	return show(each(d.Evidence, func(e diagnosis.Evidence) any {
+		return strings.TrimSuffix(fmt.Sprint(e.Line, "x", e.Count), "x1") + map[bool]string{true: "*"}[e.Key]
+	})...)
+}

@@ -1,0 +1,177 @@
+package describe
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/streams"
+	"zlog/rules"
+)
+
+type step = diagnosis.Step
+
+const voters = "c1 3 configured servers={Suffrage:Voter~ID:c1~Address:a:1}{Suffrage:Voter~ID:c2~Address:b:1}{Suffrage:Voter~ID:c3~Address:c:1}"
+
+func threeVoters(more ...string) []string {
+	return append(list("c1 0 started id=c1", "c2 0 started id=c2", "c3 0 started id=c3", "c1 2 became-leader", voters, "c1 900 working"), more...)
+}
+
+// newAdapter detects the installations of the nodes in a log.
+func newAdapter(log string) *stepAdapter {
+	c := linked(log, withHistory())
+	c.Scope.History.Matches = c.Scope.Matches
+	return detectInstallations(list(c), &diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope)
+}
+
+func TestAdaptSteps(t *testing.T) {
+	const docker, mixed = "failed 0 id=a | in a container; up 1", "failed 0 | in a container; up@c10 1"
+	commands := func(log string, steps ...step) any {
+		return each(newAdapter(log).adaptSteps(steps, list("c1")), func(s step) any {
+			do, _, withheld := strings.Cut(s.Do, "zlog has no")
+			return show(do, s.Command, map[bool]string{true: "(withheld)"}[withheld])
+		})
+	}
+	restartOn := func(machine string) step { return step{Command: "ctl restart", Machine: machine} }
+	recipe, other := &diagnosis.Recipe{Title: "Reset"}, &diagnosis.Recipe{Title: "Other"}
+	wipe, stop, reset := step{Do: "Wipe.", Command: "ctl wipe"}, step{Do: "Stop.", Recipe: recipe}, step{Command: "ctl wipe", Recipe: recipe}
+	const pointer = "zlog rules show recipe-restart"
+	check(t, []row{
+		{"all controllers agree", commands(docker+"; up@r1 0", restartOn("")), "[docker restart]"},
+		{"they differ", commands(mixed, restartOn("")), "[ctl restart]"},
+		{"the named node", commands(mixed, restartOn("on c1, as root")), "[docker restart]"},
+		{"a node with a longer name", commands(mixed, restartOn("c10")), "[ctl restart]"},
+		{"the affected controller", commands(mixed, restartOn("the controller")), "[docker restart]"},
+		{"the affected node of any kind", commands(mixed, restartOn("the affected host")), "[docker restart]"},
+		{"a step for other installations", commands(docker, restartOn("bare metal")), "[]"},
+		{"a duplicate", commands(docker, restartOn(""), step{Command: "docker restart"}), "[docker restart]"},
+		{"an alternative loses only its command", commands(docker, wipe, step{Do: "Next."}), "[Wipe. Next.]"},
+		{"a procedure ends there", commands(docker, wipe, step{Impact: diagnosis.ImpactStop}), "[Wipe. (withheld)]"},
+		{"a recipe is withheld whole", commands(docker, step{Do: "Look.", Recipe: other}, stop, reset), "[Look. Reset. (withheld)]"},
+		{"with its introduction", commands(docker, step{Do: "Start over:"}, stop, reset), "[Start over. (withheld)]"},
+		{"the commands of one recipe on one host", commandsOnHost(step{Machine: "h", Recipe: recipe}, []step{{Command: "a", Machine: "h, as root", Recipe: recipe},
+			{Command: "b", Machine: "h2", Recipe: recipe}, {Command: "c", Machine: "h", Recipe: other}, {Command: "d", Machine: "h"}}), "a"},
+		{"a pointer passes on what its targets show", commands(docker+"; up@r1 0 version=v1.1.0", step{Command: pointer}), list(pointer + " --installation docker")},
+		{"with an impact, the member too", commands(docker, step{Command: pointer, Impact: diagnosis.ImpactReset}), list(pointer + " --node c1 --installation docker")},
+		{"the step's own member", commands(mixed, step{Command: pointer, Impact: diagnosis.ImpactReset, Member: "c10"}), list(pointer + " --node c10")},
+		{"not one named after its file", commands("failed 0", step{Command: pointer, Impact: diagnosis.ImpactReset}), list(pointer)},
+		{"a pointer with flags is kept", commands(docker, step{Do: pointer + " --node x"}), list(pointer + " --node x")},
+		{"Raft messages mark a cluster", newAdapter(docker + "; wrapper 2; up 3").installations["c1"].Clustered, true},
+		{"others do not", newAdapter(docker).installations["c1"].Clustered, false},
+		{"a common installation", commonInstallation(newAdapter(mixed).nodes, "c1"), "docker"},
+		{"none in common", commonInstallation(newAdapter(mixed).nodes, "c1", "c10"), ""},
+	})
+}
+
+func TestFinishSteps_NamesHosts(t *testing.T) {
+	host := func(log string, machines ...string) any {
+		c := linked(log)
+		d := diagnosis.Diagnosis{Nodes: c.Nodes}
+		for _, m := range machines {
+			d.Remediation = append(d.Remediation, step{Machine: m})
+		}
+		finishSteps(&d, testRules(), c.Scope.Nodes)
+		return d.Remediation[0].Machine
+	}
+	const one, two, affected = "failed 0; up@r1 0", "failed 0; failed@c2 0", "the affected host, as root"
+	check(t, []row{
+		{"the affected node", host(one, affected), "c1, as root"},
+		{"several", host(two, affected), "c1 and c2, as root"},
+		{"a file name is no host", host("failed 0", affected), "as root"},
+		{"an ID is", host("failed 0 id=a", affected), "c1, as root"},
+		{"a generic name", host("failed@router 0; up 0", affected), "the router, as root"},
+		{"loopback", host(one, "localhost"), "c1"},
+		{"a role that the node has", host(one, "the controller"), "c1"},
+		{"a role that it does not have", host("failed@r1 0; up 0", "the controller"), "the controller"},
+		{"a role that several have", host(two, "the controller"), "the controller"},
+		{"a role among other hosts", host(one, "the controller", "the proxy"), "the controller"},
+	})
+}
+
+func TestSteps_ClusterState(t *testing.T) {
+	remove, reset := step{Do: "Remove.", Impact: diagnosis.ImpactRemove, Member: "c2"}, step{Do: "Reset.", Impact: diagnosis.ImpactReset, Member: "c2"}
+	remaining := func(line string, status diagnosis.Status, causeWasReset bool, steps ...step) any {
+		d := diagnosis.Diagnosis{Status: status, Until: stamp(1), Remediation: steps}
+		done := dropCompletedSteps(&d, newHistory(threeVoters(line)...), causeWasReset)
+		return show(instructions(d.Remediation), done)
+	}
+	value := func(name string, more ...string) any {
+		return withClusterState(linked("failed 1", withHistory(threeVoters(more...)...)), func(name string) string {
+			return map[string]string{"joiner": "c2", "joiner.address": "logged"}[name]
+		})(name)
+	}
+	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
+	warnOfQuorumRisk(&risky, newHistory(threeVoters("c2 900 working", "c3 900 working")...))
+	assumed := func(text, installation string) any {
+		c := linked("failed 0", asRule("plain"), withHistory("c1 0 started id=c1", "c1 1 storage-opened"))
+		c.Scope.History.Matches[1].Text, c.Scope.Nodes[0].Installation = text, installation
+		return One(c, c.Scope.Nodes).Remediation[0].Command
+	}
+	const rejoined, removed = "c2 60 log-short last=0", "c1 60 members-changed member=c2 command=RemoveServer"
+	check(t, []row{
+		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
+		{"the reset of its cause did", remaining(rejoined, diagnosis.Resolved, true, remove), "true"},
+		{"it called for no reset", remaining(rejoined, diagnosis.Resolved, false, remove), "Remove. false"},
+		{"it is ongoing", remaining(rejoined, diagnosis.Ongoing, false, reset), "Reset. false"},
+		{"only the removal is done", remaining(removed, diagnosis.Resolved, false, remove, reset), "Reset. false"},
+		{"quorum is added to a warning", strings.HasPrefix(risky.Remediation[0].Danger, "Careful. Quorum holds"), true},
+		{"a property from the history", value("joiner.id"), "c2"},
+		{"a logged value takes precedence", value("joiner.address"), "logged"},
+		{"an unknown controller", value("other.id"), ""},
+		{"writes before the join", value("joiner.earlier-writes", "c2 1 applied index=1 type=Create", "c2 9 applied index=2 type=Update"), "1 write (1 Create)"},
+		{"one stopped voter", value("stopped-voters", "c2 50 stopped"), "c2"},
+		{"two", value("stopped-voters", "c2 50 stopped", "c3 50 stopped"), "each of c2 and c3"},
+		{"a data directory implies the default installation", assumed("dbPath=/data/a.db", ""), "docker restart"},
+		{"unless a log shows another", assumed("dbPath=/data/a.db", "package"), "ctl restart"},
+		{"no data directory", assumed("", ""), "ctl restart"},
+	})
+}
+
+func TestSteps_VersionsAndValues(t *testing.T) {
+	fitted := func(log string) any {
+		c := linked(log)
+		steps := []step{{Do: "old", Versions: "<2.0.0"}, {Do: "new", Versions: ">=2.0.0", Recipe: &diagnosis.Recipe{}}}
+		return each(fitNodeVersion(steps, c.Scope, c.Nodes[0]), func(s step) any { return s.Do + s.Versions })
+	}
+	inferred := func(name, log string) any {
+		c := linked(log, incident())
+		c.Incident.Services = entities("s8", "s9")
+		return inferredValues(c)(name)
+	}
+	answered := func(log string, options ...option) any { return answeredQuestions(linked(log, options...)) }
+	check(t, []row{
+		{"an old controller", fitted("failed 0 version=v1.6.0"), "[old<2.0.0]"},
+		{"a recipe omits a settled version", fitted("failed 0 version=v2.0.0"), "[new]"},
+		{"an unknown version", fitted("failed 0"), "[old<2.0.0 new>=2.0.0]"},
+		{"a router's version does not count", fitted("failed@r1 0 version=v2.0.0"), "[old<2.0.0 new>=2.0.0]"},
+		{"each node has its versions", len(possibleVersions(linked("failed 0; failed@c2 0"))), 2},
+		{"the time", inferred("time", "failed 5"), "2026-11-22 19:04 UTC"},
+		{"the lead's service", inferred("service", "failed 0 peer=s1"), "s1"},
+		{"or any affected one", inferred("service", "failed 0"), "s8"},
+		{"the only router", inferred("router", "failed 0 peer=r1"), "r1"},
+		{"not one of two", inferred("router", "failed 0 peer=r1; failed 0 peer=r2"), ""},
+		{"the only address", inferred("host", "failed 0 1 1 peer=r1 port=1; failed 2 peer=r2"), "r1"},
+		{"a recovery need not be checked", answered("failed 0", resolved), list(rules.AsksRecovery)},
+		{"nor a reason that the peer logged", answered("failed 0 peer=r1; notice@r1 0", incident("notice")), list(rules.AsksPeerReason)},
+		{"or that the host logged", answered("failed 0 at=host error=x", incident()), list(rules.AsksPeerReason)},
+		{"a symptom is no reason", answered("failed 0 peer=r1 at=host; vague@r1 0", incident("vague")), "[]"},
+	})
+}
+
+func TestDetectInstallations_Wrappers(t *testing.T) {
+	detected := func(all ...diagnosis.Stream) any {
+		c := linked("failed 0", withHistory("c1 0 started id=c1"))
+		h := c.Scope.History
+		h.Plan.Pieces = nil
+		for _, s := range all {
+			h.Plan.Pieces = append(h.Plan.Pieces, &streams.Piece{Stream: s, Key: streams.Key{Source: "c1.log"}})
+		}
+		describeAll(c)
+		return c.Scope.Nodes[0].Installation
+	}
+	docker := diagnosis.Stream{Wrapper: "docker"}
+	check(t, []row{
+		{"a stream of unknown kind does not override the first", detected(docker, diagnosis.Stream{}), "docker"},
+		{"the program's own does", detected(docker, diagnosis.Stream{Kind: diagnosis.Controller}), ""},
+	})
+}
