@@ -16,7 +16,7 @@ import (
 	"zlog/rules/solve"
 )
 
-// FromLogs returns the candidates in the logs of one cluster: rules in the order of the pack, signatures by ID, and
+// FromLogs returns the candidates in the logs of one cluster: rules in the order of their set, signatures by ID, and
 // unknown messages by relevance. It also returns the rules that could be neither confirmed nor ruled out.
 func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis.Unassessed) {
 	for _, e := range s.Evaluate() {

@@ -7,11 +7,12 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
+	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
-var testRules = loadRules(`
+var testRules = decidetest.LoadRules(`
 attempts:
   - {name: connect, failure: cannot connect}
   - {name: sync, failure: cannot sync, depends-on: [connect]}

@@ -12,11 +12,12 @@ import (
 	"zlog/internal/input/record"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
-var testRules = loadRules(`
+var testRules = decidetest.LoadRules(`
 attempts:
   - {name: connect, failure: cannot connect, success: [up], layer: control}
   - {name: dial, failure: cannot dial, layer: dial}

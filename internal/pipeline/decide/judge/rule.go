@@ -186,8 +186,10 @@ func (j *judge) involvedNodes(c *finding.Judged) map[string]bool {
 
 // removeSolutions removes the solutions of c at the given times on the given nodes.
 func removeSolutions(c *finding.Judged, times []diagnosis.Occurrence, nodes map[string]bool) {
-	for _, p := range c.Subjects {
-		p.Solutions = slices.DeleteFunc(p.Solutions, func(a *solve.Solution) bool {
+	for i, subject := range c.Subjects {
+		p := *subject // the candidate keeps its own
+		c.Subjects[i] = &p
+		p.Solutions = slices.DeleteFunc(slices.Clone(p.Solutions), func(a *solve.Solution) bool {
 			from, to := a.Span()
 			there := func(m *event.Match) bool { return nodes[m.Node] }
 			onNodes := len(a.Evidence) == 0 || slices.ContainsFunc(a.Evidence, there)
