@@ -37,9 +37,6 @@ func newGroup(members ...*finding.Failure) *group {
 		return f.Start.Sub(onset) <= lag || mayShowLate || f.Displaced
 	})
 	lead := members[max(i, 0)]
-	if i := slices.IndexFunc(members, func(f *finding.Failure) bool { return saysWhy(f, lead) }); i >= 0 {
-		lead = members[i]
-	}
 	lead = originOf(lead, members)
 	g.Members = slices.Insert(slices.DeleteFunc(members, func(f *finding.Failure) bool { return f == lead }), 0, lead)
 	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })
@@ -103,7 +100,7 @@ func (g *group) explains(effect *group) int {
 	if cause.Displaced || lead.Displaced {
 		return byEntity * btoi(shared)
 	}
-	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together && !timesOutLater(cause, lead) {
+	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together {
 		return 0
 	}
 	if g.hasOriginOf(effect) {
@@ -122,22 +119,12 @@ func (g *group) explains(effect *group) int {
 		return 0
 	}
 	// An effect never precedes its cause, unless the cause shows only on demand or the effect was noticed first.
-	isEarlySign := shared && (lead.Own || timesOutLater(cause, lead))
+	isEarlySign := shared && lead.Own
 	noticedFirst := lead.Vague || isEarlySign
 	if g.start.Sub(effect.start) > lag && !cause.OnDemand && !noticedFirst {
 		return 0
 	}
 	return g.dependence(effect, shared)
-}
-
-// timesOutLater reports whether cause is a control channel timing out while an earlier sign of its loss persists. If
-// packets are dropped, a router notices only when TCP gives up, after a quarter of an hour.
-func timesOutLater(cause, sign *finding.Failure) bool {
-	const retransmissions = 20 * time.Minute
-	persists := final(sign).Status == diagnosis.Ongoing || final(sign).Until.After(cause.Start)
-	isControlTimeout := cause.Layer == rules.ControlLayer && cause.Class == rules.Silence
-	isRecentSign := sign.Layer == rules.ControlLayer && cause.Start.Sub(sign.Start) <= retransmissions
-	return isControlTimeout && isRecentSign && persists
 }
 
 // dependence returns how strongly the layers, entities and onsets of two groups that overlap in time suggest that g
