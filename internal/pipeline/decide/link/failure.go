@@ -201,7 +201,7 @@ func (n *network) characterize(f *finding.Failure) {
 	}
 	isOwnTrustError := f.Class == rules.Trust && f.Reason != nil && f.Reason.Owner == "self"
 	f.Own = f.Layer.Depth() <= rules.ProcessLayer.Depth() || isOwnTrustError
-	isAhead := !n.to.IsZero() && f.Last.Sub(n.to) > 3*lag
+	isAhead := !n.to.IsZero() && f.Last.Sub(n.to) > 3*lag && !slices.ContainsFunc(f.Lines, n.endsCommonPeriod)
 	isBehind := !n.to.IsZero() && n.from.Sub(f.Last) > 24*time.Hour && n.isOffPeriod(f)
 	f.Displaced = isAhead || isBehind || n.clockCorrection(f) > 0
 }
@@ -235,6 +235,13 @@ func (n *network) clockCorrection(f *finding.Failure) time.Duration {
 		}
 	}
 	return 0
+}
+
+// endsCommonPeriod reports whether a line was still being logged as its log ended together with most others. Its
+// failure is then current, even if another log, in a different time zone, shows it hours later.
+func (n *network) endsCommonPeriod(m *event.Match) bool {
+	_, end := n.Span(m.Node)
+	return end.Sub(n.to).Abs() <= lag && end.Sub(m.LastAt) <= lag
 }
 
 // isOffPeriod reports whether the logs of all observers of f end long before the common period starts, or jump there

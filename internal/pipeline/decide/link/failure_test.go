@@ -79,6 +79,7 @@ func TestCharacterize_Displaced(t *testing.T) {
 	const twoDaysOn = "; c7 logs 3000,3060; c8 logs 3000,3060"
 	check(t, func(s *scenario) any { return s.failures()[0].Displaced }, []row{
 		{"long after the other logs", "a api 130 t1>" + threeLogs, "true"},
+		{"not if the other logs end with it too", "a api 50-180 t1>; a api 50-60 t2>" + threeLogs, "false"},
 		{"soon after them", "a api 110 t1>" + threeLogs, "false"},
 		{"too few logs to compare", "a api 900 t1>; c1 logs 0,60", "false"},
 		{"a log from days before", "a api 10 t1>" + twoDaysOn, "true"},
