@@ -74,8 +74,8 @@ func BenchmarkDial(b *testing.B) {
 		c.Env = append(os.Environ(), "GOGC=", "GOMEMLIMIT=") // measure the defaults
 		out, _ := c.Output()                                 // the exit status is 1
 		var d diagnosis.Dial
-		if err := json.Unmarshal(out, &d); err != nil || d.IncidentFailures != dials {
-			b.Fatalf("%d failed dials, want %d (error: %v)", d.IncidentFailures, dials, err)
+		if err := json.Unmarshal(out, &d); err != nil || d.Failed != dials {
+			b.Fatalf("%d failed dials, want %d (error: %v)", d.Failed, dials, err)
 		}
 		peakKiB = max(peakKiB, int64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)) //nolint:unconvert // int32 on 32-bit systems
 	}

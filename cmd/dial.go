@@ -64,6 +64,7 @@ func dialCommand(e *env) *cobra.Command {
 		if err := validateNodeName(o, cmp.Or(o.History.Inventory.NodeName(in.node), in.node)); err != nil {
 			return err
 		}
+		e.warnUnobserved(o.Result)
 		if service == "" {
 			return e.listDials(outs, o)
 		}

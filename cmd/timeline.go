@@ -106,6 +106,7 @@ func (e *env) withAnalysis(
 			return err
 		}
 		e.warnHiddenFindings(o.Result, map[string]bool{})
+		e.warnUnobserved(o.Result)
 		e.exitCode = exitCodeForReadErrors(o)
 		return run(o, outs)
 	}

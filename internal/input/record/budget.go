@@ -15,12 +15,12 @@ type Budget struct {
 	Samples int // about 1 kB each
 	Series  int // likewise
 	Runs    int // about 400 bytes each, while the lines are analyzed
-	Ticks   int // 40 bytes each
+	Ticks   int // 40 bytes each; beyond half of them, old successful dials are only counted
 }
 
 // The budgets for analyzing logs once, and for doing so whenever they grow.
 var (
-	BatchBudget = Budget{Samples: 30_000, Series: 100_000, Runs: 300_000, Ticks: 1_200_000}
+	BatchBudget = Budget{Samples: 30_000, Series: 100_000, Runs: 300_000, Ticks: 2_400_000}
 	LiveBudget  = Budget{Samples: 3_000, Series: 10_000, Runs: 6_000, Ticks: 40_000}
 )
 
@@ -56,6 +56,9 @@ func (s *Store) enforceBudget() {
 	if s.used.Samples > s.limit.Samples {
 		s.dropText(s.budget)
 		s.limit.Samples = max(s.budget.Samples, s.used.Samples*5/4)
+	}
+	if s.used.Ticks > max(s.budget.Ticks/2, s.countedTicks*5/4) {
+		s.countOldSuccesses()
 	}
 	if s.used.Ticks > s.limit.Ticks || s.used.Runs > s.limit.Runs || s.used.Series > s.limit.Series {
 		s.dropOldLines(s.budget)
@@ -133,10 +136,7 @@ func (s *Store) recount() {
 func (s *Store) dropOldLines(budget Budget) {
 	const target = 0.75
 	if s.used.Ticks > budget.Ticks {
-		for _, l := range s.logs {
-			l.countOldSuccesses()
-		}
-		s.recount()
+		s.countOldSuccesses()
 	}
 	for before := math.Inf(1); s.used.load(budget) > target && s.used.load(budget) < before; s.recount() {
 		before = s.used.load(budget)
@@ -150,6 +150,14 @@ func (s *Store) dropOldLines(budget Budget) {
 			}
 		}
 	}
+}
+
+func (s *Store) countOldSuccesses() {
+	for _, l := range s.logs {
+		l.countOldSuccesses()
+	}
+	s.recount()
+	s.countedTicks = s.used.Ticks
 }
 
 // countOldSuccesses turns the older successful dials into counted runs. Those near a failure stay, because they may be

@@ -32,6 +32,8 @@ type Store struct {
 	seq    int
 	keyBuf []byte
 
+	countedTicks int // those that the last countOldSuccesses left
+
 	// Hold reports whether a line must not be given up. It may be nil.
 	Hold func(source string, line int) bool
 }

@@ -181,17 +181,23 @@ func currentFailures(failures, successes []*observation) []*observation {
 			}
 		}
 	}
-	var current []*observation
-	var latest time.Time
+	var since []*observation
 	for _, k := range failures {
-		t := k.firstTime()
 		client := k.clientKey
 		if isServiceWide(k.reason) {
 			client = ""
 		}
-		if !t.IsZero() && t.Before(lastSuccess[client]) {
-			continue
+		if t := k.firstTime(); t.IsZero() || !t.Before(lastSuccess[client]) {
+			since = append(since, k)
+		} else if rest := k.between(lastSuccess[client], k.lastTime()); rest != nil { // of a folded run
+			since = append(since, rest)
 		}
+	}
+	sortByTime(since)
+	var current []*observation
+	var latest time.Time
+	for _, k := range since {
+		t := k.firstTime()
 		// Circuit events include every success, so a pause between them does not end an incident.
 		paused := len(current) > 0 && t.Sub(latest) > maxIncidentGap
 		if paused && (!k.event || !current[0].event) {

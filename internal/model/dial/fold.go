@@ -122,7 +122,10 @@ func (o *observation) between(from, to time.Time) *observation {
 	part.time = o.time.Add(within[0])
 	part.span = within[len(within)-1] - within[0]
 	part.dials = len(within)
-	part.repeats = nil
+	part.repeats = make([]time.Duration, len(within)-1)
+	for i, after := range within[1:] {
+		part.repeats[i] = after - within[0]
+	}
 	return &part
 }
 

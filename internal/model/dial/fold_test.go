@@ -51,3 +51,16 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 		t.Errorf("an early failure of another service was counted %d times, want 1", rare.Failed)
 	}
 }
+
+func TestFold_SuccessInsideARunEndsOnlyTheFailuresBeforeIt(t *testing.T) {
+	const failures, before = 40_000, 1000
+	timeOf := func(i int) time.Time { return at("08:00:00").Add(time.Duration(i) * 10 * time.Second) }
+	store := record.New(nil, record.BatchBudget)
+	for i := range failures {
+		store.Add(failedDial("ctrl", i, timeOf(i), "controller", "server refused", "service billing"))
+	}
+	store.Add(successfulDial("other", 1, timeOf(before).Add(-time.Second), "client", "service billing"))
+	if got := Trace(store).ServiceReport("billing").IncidentFailures; got != failures-before {
+		t.Errorf("%d failures since the success, want %d", got, failures-before)
+	}
+}
