@@ -37,6 +37,9 @@ func newGroup(members ...*finding.Failure) *group {
 		return f.Start.Sub(onset) <= lag || mayShowLate || f.Displaced
 	})
 	lead := members[max(i, 0)]
+	if i := slices.IndexFunc(members, func(f *finding.Failure) bool { return saysWhy(f, lead) }); i >= 0 {
+		lead = members[i]
+	}
 	lead = originOf(lead, members)
 	g.Members = slices.Insert(slices.DeleteFunc(members, func(f *finding.Failure) bool { return f == lead }), 0, lead)
 	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })

@@ -73,6 +73,17 @@ func seenOnlyByControllers(f *finding.Failure) bool {
 	return len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
 }
 
+// saysWhy reports whether f gives the reason for a symptom of the same node, although it is at a later layer or at
+// none.
+func saysWhy(f, symptom *finding.Failure) bool {
+	c := f.Of
+	if !isSymptomOf(c, symptom.Of) || f.OnDemand {
+		return false
+	}
+	accompanies := f.Observers.Meets(symptom.Observers) && f.Start.Sub(symptom.Start) <= event.Nearby
+	return accompanies && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
+}
+
 // originOf follows the relations that explain a failure to the first of their causes among some failures. A resource
 // error is a cause whatever else was concluded.
 func originOf(f *finding.Failure, among []*finding.Failure) *finding.Failure {

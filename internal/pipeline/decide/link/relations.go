@@ -29,6 +29,7 @@ var relations = []relation{
 	{holds: includes, replaces: true},
 	{holds: failsDependencyOfSymptom},
 	{holds: coincidesWithSymptom},
+	{holds: coincidesThroughSymptom},
 	{holds: accountsForUnknown, replaces: true},
 	{holds: precedesVagueSymptom},
 	{holds: spansClusterOf, declared: true, crossesClusters: true},
@@ -110,6 +111,12 @@ func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
 // controller that logs its side of the same operation.
 func coincidesWithSymptom(cause, effect *finding.Linked) bool {
 	return isSymptomOf(cause, effect) && alwaysCoincide(cause, effect, cause.IsControllerSideOf(&effect.Candidate))
+}
+
+// coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.
+func coincidesThroughSymptom(cause, effect *finding.Linked) bool {
+	isExplainedSymptom := cause.Origin != nil && cause.Symptom
+	return isExplainedSymptom && isSymptomOf(cause.Origin, effect) && alwaysCoincide(cause, effect, false)
 }
 
 // alwaysCoincide reports whether each line of effect coincides with one of cause. Lines that were too brief to be part
