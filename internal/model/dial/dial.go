@@ -20,10 +20,6 @@ const (
 	stepUnsure = "unsure" // the line cannot tell which step failed
 )
 
-// maxIncidentGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer
-// pause is the only sign that an incident ended.
-const maxIncidentGap = 2 * time.Hour
-
 // Dial is the analysis of the dials of one service.
 type Dial struct {
 	Service string
@@ -171,49 +167,6 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 	return out
 }
 
-// currentFailures returns the incident at the end of the logs: the failures after each client's last success.
-func currentFailures(failures, successes []*observation) []*observation {
-	lastSuccess := map[string]time.Time{} // by client; "" is any client
-	for _, k := range successes {
-		for _, client := range []string{k.clientKey, ""} {
-			if t := k.lastTime(); t.After(lastSuccess[client]) {
-				lastSuccess[client] = t
-			}
-		}
-	}
-	var since []*observation
-	for _, k := range failures {
-		client := k.clientKey
-		if isServiceWide(k.reason) {
-			client = ""
-		}
-		if t := k.firstTime(); t.IsZero() || !t.Before(lastSuccess[client]) {
-			since = append(since, k)
-		} else if rest := k.between(lastSuccess[client], k.lastTime()); rest != nil { // of a folded run
-			since = append(since, rest)
-		}
-	}
-	sortByTime(since)
-	var current []*observation
-	var latest time.Time
-	for _, k := range since {
-		t := k.firstTime()
-		// Circuit events include every success, so a pause between them does not end an incident.
-		paused := len(current) > 0 && t.Sub(latest) > maxIncidentGap
-		if paused && (!k.event || !current[0].event) {
-			current = nil
-		}
-		if k.lastTime().After(latest) {
-			latest = k.lastTime()
-		}
-		current = append(current, k)
-	}
-	return current
-}
-
-// isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
-func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
-
 // lastTime returns the time of the last dial that an observation stands for, on the common clock.
 func (o *observation) lastTime() time.Time {
 	if o.firstTime().IsZero() {
@@ -270,13 +223,14 @@ func (n *Network) classifyFailures(d *Dial) {
 			best = reason
 		}
 	}
-	if best == "" {
-		n.classifyWithoutKnownStep(d, recent)
-	} else {
-		d.Step, d.Why, _ = strings.Cut(best, " ")
-		d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
-			return k.step != d.Step || k.reason != d.Why
-		})
+	d.Step, d.Why, _ = strings.Cut(best, " ")
+	d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
+		return k.step != d.Step || k.reason != d.Why
+	})
+	unsure := slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool { return k.step != stepUnsure })
+	if best == "" || isInterlude(d.decisive, unsure) {
+		d.Step = ""
+		n.classifyWithoutKnownStep(d, unsure)
 	}
 	n.traceRootCause(d)
 	n.dropEarlierFailures(d)

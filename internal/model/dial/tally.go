@@ -7,7 +7,6 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/health"
 )
 
 // outcomes returns the observations of a service that show how a dial ended, in order. An empty service stands for all,
@@ -103,68 +102,6 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 		made = made || len(selectDials(l.observations, true, from, to)) > 0
 	}
 	return made
-}
-
-// SustainedOutages returns the periods in which the dials of some service kept failing for minutes and none succeeded.
-// Each node may have seen too few of them to tell.
-func (n *Network) SustainedOutages() []health.Outage {
-	if !n.failed {
-		return nil
-	}
-	n.correlate()
-	var all []health.Outage
-	for _, service := range textutil.SortedKeys(n.byService) {
-		all = append(all, n.sustained(n.outcomes(service), service)...)
-	}
-	byRouter := map[string][]*observation{} // the terminating router stands in for a service that no log names
-	for _, l := range n.orderedLogs {
-		for _, o := range l.observations {
-			if router := o.capture("to"); router != "" && o.service == "" && !o.firstTime().IsZero() {
-				byRouter[router] = append(byRouter[router], o)
-			}
-		}
-	}
-	for _, router := range textutil.SortedKeys(byRouter) {
-		sortByTime(byRouter[router])
-		all = append(all, n.sustained(byRouter[router], "")...)
-	}
-	slices.SortStableFunc(all, health.ByStart)
-	return all
-}
-
-// sustained returns the long outages among the dials of one subject. service is "" if it is unknown.
-func (n *Network) sustained(dials []*observation, service string) []health.Outage {
-	const minDials = 6
-	failures := health.FailuresAt(timesOf(dials, false, (*observation).firstTime))
-	track := health.Track{Gap: minIncidentDuration}
-	isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > minIncidentDuration }
-	if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
-		return nil
-	}
-	if service != "" {
-		track.Successes = n.Successes(service, failures[0].From, failures[len(failures)-1].Last)
-	}
-	return slices.DeleteFunc(track.Outages(failures), func(o health.Outage) bool {
-		if !isLong(o) {
-			return true
-		}
-		d := Dial{failing: selectDials(dials, false, o.From, o.Last)}
-		return !hasDials(d.failing, minDials) || d.twoBriefBursts()
-	})
-}
-
-// hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart
-// are about different dials, even if different hops logged them.
-func hasDials(failures []*observation, atLeast int) bool {
-	if countDials(failures) >= atLeast {
-		return true
-	}
-	count := 0
-	track := health.Track{Gap: event.Nearby}
-	for _, run := range track.Outages(health.FailuresAt(timesOf(failures, false, (*observation).firstTime))) {
-		count += countDials(selectDials(failures, false, run.From, run.Last))
-	}
-	return count >= atLeast
 }
 
 // HostSuccesses returns the sorted times at which a hosting node, whose log ends at end, connected a dial to the

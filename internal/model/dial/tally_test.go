@@ -1,12 +1,10 @@
 package dial
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
 
-	"zlog/internal/data/event"
 	"zlog/internal/input/record"
 )
 
@@ -32,18 +30,5 @@ func TestHostSuccesses_FoldedDialsKeepTheirTimes(t *testing.T) {
 	}
 	if got, _ := n.HostSuccesses("host", "wiki", timeOf(dials)); !slices.EqualFunc(got, want, time.Time.Equal) {
 		t.Errorf("the %d successes differ from the %d that were logged", len(got), len(want))
-	}
-}
-
-func TestSustainedOutages_WithoutServiceNames(t *testing.T) {
-	for routers, want := range map[int]int{1: 1, 4: 0} {
-		var lines []*event.Match
-		for i := range 8 {
-			when := at("08:00:00").Add(time.Duration(i) * time.Minute)
-			lines = append(lines, failedDial("router", i, when, "ingress-router", "unsure host-silent", fmt.Sprint("to r", i%routers)))
-		}
-		if got := newNetwork(lines...).SustainedOutages(); len(got) != want {
-			t.Errorf("toward %d routers: %v", routers, got)
-		}
 	}
 }

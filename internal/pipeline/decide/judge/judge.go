@@ -37,7 +37,7 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, 
 		_, j.networkEnd = s.History.Period()
 	}
 	if s.Dials != nil {
-		j.sustained = s.Dials.SustainedOutages()
+		j.sustained = s.Dials.SustainedOutages(j.longestLog())
 	}
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.expected = newExpectedEventWindows(j, found)
@@ -82,4 +82,13 @@ func Checks(candidates []*finding.Candidate) []*finding.Judged {
 		c.Nodes = textutil.SortedKeys(nodes)
 	}
 	return all
+}
+
+// longestLog returns the time that the longest log of a node covers.
+func (j *judge) longestLog() (longest time.Duration) {
+	for i := range j.Nodes {
+		from, to := j.Span(j.Nodes[i].Name)
+		longest = max(longest, to.Sub(from))
+	}
+	return longest
 }

@@ -1,0 +1,51 @@
+package dial
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// failedDials returns a failure at each of some minutes after 08:00, in a log that is named after its place.
+func failedDials(place, why, capture string, minutes ...int) (all []*event.Match) {
+	for _, minute := range minutes {
+		all = append(all, failedDial(place, 100*minute+len(all), at("08:00:00").Add(time.Duration(minute)*time.Minute), place, why, capture))
+	}
+	return all
+}
+
+func minuteRange(from, to, step int) (minutes []int) {
+	for ; from <= to; from += step {
+		minutes = append(minutes, from)
+	}
+	return minutes
+}
+
+func TestAnalyzeService_CurrentIncident(t *testing.T) {
+	const refused, gone, noRouter = "unsure host-refused", "egress-router router-gone", "ingress-router no-router"
+	client := func(why string, minutes ...int) []*event.Match {
+		return failedDials("client", why, "service wiki", minutes...)
+	}
+	outage := func() []*event.Match { return client(refused, 60, 62, 64, 70, 72) }
+	for name, c := range map[string]struct {
+		lines []*event.Match
+		want  string
+	}{
+		"an earlier burst of another kind": {append(outage(), client(noRouter, 0)...), "host-refused since 09:00"},
+		"a later burst of another kind":    {append(outage(), client(noRouter, 120)...), "no-router since 10:00"},
+		"an earlier dial of the same kind": {append(outage(), client(refused, 0)...), "host-refused since 08:00"},
+		"two lasting runs":                 {append(outage(), client(gone, 100, 110)...), "router-gone since 09:00"},
+		"a very long pause":                {append(outage(), client(refused, 240)...), "host-refused since 12:00"},
+		"a restart during the outage":      {append(outage(), client(gone, 66)...), "host-refused since 09:00"},
+		"the reason changes at the end":    {append(outage(), client(gone, 73)...), "router-gone since 09:00"},
+		"a short log knows more":           {append(outage(), failedDials("host", "server refused", "service wiki", 66)...), "refused since 09:00"},
+	} {
+		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
+		d := newNetwork(c.lines...).AnalyzeService("wiki")
+		if got := d.Why + d.Since().Format(" since 15:04"); got != c.want {
+			t.Errorf("%s: %s, want %s", name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package dial
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+func TestSustainedOutages_WithoutServiceNames(t *testing.T) {
+	for routers, want := range map[int]int{1: 1, 4: 0} {
+		var lines []*event.Match
+		for i := range 8 {
+			when := at("08:00:00").Add(time.Duration(i) * time.Minute)
+			lines = append(lines, failedDial("router", i, when, "ingress-router", "unsure host-silent", fmt.Sprint("to r", i%routers)))
+		}
+		if got := newNetwork(lines...).SustainedOutages(time.Hour); len(got) != want {
+			t.Errorf("toward %d routers: %v", routers, got)
+		}
+	}
+}
+
+func TestSustainedOutages_Surge(t *testing.T) {
+	unnamed := func(minutes ...int) []*event.Match {
+		return failedDials("ingress-router", "controller no-answer", "peer pc7", minutes...)
+	}
+	surge := minuteRange(100, 112, 1)
+	var ofManyServices []*event.Match
+	for _, minute := range surge {
+		ofManyServices = append(ofManyServices, failedDials("client", "host nobody-hosts", fmt.Sprint("service s", minute), minute)...)
+	}
+	for name, c := range map[string]struct {
+		lines    []*event.Match
+		observed time.Duration
+		want     int
+	}{
+		"dials fail for minutes":         {unnamed(surge...), 5 * time.Hour, 1},
+		"too few":                        {unnamed(minuteRange(100, 112, 2)...), 5 * time.Hour, 0},
+		"too brief":                      {unnamed(1, 1, 2, 2, 3, 3, 4, 4, 5, 5), 5 * time.Hour, 0},
+		"they often fail":                {unnamed(append(surge, minuteRange(120, 300, 3)...)...), 5 * time.Hour, 0},
+		"nothing to compare with":        {unnamed(surge...), 15 * time.Minute, 0},
+		"each service is judged alone":   {ofManyServices, 5 * time.Hour, 0},
+		"attempts that may have retries": {failedDials("controller", "unsure route-error", "peer pc7", surge...), 5 * time.Hour, 0},
+	} {
+		if got := newNetwork(c.lines...).SustainedOutages(c.observed); len(got) != c.want {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
