@@ -37,6 +37,8 @@ func TestBlame(t *testing.T) {
 		{"a certificate rule has weighed the clock", "a trust 900 t1> rule; z api 900 t2> expired" + threeLogs, "none"},
 
 		{"the target logged its shutdown", refused + "; c1 stops 9.5", "stopped c1"},
+		{"a late stray does not make it a restart", refused + "; c1 stops 9.5; c1 starts 30.5; r1 connects 31 c1; z dial 120 t1>s1 op=dial", "stopped c1"},
+		{"one of two targets kept running", "a edge 10-30 t1,t2,t3>r1,r2 silence; r2 logs 0,20", "cannot-connect t1,t2,t3 observed"},
 		{"the target refuses and has no log", refused, "refusing c1"},
 		{"the target refuses while it runs", refused + "; c1 logs 0,20", "not-listening c1"},
 		{"the target accepts others", refused + "; r3 connects 20 c1", "none"},

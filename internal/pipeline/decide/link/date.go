@@ -2,6 +2,7 @@ package link
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -16,7 +17,10 @@ import (
 // date sets the start, the end and the status of an incident. It starts with its first failure, and ends when any log
 // shows or implies that all of them have stopped.
 func (n *network) date(g *group) {
-	n.dropLateStrays(g)
+	if n.dropLateStrays(g) { // the fault and the impact were found with them
+		g.Fault = n.blame(g)
+		n.findImpact(g)
+	}
 	in := n.observe(g)
 	g.From.Time = g.start
 	for _, f := range datedMembers(g.Members) { // they are displaced only if all are
@@ -66,25 +70,50 @@ func (n *network) symptomOf(f *finding.Failure) health.Symptom {
 	if c.Kind == finding.Rule && f.Layer == rules.TrustLayer {
 		s.Repeats = c.Rule.Retried != nil && !c.Rule.Retried.Once
 	}
+	if c.Unconfirmed && n.needsSuccess(f) { // an excerpt may lack the success line, but silence is no recovery
+		s.Repeats = false
+	}
 	return s
+}
+
+// needsSuccess reports whether f is logged only once, in a log that would show the recovery.
+func (n *network) needsSuccess(f *finding.Failure) bool {
+	if f.Of.Signature == nil {
+		return false
+	}
+	retry := n.Rules.RetrySettings(f.Of.Signature)
+	return retry != nil && retry.Once && !every(f.Observers.Names(), n.HidesSuccesses)
 }
 
 // final returns the last occurrence of a failure.
 func final(f *finding.Failure) diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
 
 // witnessedUntil returns until when a log that would show the incident continues. Clients do not log successful dials,
-// but the hosts of their services do.
+// but the hosts of their services do. A log that ends long after the others may be in another time zone, unless it
+// agrees with them on when the incident began and ended.
 func (n *network) witnessedUntil(g *group) time.Time {
-	end := g.last
+	witnesses, sawStart, sawEnd := inventory.Set{}, inventory.Set{}, inventory.Set{}
 	for _, f := range g.Members {
-		witnesses := inventory.Union(f.Observers, f.Targets.OfKind(inventory.Service).WithProviders())
+		maps.Copy(witnesses, f.Observers)
+		maps.Copy(witnesses, f.Targets.OfKind(inventory.Service).WithProviders())
 		for _, m := range f.Lines {
-			witnesses.Add(n.Inventory.Node(m.Node))
-		}
-		for e := range witnesses {
-			if _, last := n.Span(e.Name); e.Logged && (n.to.IsZero() || last.Sub(n.to) <= 3*lag) {
-				end = event.Later(end, last)
+			node := n.Inventory.Node(m.Node)
+			witnesses.Add(node)
+			if m.At.Sub(g.start).Abs() <= lag {
+				sawStart.Add(node)
 			}
+			if m.LastAt.Sub(g.last).Abs() <= lag {
+				sawEnd.Add(node)
+			}
+		}
+	}
+	end := g.last
+	for e := range witnesses {
+		_, last := n.Span(e.Name)
+		endsWithOthers := n.to.IsZero() || last.Sub(n.to) <= 3*lag
+		agrees := sawStart[e] && sawEnd[e] && len(sawEnd) > 1
+		if e.Logged && (endsWithOthers || agrees) {
+			end = event.Later(end, last)
 		}
 	}
 	return end
@@ -93,11 +122,7 @@ func (n *network) witnessedUntil(g *group) time.Time {
 // awaitsSuccess reports whether a failure is ongoing because a success line that would have been logged is missing.
 // A log that ends before others reconnected, as a laptop's may, would not have it.
 func (n *network) awaitsSuccess(f *finding.Failure, reconnected time.Time) bool {
-	if final(f).Status != diagnosis.Ongoing || f.Of.Signature == nil {
-		return false
-	}
-	retry := n.Rules.RetrySettings(f.Of.Signature)
-	if retry == nil || !retry.Once || every(f.Observers.Names(), n.HidesSuccesses) {
+	if final(f).Status != diagnosis.Ongoing || !n.needsSuccess(f) {
 		return false
 	}
 	observed := keep(f.Edges, func(e finding.Edge) bool {

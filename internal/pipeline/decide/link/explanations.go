@@ -33,11 +33,11 @@ var explanations = []explanation{
 	{"tls-inbound-unexplained", targets, ask(failsWith(rules.TLS), hasReason, severalObservers), ask(othersConnected)},
 	{"tls-inbound", targets, ask(failsWith(rules.Trust, rules.TLS), severalObservers), ask(othersConnected)},
 	{"dns-name", targets, ask(failsWith(rules.DNS)), nil},
-	{"refusing", targets, ask(failsWith(rules.Refused)), ask(keptRunning, othersConnected, beganLate)},
+	{"refusing", targets, ask(failsWith(rules.Refused)), ask(ofAny(keptRunning), othersConnected, beganLate)},
 	{"not-listening", targets, ask(failsWith(rules.Refused), keptRunning), ask(reconnected, beganLate)},
 	{"port-blocked", targets, ask(failsWith(rules.Silence), failsOnOnePort, worksOtherwise), ask(reconnected)},
 	{"unreachable", targets, ask(failsWith(rules.Silence), keptRunning), ask(failsOnOnePort, reconnected)},
-	{"down", targets, ask(failsWith(rules.Silence, ""), lostEverywhere), ask(keptRunning, reconnected)},
+	{"down", targets, ask(failsWith(rules.Silence, ""), lostEverywhere), ask(ofAny(keptRunning), reconnected)},
 
 	{"tls-outbound", observers, ask(failsWith(rules.Trust, rules.TLS), failsAlone), nil},
 	{"dns-local", observers, ask(failsWith(rules.DNS)), nil},

@@ -27,10 +27,11 @@ func newGroup(members ...*finding.Failure) *group {
 	slices.SortStableFunc(g.Members, precedence)
 	dated := datedMembers(members)
 	onset := earliest(dated, func(f *finding.Failure) bool { return !f.Vague })
+	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })
 	// An effect never precedes its cause, unless the cause shows only on demand or takes time to be noticed.
 	i := slices.IndexFunc(members, func(f *finding.Failure) bool {
 		exits := f.Of.Symptom && (f.Own || f.Of.Severity == diagnosis.Critical)
-		if exits && f.Start.Sub(onset) > together && !f.Displaced { // it was restarted into the outage
+		if exits && f.Start.Sub(g.start) > together && !f.Displaced { // it was restarted into the outage
 			return false
 		}
 		mayShowLate := f.Own || f.OnDemand || f.Layer.Depth() <= rules.RaftLayer.Depth()
@@ -42,7 +43,6 @@ func newGroup(members ...*finding.Failure) *group {
 	}
 	lead = originOf(lead, members)
 	g.Members = slices.Insert(slices.DeleteFunc(members, func(f *finding.Failure) bool { return f == lead }), 0, lead)
-	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })
 	for _, f := range dated {
 		g.last = event.Later(g.last, f.Last)
 	}

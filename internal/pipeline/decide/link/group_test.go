@@ -285,3 +285,11 @@ func TestGroupFailures_Order(t *testing.T) {
 		{"a displaced failure joins any period", "a api 900 t1>; z edge 10 t1> resolved" + threeLogs, "a+z"},
 	})
 }
+
+func TestNewGroup_ProcessThatExitsDuringAnOutage(t *testing.T) {
+	const dials = "a dial 10-20 r1> symptom op=dial; b dial 19-21 c1>s1 op=dial; "
+	check(t, func(s *scenario) any { return s.incident().Lead().Of.ID == "z" }, []row{
+		{"at its start", dials + "z process 10-19 r2> symptom", "true"},
+		{"after dials began to fail", dials + "z process 15-19 r2> symptom", "false"},
+	})
+}

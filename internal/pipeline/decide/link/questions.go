@@ -93,6 +93,20 @@ func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
 	return a
 }
 
+// ofAny asks q about each node at fault on its own. One yes is enough to rule out what is claimed of them all.
+func ofAny(q question) question {
+	return func(h *hypothesis) answer {
+		for _, e := range h.Place.Sorted() {
+			one := *h
+			one.Fault = &finding.Fault{Place: inventory.NewSet(e)}
+			if a := q(&one); a.is == yes {
+				return a
+			}
+		}
+		return q(h)
+	}
+}
+
 func failsWith(classes ...rules.Class) question {
 	return func(h *hypothesis) answer { return plainly(slices.Contains(classes, h.class)) }
 }

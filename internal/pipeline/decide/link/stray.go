@@ -83,8 +83,9 @@ func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*findi
 	return rest, isolated
 }
 
-// dropLateStrays ends an incident before a few failed requests that follow its logged recovery.
-func (n *network) dropLateStrays(g *group) {
+// dropLateStrays ends an incident before a few failed requests that follow its logged recovery, or that are to other
+// services. It reports whether there were any.
+func (n *network) dropLateStrays(g *group) bool {
 	var lines []*event.Match
 	for _, f := range datedMembers(g.Members) {
 		lines = append(lines, f.Lines...)
@@ -95,10 +96,34 @@ func (n *network) dropLateStrays(g *group) {
 		woke := final(f).Status == diagnosis.Resolved && len(f.Observers.OfKind(inventory.Tunneler)) == len(f.Observers)
 		return !isRequest(f) && !woke && f.Last.Sub(body.last) > event.Simultaneous
 	}) {
-		return
+		return false
 	}
+	inBody := func(m *event.Match) bool { return m.At.Sub(body.last) <= event.Simultaneous }
+	failing := n.servicesIn(keep(lines, inBody))
+	late := n.servicesIn(keep(lines, func(m *event.Match) bool { return m.LastAt.Sub(body.last) > event.Simultaneous }))
+	unrelated := g.Lead().OnDemand && min(len(failing), len(late)) > 0 && !late.Meets(failing)
 	dialed, _ := n.servicesRecovered(&body)
-	if at := cmp.Or(n.reconnectedAtEnd(&body), dialed); !at.IsZero() && at.Before(g.last) {
-		g.last = body.last
+	recovery := cmp.Or(n.reconnectedAtEnd(&body), dialed)
+	if !unrelated && (recovery.IsZero() || !recovery.Before(g.last)) {
+		return false
 	}
+	g.last = body.last
+	for _, f := range datedMembers(g.Members) {
+		if kept := keep(f.Lines, inBody); len(kept) > 0 {
+			f.Lines = kept
+			n.characterize(f)
+		}
+	}
+	return true
+}
+
+// servicesIn returns the services that some lines mention.
+func (n *network) servicesIn(lines []*event.Match) inventory.Set {
+	found := inventory.Set{}
+	for _, m := range lines {
+		for _, e := range cmp.Or(n.readings[m], &reading{}).entities {
+			found.Add(e.Resolve())
+		}
+	}
+	return found.OfKind(inventory.Service)
 }
