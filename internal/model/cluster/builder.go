@@ -26,7 +26,7 @@ import (
 type Builder struct {
 	Record *record.Store
 
-	streams      map[streamKey]*stream
+	streams      map[streams.Key]*stream
 	order        []*stream
 	last         *stream // cache of the most recently used stream
 	sources      []diagnosis.Source
@@ -45,8 +45,6 @@ type appliedCounts struct {
 	bySource map[string]int
 }
 
-type streamKey struct{ source, name string }
-
 // HasMaxApplied reports whether source has reached MaxApplied, so that readers can stop looking for applied entries. It
 // is safe to call concurrently with Add. A stale false result is harmless, because Add drops the excess.
 func (b *Builder) HasMaxApplied(source string) bool {
@@ -64,13 +62,14 @@ func (b *Builder) addAppliedCount(source string, n int) {
 
 // stream holds the matches that one process wrote to one source, in log order.
 type stream struct {
-	key        streamKey
+	key        streams.Key
 	pieces     []*streams.Piece // its own and those that resume it; set by Build
 	matches    []*event.Match   // likewise
 	applied    []appliedEntry
 	failed     map[uint64]bool // Raft indexes that failed to apply
 	supervisor bool            // the source has no OpenZiti records, only supervisor output such as systemd's
 	continues  bool            // the source has lines after the time range
+	stub       bool            // the source ends exactly at the startup line with the ID of the process
 	first      time.Time
 	last       time.Time
 }
@@ -102,7 +101,7 @@ const MaxApplied = 20_000
 // NewBuilder returns a Builder that adds to an empty store.
 func NewBuilder(store *record.Store) *Builder {
 	return &Builder{
-		Record: store, streams: map[streamKey]*stream{}, commandIDs: map[string]int32{"": 0},
+		Record: store, streams: map[streams.Key]*stream{}, commandIDs: map[string]int32{"": 0},
 		commandNames: []string{""}, applied: &appliedCounts{bySource: map[string]int{}},
 	}
 }
@@ -144,7 +143,7 @@ func (b *Builder) AddSource(src diagnosis.Source) {
 }
 
 func (b *Builder) stream(source, name string) *stream {
-	k := streamKey{source, name}
+	k := streams.Key{Source: source, Stream: name}
 	if b.last != nil && b.last.key == k {
 		return b.last
 	}
@@ -179,11 +178,11 @@ func (b *Builder) SetTimeRange(from, to time.Time, offsets map[streams.Key]time.
 }
 
 // endOf returns the end of the time range on the clock of a stream, or the zero time.
-func (b *Builder) endOf(key streamKey) time.Time {
+func (b *Builder) endOf(key streams.Key) time.Time {
 	if b.to.IsZero() {
 		return b.to
 	}
-	return b.to.Add(b.offsets[streams.Key{Source: key.source, Stream: key.name}])
+	return b.to.Add(b.offsets[key])
 }
 
 // internCommand returns the ID of a Raft command type. Types that differ only in their packages share an ID.

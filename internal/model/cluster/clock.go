@@ -329,14 +329,12 @@ func votePairs(a, b *Node) []eventPair {
 func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 	var out []time.Time
 	peerIDs := peerIDsByAddress(a)
-	for _, st := range a.streams {
-		for _, m := range st.matches {
-			if m.Effect != what || len(out) >= maxClues {
-				continue
-			}
-			if what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture("address")] == b.ID {
-				out = append(out, m.Time)
-			}
+	for m := range a.lines() {
+		if m.Effect != what || len(out) >= maxClues {
+			continue
+		}
+		if what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture("address")] == b.ID {
+			out = append(out, m.Time)
 		}
 	}
 	return out
@@ -345,14 +343,12 @@ func voteTimes(a, b *Node, what effect.Effect) []time.Time {
 // peerIDsByAddress returns the ID of the first peer that n connected to at each address.
 func peerIDsByAddress(n *Node) map[string]string {
 	ids := map[string]string{}
-	for _, st := range n.streams {
-		for _, m := range st.matches {
-			if m.Effect != effect.PeerConnected {
-				continue
-			}
-			if address := m.Capture("address"); address != "" && ids[address] == "" {
-				ids[address] = m.Capture("peer")
-			}
+	for m := range n.lines() {
+		if m.Effect != effect.PeerConnected {
+			continue
+		}
+		if address := m.Capture("address"); address != "" && ids[address] == "" {
+			ids[address] = m.Capture("peer")
 		}
 	}
 	return ids
@@ -364,11 +360,9 @@ func connectionTimes(a, b *Node, what effect.Effect) []time.Time {
 		return nil
 	}
 	var out []time.Time
-	for _, st := range a.streams {
-		for _, m := range st.matches {
-			if m.Effect == what && m.Capture("peer") == b.ID && len(out) < maxClues {
-				out = append(out, m.Time)
-			}
+	for m := range a.lines() {
+		if m.Effect == what && m.Capture("peer") == b.ID && len(out) < maxClues {
+			out = append(out, m.Time)
 		}
 	}
 	return out

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/event/effect"
@@ -17,13 +18,11 @@ func (n *Node) isColdStart(c LeaderlessPeriod) bool {
 	if run == nil || run.Start == nil {
 		return false
 	}
-	for i, r := range n.Lifetimes {
-		if r == run && (i == 0 || n.Lifetimes[i-1].Exit != ExitClean) {
-			return false
-		}
+	if i := slices.Index(n.Lifetimes, run); i == 0 || n.Lifetimes[i-1].Exit != ExitClean {
+		return false
 	}
 	for _, m := range n.Significant {
-		led := m.Effect == effect.BecameLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+		led := m.Effect == effect.BecameLeader || followsLeader(m)
 		switch {
 		case !led || m.At.Before(run.From):
 		case m.At.Before(c.From):
@@ -32,11 +31,9 @@ func (n *Node) isColdStart(c LeaderlessPeriod) bool {
 			return m.At.Sub(run.From) <= maxColdStart
 		}
 	}
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			if at := a.at().Add(-n.Offset); at.After(run.From) {
-				return at.After(c.From) && at.Sub(run.From) <= maxColdStart
-			}
+	for at := range n.applied() {
+		if at.After(run.From) {
+			return at.After(c.From) && at.Sub(run.From) <= maxColdStart
 		}
 	}
 	return false

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -37,30 +38,24 @@ func (hist *History) addHistoryConflictFacts() {
 					continue
 				}
 				reported[o.n.Name+"\x00"+n.Name] = true
-				here, there := first{a, n, st}, o // attribute the fact to the node that applied its entry last
-				if o.a.at().Add(-o.n.Offset).After(a.at().Add(-n.Offset)) {
+				here, there := hist.entryLine(n, st, a), hist.entryLine(o.n, o.s, o.a)
+				if there.At.After(here.At) { // attribute the fact to the node that applied its entry last
 					here, there = there, here
 				}
-				line := func(n *Node, st *stream, a appliedEntry) *event.Match {
-					return &event.Match{
-						Signature: "applied-entry",
-						Node:      n.Name,
-						Source:    st.key.source,
-						Stream:    st.key.name,
-						Line:      a.line,
-						Time:      a.at(),
-						At:        a.at().Add(-n.Offset),
-						Last:      a.at(),
-						LastAt:    a.at().Add(-n.Offset),
-						Count:     1,
-						Text:      "index " + strconv.Itoa(int(a.index)) + ": " + hist.commandNames[a.kind],
-					}
-				}
-				hist.addFact("history-conflict", here.n.Name, here.a.at().Add(-here.n.Offset),
-					fields("index", strconv.Itoa(int(a.index)), "other", there.n.Name),
-					line(here.n, here.s, here.a), line(there.n, there.s, there.a))
+				captures := fields("index", strconv.Itoa(int(a.index)), "other", there.Node)
+				hist.addFact("history-conflict", here.Node, here.At, captures, here, there)
 			}
 		}
+	}
+}
+
+// entryLine returns a match that stands for the line in which n applied an entry.
+func (hist *History) entryLine(n *Node, st *stream, a appliedEntry) *event.Match {
+	at := a.at().Add(-n.Offset)
+	return &event.Match{
+		Signature: "applied-entry", Node: n.Name, Source: st.key.Source, Stream: st.key.Stream, Line: a.line,
+		Time: a.at(), At: at, Last: a.at(), LastAt: at, Count: 1,
+		Text: "index " + strconv.Itoa(int(a.index)) + ": " + hist.commandNames[a.kind],
 	}
 }
 
@@ -68,20 +63,11 @@ func (hist *History) addHistoryConflictFacts() {
 // in a Raft configuration, and no configuration contains both.
 func (hist *History) InDifferentClusters(a, b *Node) bool {
 	hasKnownCluster := func(n *Node) bool { return n.ClusterID != "" || len(n.configIDs) > 0 }
-	if hasKnownCluster(a) && hasKnownCluster(b) {
-		for i, k := 0, 0; i < len(a.configIDs) && k < len(b.configIDs); {
-			switch {
-			case a.configIDs[i] == b.configIDs[k]:
-				return false
-			case a.configIDs[i] < b.configIDs[k]:
-				i++
-			default:
-				k++
-			}
-		}
-		return true
+	containsB := func(id int) bool {
+		_, found := slices.BinarySearch(b.configIDs, id)
+		return found
 	}
-	return false
+	return hasKnownCluster(a) && hasKnownCluster(b) && !slices.ContainsFunc(a.configIDs, containsB)
 }
 
 // indexMemberships sets each node's configIDs to the configurations that it logged or appears in. A configuration that
@@ -147,22 +133,18 @@ const applyResultDelay = time.Second
 // addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
 // entry is logged before its result is known, so success requires that the log continues.
 func (hist *History) addApplyDisagreementFacts() {
-	type failure struct {
-		node *Node
-		m    *event.Match
-	}
-	failed := map[uint64][]failure{}
+	failed := map[uint64]*event.Match{} // the first failure at each index
 	for _, m := range hist.Significant {
 		if i := parseUint(m.Capture("index")); m.Effect == effect.ApplyFailed && i > 0 {
-			failed[i] = append(failed[i], failure{hist.Node(m.Node), m})
+			failed[i] = cmp.Or(failed[i], m)
 		}
 	}
 	reported := map[string]bool{}
 	for _, n := range hist.Nodes {
 		for _, st := range n.streams {
 			for k, a := range st.applied {
-				fs := failed[a.index]
-				if len(fs) == 0 || reported[n.Name] {
+				failure := failed[a.index]
+				if failure == nil || reported[n.Name] {
 					continue
 				}
 				if k == len(st.applied)-1 && n.Last.Sub(a.at().Add(-n.Offset)) < applyResultDelay {
@@ -173,22 +155,16 @@ func (hist *History) addApplyDisagreementFacts() {
 				}
 				reported[n.Name] = true
 				captures := fields("index", strconv.Itoa(int(a.index)), "other", n.Name,
-					"error", fs[0].m.Capture("error"))
-				hist.addFact("apply-disagreement", fs[0].node.Name, event.Later(fs[0].m.At, a.at().Add(-n.Offset)),
-					captures,
-					fs[0].m)
+					"error", failure.Capture("error"))
+				at := event.Later(failure.At, a.at().Add(-n.Offset))
+				hist.addFact("apply-disagreement", failure.Node, at, captures, failure)
 			}
 		}
 	}
 }
 
 func (n *Node) failedAt(index uint64) bool {
-	for _, st := range n.streams {
-		if st.failed[index] {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.streams, func(st *stream) bool { return st.failed[index] })
 }
 
 // Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that

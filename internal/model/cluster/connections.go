@@ -100,7 +100,7 @@ func resolveUnnamedControllers(events []connection.Event) []connection.Event {
 // ConnectedSinceLastStart reports whether the node's last process established a connection.
 func (n *Node) ConnectedSinceLastStart() bool {
 	return slices.ContainsFunc(n.Connections, func(c *health.Span) bool {
-		return c.State == connection.Up && !c.Time.Before(LastLifetime(n).From)
+		return c.State == connection.Up && !c.Time.Before(n.LastLifetime().From)
 	})
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -36,13 +37,8 @@ func (hist *History) addDataLossFacts(n *Node) {
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
 // so, the two may be unrelated processes.
 func (n *Node) previousExitInGap(at time.Time) bool {
-	now := n.LifetimeAt(at)
-	for i, r := range n.Lifetimes {
-		if i > 0 && r == now {
-			return n.Lifetimes[i-1].Exit == ExitInGap
-		}
-	}
-	return false
+	i := slices.Index(n.Lifetimes, n.LifetimeAt(at))
+	return i > 0 && n.Lifetimes[i-1].Exit == ExitInGap
 }
 
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
@@ -101,11 +97,9 @@ func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *eve
 
 // appliedBetween reports whether the node applied a Raft entry or installed a snapshot between two times.
 func (n *Node) appliedBetween(from, to time.Time) bool {
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			if at := a.at().Add(-n.Offset); at.After(from) && at.Before(to) {
-				return true
-			}
+	for at := range n.applied() {
+		if at.After(from) && at.Before(to) {
+			return true
 		}
 	}
 	for _, m := range n.Significant {
@@ -126,11 +120,7 @@ func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 		if !ledByPeer || r.From.After(to) || r.To.Before(from) {
 			continue
 		}
-		complete := true
-		for _, g := range o.Gaps {
-			complete = complete && (g.To.Before(from) || g.From.After(to))
-		}
-		if complete {
+		if !slices.ContainsFunc(o.Gaps, func(g Gap) bool { return !g.To.Before(from) && !g.From.After(to) }) {
 			return true
 		}
 	}

@@ -1,6 +1,9 @@
 package cluster
 
-import "zlog/internal/data/event/effect"
+import (
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
 
 // Effects that show an ongoing problem: a node has no leader, or has lost contact with a peer.
 var (
@@ -19,4 +22,14 @@ func effectSet(effects ...effect.Effect) map[effect.Effect]bool {
 		set[e] = true
 	}
 	return set
+}
+
+// showsPeerContact reports whether m shows that its writer was in contact with the peer that it names.
+func showsPeerContact(m *event.Match) bool {
+	return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating
+}
+
+// followsLeader reports whether m shows that its writer began to follow a leader, and names that leader.
+func followsLeader(m *event.Match) bool {
+	return m.Effect == effect.BecameFollower && m.Capture("leader") != ""
 }

@@ -1,8 +1,10 @@
 package cluster
 
 import (
+	"iter"
 	"time"
 
+	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 )
 
@@ -19,7 +21,7 @@ func (hist *History) Entries(yield func(Entry) bool) {
 	for _, n := range hist.Nodes {
 		for _, st := range n.streams {
 			for _, a := range st.applied {
-				if !yield(Entry{st.key.source, a.line, a.index}) {
+				if !yield(Entry{st.key.Source, a.line, a.index}) {
 					return
 				}
 			}
@@ -29,11 +31,9 @@ func (hist *History) Entries(yield func(Entry) bool) {
 
 // AppliedIndexAt returns the highest Raft index that the node had applied by a time, or 0.
 func (n *Node) AppliedIndexAt(at time.Time) (index uint64) {
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			if !a.at().Add(-n.Offset).After(at) {
-				index = max(index, a.index)
-			}
+	for when, a := range n.applied() {
+		if !when.After(at) {
+			index = max(index, a.index)
 		}
 	}
 	return index
@@ -52,14 +52,12 @@ func (n *Node) IsWaitingToJoin() bool {
 		case m.Effect == effect.Waiting:
 			waits = !member
 		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
-			m.Effect == effect.Replicating,
-			m.Effect == effect.BecameFollower &&
-				m.Capture("leader") != "", m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
+			m.Effect == effect.Replicating, followsLeader(m), m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
 			waits = false
 			member = true
 		}
 	}
-	if last := LastLifetime(n); waits && last != nil {
+	if last := n.LastLifetime(); waits && last != nil {
 		for _, st := range n.streams {
 			if l := len(st.applied); l > 0 && st.applied[l-1].index > maxBootstrapIndex &&
 				!st.applied[l-1].at().Add(-n.Offset).Before(last.From) {
@@ -68,4 +66,30 @@ func (n *Node) IsWaitingToJoin() bool {
 		}
 	}
 	return waits
+}
+
+// lines yields the matches of one stream after another, in the order in which they were logged.
+func (n *Node) lines() iter.Seq[*event.Match] {
+	return func(yield func(*event.Match) bool) {
+		for _, st := range n.streams {
+			for _, m := range st.matches {
+				if !yield(m) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// applied yields the applied Raft entries of one stream after another, each with its time on the common clock.
+func (n *Node) applied() iter.Seq2[time.Time, appliedEntry] {
+	return func(yield func(time.Time, appliedEntry) bool) {
+		for _, st := range n.streams {
+			for _, a := range st.applied {
+				if !yield(a.at().Add(-n.Offset), a) {
+					return
+				}
+			}
+		}
+	}
 }

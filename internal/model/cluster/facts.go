@@ -75,7 +75,7 @@ func (hist *History) addParticipationFacts(n *Node) {
 	for _, m := range hist.MentionsOf(n) {
 		switch {
 		// a leader replicates to it
-		case m.Effect == effect.Replicating && hist.FindNode(m.Capture("peer"), m.Capture("address")) == n:
+		case m.Effect == effect.Replicating && hist.PeerOf(m) == n:
 			report("replicated", m)
 			return
 		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture("leader") == n.ID:
@@ -92,7 +92,7 @@ const (
 )
 
 // FirstStartup returns the startup line of the first of n's processes that has one, or nil.
-func FirstStartup(n *Node) *event.Match {
+func (n *Node) FirstStartup() *event.Match {
 	for _, r := range n.Lifetimes {
 		if r.Start != nil {
 			return r.Start
@@ -113,13 +113,13 @@ func (hist *History) addClockSkewFacts() {
 		}
 		if (n.Pairs > 0 || n.dialPairs == 0) && distanceFromTimeZone(n.Offset) > 2*time.Second {
 			captures := fields("offset", n.Offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
-			hist.addFact("clock-skew", n.Name, n.First, captures, FirstStartup(n))
+			hist.addFact("clock-skew", n.Name, n.First, captures, n.FirstStartup())
 		}
 	}
 }
 
 // finalState returns a node's state at the end of its log.
-func (hist *History) finalState(n *Node) string {
+func (n *Node) finalState() string {
 	state := "unknown"
 	for _, m := range n.Significant {
 		switch m.Effect {
@@ -139,9 +139,7 @@ func (hist *History) finalState(n *Node) string {
 			state = "candidate"
 		case effect.BecameFollower:
 			state = "follower"
-		case effect.Stopping, effect.Stopped:
-			state = "stopped"
-		case effect.Panicked, effect.Aborted, effect.StartFailed:
+		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
 			state = "stopped"
 		}
 	}

@@ -20,13 +20,13 @@ func (b *Builder) SetSources(srcs []diagnosis.Source, growing bool) {
 		rank[srcs[i].Name] = i + 1
 	}
 	b.Record.SortBySource(rank)
-	slices.SortStableFunc(b.order, func(x, y *stream) int { return rank[x.key.source] - rank[y.key.source] })
+	slices.SortStableFunc(b.order, func(x, y *stream) int { return rank[x.key.Source] - rank[y.key.Source] })
 }
 
 // Rename renames a source after log rotation. It returns false if the new name is already in use.
 func (b *Builder) Rename(from, to string) bool {
 	for k := range b.streams {
-		if k.source == to {
+		if k.Source == to {
 			return false
 		}
 	}
@@ -34,13 +34,13 @@ func (b *Builder) Rename(from, to string) bool {
 		return false
 	}
 	for _, s := range b.order {
-		if s.key.source != from {
+		if s.key.Source != from {
 			continue
 		}
 		delete(b.streams, s.key)
 		b.addAppliedCount(to, b.applied.bySource[from])
 		b.addAppliedCount(from, -b.applied.bySource[from])
-		s.key.source = to
+		s.key.Source = to
 		b.streams[s.key] = s
 	}
 	return true
@@ -54,7 +54,7 @@ func (b *Builder) Trim(hold func(source string, line int) bool) {
 	for _, s := range b.order {
 		if n := len(s.applied); n > 2*maxApplied {
 			s.applied = slices.Clone(s.applied[n-maxApplied:])
-			b.addAppliedCount(s.key.source, maxApplied-n)
+			b.addAppliedCount(s.key.Source, maxApplied-n)
 		}
 	}
 }
@@ -88,8 +88,8 @@ type SavedApply struct {
 func (b *Builder) Save() Saved {
 	out := Saved{Streams: []SavedStream{}}
 	for _, s := range b.order {
-		v := SavedStream{Source: s.key.source, Name: s.key.name, First: s.first, Last: s.last}
-		v.Saved = b.Record.Log(streams.Key{Source: v.Source, Stream: v.Name}).Save()
+		v := SavedStream{Source: s.key.Source, Name: s.key.Stream, First: s.first, Last: s.last}
+		v.Saved = b.Record.Log(s.key).Save()
 		for _, a := range s.applied[max(0, len(s.applied)-400):] {
 			v.Applied = append(v.Applied, SavedApply{a.index, b.commandNames[a.kind], a.at(), a.line})
 		}
@@ -97,7 +97,7 @@ func (b *Builder) Save() Saved {
 		out.Streams = append(out.Streams, v)
 	}
 	for _, l := range b.Record.Logs() {
-		if b.streams[streamKey{l.Source, l.Stream}] == nil {
+		if b.streams[l.Key] == nil {
 			v := SavedStream{Source: l.Source, Name: l.Stream, Saved: l.Save(), OnlyTraced: true}
 			out.Streams = append(out.Streams, v)
 		}

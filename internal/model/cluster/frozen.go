@@ -77,12 +77,9 @@ func (hist *History) addFrozenFacts(n *Node) {
 
 // resumedJustBefore reports whether the node ended a silence of its own within a second before at.
 func (n *Node) resumedJustBefore(at time.Time) bool {
-	for _, m := range n.Matches {
-		if m.Silence >= 6*time.Second && !m.At.After(at) && at.Sub(m.At) <= time.Second {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
+		return m.Silence >= 6*time.Second && !m.At.After(at) && at.Sub(m.At) <= time.Second
+	})
 }
 
 // jointStallRecovery is how soon nodes that stalled together reconnect. Idle nodes whose link fails also log it
@@ -101,8 +98,7 @@ func (hist *History) firstLostContact(n *Node, from time.Time, resumed *event.Ma
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if hist.FindNode(o.Capture("peer"), o.Capture("address")) != n || o.Capture("why") == "timeout" ||
-				o.Capture("why") == "refused" {
+			if hist.PeerOf(o) != n || o.Capture("why") == "timeout" || o.Capture("why") == "refused" {
 				continue
 			}
 			if resumed.Effect == effect.LostLeader && hist.tenureAt(o.Node, resumed.At) == nil {
@@ -138,8 +134,7 @@ func (hist *History) reconnectedWithin(n *Node, resumed *event.Match, limit time
 		if !in(o) {
 			return false
 		}
-		followsLeader := o.Effect == effect.BecameFollower && o.Capture("leader") != ""
-		return followsLeader || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected
+		return followsLeader(o) || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected
 	}) || slices.ContainsFunc(hist.MentionsOf(n), func(o *event.Match) bool {
 		return in(o) && o.Effect == effect.Replicating && hist.FindNode(o.Capture("peer"), "") == n
 	})

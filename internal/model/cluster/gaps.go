@@ -53,14 +53,14 @@ func (hist *History) findGaps() {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && hasDate(n.First) == hasDate(begin) && hasDate(n.Last) == hasDate(end)
-		startupMissing := comparableTimes && n.startsMidProcess() && hist.canRecognizeStartup(n)
+		startupMissing := comparableTimes && n.startsMidProcess() && n.canRecognizeStartup()
 		if startupMissing && n.Lifetimes[0].FirstLine == nil && n.First.Sub(begin) > longSilence {
 			n.Gaps = append(n.Gaps, Gap{Kind: GapLate, node: n, From: begin, To: n.First})
 		}
 		gs := slices.Concat(hist.gapsFromSkippedEntries(n), hist.gapsFromUnloggedRestarts(n),
 			hist.gapsFromUnloggedConnections(n), n.gapsFromUnloggedTransitions(), hist.gapsFromUnloggedExits(n))
 		n.Gaps = append(n.Gaps, mergeGaps(gs)...)
-		last := LastLifetime(n)
+		last := n.LastLifetime()
 		if last.Exit != ExitLogEnd || n.ContinuesAfterRange() {
 			continue
 		}
@@ -79,7 +79,7 @@ func (hist *History) findGaps() {
 			g.Kind = GapStart
 			g.missingEntries = 0
 			n.Gaps = append(n.Gaps, g)
-		case outlivedLog || comparableTimes && end.Sub(n.Last) > max(longSilence, hist.normalSilence(n)):
+		case outlivedLog || comparableTimes && end.Sub(n.Last) > max(longSilence, n.normalSilence()):
 			n.Gaps = append(n.Gaps, g)
 		}
 	}
@@ -92,8 +92,8 @@ func (n *Node) ContinuesAfterRange() bool {
 
 // normalSilence returns how long a node can log nothing while it runs. An idle client or router logs little, and so
 // does a controller, compared with a long log.
-func (hist *History) normalSilence(n *Node) time.Duration {
-	if !hist.canRecognizeStartup(n) {
+func (n *Node) normalSilence() time.Duration {
+	if !n.canRecognizeStartup() {
 		return time.Hour
 	}
 	return min(n.Last.Sub(n.First)/20, time.Hour)
@@ -101,19 +101,16 @@ func (hist *History) normalSilence(n *Node) time.Duration {
 
 // canRecognizeStartup reports whether a node's startup would be recognized in its log. That is not so for routers and
 // clients.
-func (hist *History) canRecognizeStartup(n *Node) bool {
-	kind := hist.Kind(n)
+func (n *Node) canRecognizeStartup() bool {
+	kind := n.Kind()
 	return kind == diagnosis.Controller || kind == diagnosis.UnknownKind
 }
 
 // hasHole reports whether the node's log has a hole between from and to.
 func (n *Node) hasHole(from, to time.Time) bool {
-	for _, g := range n.Gaps {
-		if g.Kind == GapHole && g.From.Before(to) && g.To.After(from) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Gaps, func(g Gap) bool {
+		return g.Kind == GapHole && g.From.Before(to) && g.To.After(from)
+	})
 }
 
 // gapsFromUnloggedExits finds processes that only appear to have been killed because the lines before the next startup
@@ -153,12 +150,8 @@ func mergeGaps(gs []Gap) []Gap {
 		if k := len(out) - 1; k >= 0 && !g.From.After(out[k].To) {
 			out[k].To = event.Later(out[k].To, g.To)
 			out[k].missingEntries = max(out[k].missingEntries, g.missingEntries)
-			if out[k].peerEvidence == nil {
-				out[k].peerEvidence = g.peerEvidence
-			}
-			if out[k].ownEvidence == "" {
-				out[k].ownEvidence = g.ownEvidence
-			}
+			out[k].peerEvidence = cmp.Or(out[k].peerEvidence, g.peerEvidence)
+			out[k].ownEvidence = cmp.Or(out[k].ownEvidence, g.ownEvidence)
 			continue
 		}
 		out = append(out, g)
@@ -173,10 +166,8 @@ func (hist *History) gapsFromSkippedEntries(n *Node) []Gap {
 		return nil
 	}
 	own := map[uint64]bool{}
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			own[a.index] = true
-		}
+	for _, a := range n.applied() {
+		own[a.index] = true
 	}
 	var out []Gap
 	for _, o := range n.witnesses {
@@ -304,17 +295,12 @@ func (n *Node) gapsFromUnloggedTransitions() []Gap {
 					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
 					out = append(out, Gap{Kind: GapHole, node: n, From: from, To: m.At, ownEvidence: why})
 				}
-				readOnly = true
-				from = m.At
 			case m.Effect == effect.ReadWrite && !readOnly && len(out) < maxGaps:
 				const why = "the node left read-only mode, but no line shows it entering that mode"
 				out = append(out, Gap{Kind: GapHole, node: n, From: from, To: m.At, ownEvidence: why})
-				readOnly = false
-				from = m.At
-			case m.Effect == effect.ReadWrite:
-				readOnly = false
-				from = m.At
 			}
+			readOnly = m.Effect == effect.ReadOnly
+			from = m.At
 		}
 	}
 	return out
@@ -322,22 +308,14 @@ func (n *Node) gapsFromUnloggedTransitions() []Gap {
 
 // hasInfoLines reports whether the node's log has lines at info level, at which connections are logged.
 func (n *Node) hasInfoLines() bool {
-	for _, m := range n.Matches {
-		if m.Level == event.LevelInfo {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Matches, func(m *event.Match) bool { return m.Level == event.LevelInfo })
 }
 
 // isTruncated reports whether the node's log ends before its process did, so that the exit is unknown.
 func (n *Node) isTruncated() bool {
-	for _, g := range n.Gaps {
-		if g.Kind == GapStart || g.Kind == GapEarly && g.missingEntries >= minMissingEntries {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Gaps, func(g Gap) bool {
+		return g.Kind == GapStart || g.Kind == GapEarly && g.missingEntries >= minMissingEntries
+	})
 }
 
 // clocksComparable reports whether the clocks of two distinct nodes are aligned well enough to compare their
@@ -354,10 +332,8 @@ func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
 		for _, m := range n.Matches {
 			n.lineTimes = append(n.lineTimes, m.At)
 		}
-		for _, st := range n.streams {
-			for _, a := range st.applied {
-				n.lineTimes = append(n.lineTimes, a.at().Add(-n.Offset))
-			}
+		for when := range n.applied() {
+			n.lineTimes = append(n.lineTimes, when)
 		}
 		slices.SortFunc(n.lineTimes, time.Time.Compare)
 	}
@@ -376,8 +352,8 @@ func (n *Node) silenceBounds(from, to time.Time) (before, after time.Time) {
 
 // sortedEntries returns the entries that the node applied, sorted by index and without duplicates.
 func (n *Node) sortedEntries() []appliedEntry {
-	if n.entries != nil {
-		return n.entries
+	if n.sorted != nil {
+		return n.sorted
 	}
 	all := []appliedEntry{}
 	for _, st := range n.streams {
@@ -398,16 +374,13 @@ func (n *Node) sortedEntries() []appliedEntry {
 			slices.SortFunc(all, byIndex)
 		}
 	}
-	n.entries = slices.CompactFunc(all, func(a, b appliedEntry) bool { return a.index == b.index })
-	return n.entries
+	n.sorted = slices.CompactFunc(all, func(a, b appliedEntry) bool { return a.index == b.index })
+	return n.sorted
 }
 
 // loggedEffectBetween reports whether the node logged any of the effects between from and to.
 func (n *Node) loggedEffectBetween(from, to time.Time, effects ...effect.Effect) bool {
-	for _, m := range n.Significant {
-		if !m.At.Before(from) && !m.At.After(to) && slices.Contains(effects, m.Effect) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Significant, func(m *event.Match) bool {
+		return !m.At.Before(from) && !m.At.After(to) && slices.Contains(effects, m.Effect)
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -194,7 +195,7 @@ func (g *logGroup) span() (first, last time.Time) {
 // both were bootstrapped, or their Raft entries conflict. They also are if two controllers with one ID have different
 // addresses, ran concurrently, or have Raft logs that cannot follow each other.
 func (g *logGroup) isDistinctFrom(o *logGroup) bool {
-	clusterIDsDiffer := len(g.clusters) > 0 && len(o.clusters) > 0 && !intersects(g.clusters, o.clusters)
+	clusterIDsDiffer := len(g.clusters) > 0 && len(o.clusters) > 0 && !textutil.Intersect(g.clusters, o.clusters)
 	bothBootstrapped := len(g.bootstraps) > 0 && len(o.bootstraps) > 0
 	if clusterIDsDiffer || bothBootstrapped {
 		return true
@@ -205,7 +206,7 @@ func (g *logGroup) isDistinctFrom(o *logGroup) bool {
 			if a.isDifferentController(b) {
 				return true
 			}
-			if !bothClustered || !intersects(a.ids, b.ids) {
+			if !bothClustered || !textutil.Intersect(a.ids, b.ids) {
 				continue
 			}
 			if a.isConcurrentWith(b) || a.indexRegressesIn(b) || b.indexRegressesIn(a) {

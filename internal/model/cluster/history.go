@@ -64,12 +64,11 @@ type Node struct {
 	Significant   []*event.Match // the matches that affect the history
 	dropped       []*event.Match // the matches that report dropped log lines
 	lineTimes     []time.Time    // in order; cache for silenceBounds
-	entries       []appliedEntry // cache for sortedEntries
+	sorted        []appliedEntry // cache for sortedEntries
 	outages       []*Outage      // cache for History.outages
 	Gaps          []Gap          // in time order
 	witnesses     []*Node        // the nodes that its log is compared with
 	configIDs     []int          // the Raft configurations that it appears in, sorted
-	stub          bool           // its log ends at a startup line
 	clockJump     time.Duration  // how far its clock jumped; negative for backward, 0 for no jump
 	jumpLine      int            // line number of the jump
 	beforeJump    *event.Match   // the last match before the jump
@@ -126,15 +125,16 @@ func (b *Builder) Build() *History { return b.BuildWith(nil, streams.Overlaps{})
 func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History {
 	plan := streams.Arrange(b.sources, overlaps)
 	placed := b.placeStreams(plan)
-	in := &buildInput{network: network, stubs: b.streamsEndingAtStartup(placed)}
+	in := &buildInput{network: network}
 	in.sources = slices.DeleteFunc(slices.Clone(b.sources),
 		func(s diagnosis.Source) bool { return plan.IsRepeat(s.Name) })
 	plan.Annotate(in.sources)
 	var parts []*stream
 	mixed := map[string][]string{}
 	for _, st := range placed {
+		st.stub = !b.growing && st.endsAtStartup()
 		if ids := st.interleavedIDs(); ids != nil {
-			mixed[st.key.source] = ids
+			mixed[st.key.Source] = ids
 			st = st.withoutEffects()
 		}
 		parts = append(parts, splitByID(st)...)
@@ -143,7 +143,7 @@ func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History
 	if clusters, loose := partitionByCluster(parts); len(clusters) > 1 || len(loose) > 0 {
 		s = b.buildMultiCluster(clusters, loose, in)
 	} else {
-		s = b.buildCluster(b.identifyNodes(parts, in), in.sources, in.stubs)
+		s = b.buildCluster(b.identifyNodes(parts, in), in.sources)
 	}
 	s.interleaved = mixed
 	s.Since = b.from
@@ -155,28 +155,28 @@ func (b *Builder) BuildWith(network Network, overlaps streams.Overlaps) *History
 type buildInput struct {
 	network Network
 	sources []diagnosis.Source
-	stubs   map[*stream]bool // the streams that end at a startup line
 }
 
 // identifyNodes returns the nodes that wrote the streams of one cluster, with their names and clocks.
 func (b *Builder) identifyNodes(parts []*stream, in *buildInput) []*Node {
-	nodes := groupIntoNodes(parts, in.stubs, in.network)
+	nodes := groupIntoNodes(parts, in.network)
 	alignClocks(nodes, in.network)
+	rename(nodes, in.network)
 	for _, n := range nodes {
+		n.baseName = n.Name
 		if n.Pairs+n.dialPairs == 0 { // the evidence may lie after the time range
 			n.Offset = cmp.Or(n.Offset, b.offsets[n.streams[0].pieces[0].Key])
 		}
 	}
-	return rename(nodes, in.network)
+	return nodes
 }
 
 // buildCluster builds the history of one cluster.
-func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map[*stream]bool) *History {
+func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source) *History {
 	s := &History{Nodes: ns, Sources: sources, commandNames: b.commandNames, growing: b.growing,
 		Inventory: inventory.New()}
 	all := 0
 	for _, n := range s.Nodes {
-		n.stub = n.endsAtStartup(stubs)
 		n.collectMatches()
 		all += len(n.Matches)
 	}
@@ -184,7 +184,7 @@ func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map
 	for _, n := range s.Nodes {
 		s.Matches = append(s.Matches, n.Matches...)
 	}
-	sortMatches(s.Matches)
+	slices.SortStableFunc(s.Matches, event.ByTime)
 	s.indexMatches()
 	s.indexNodes()
 	s.resolveIdentities()
@@ -198,20 +198,11 @@ func (b *Builder) buildCluster(ns []*Node, sources []diagnosis.Source, stubs map
 	s.detectClockJumps()
 	s.findGaps()
 	s.deriveFacts()
-	sortMatches(s.Facts)
+	slices.SortStableFunc(s.Facts, event.ByTime)
 	for _, n := range s.Nodes {
-		n.State = s.finalState(n)
+		n.State = n.finalState()
 	}
 	return s
-}
-
-func sortMatches(ms []*event.Match) {
-	slices.SortStableFunc(ms, func(a, b *event.Match) int {
-		if by := a.At.Compare(b.At); by != 0 {
-			return by
-		}
-		return cmp.Compare(a.Seq, b.Seq)
-	})
 }
 
 // breakLastMatchTieByText moves the last match into text order among those with the same signature, source and time.
@@ -242,9 +233,6 @@ func breakLastMatchTieByText(ms []*event.Match) {
 // collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
 // can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
 func (n *Node) collectMatches() {
-	n.Matches = nil
-	n.dropped = nil
-	n.lineTimes = nil
 	var latest time.Time
 	all := 0
 	for _, st := range n.streams {
@@ -280,7 +268,7 @@ func (n *Node) collectMatches() {
 		}
 	}
 	if overlapping {
-		sortMatches(n.Matches)
+		slices.SortStableFunc(n.Matches, event.ByTime)
 	}
 	n.Significant = filterSignificant(n.Matches)
 }

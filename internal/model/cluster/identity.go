@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strconv"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -14,9 +16,7 @@ import (
 
 // groupIntoNodes groups streams into nodes. Streams belong to one node if their names differ only in a rotation suffix,
 // or if they have the same ID and do not overlap in time.
-//
-// stubs holds the streams that end at a startup line; see mergeNodesByID.
-func groupIntoNodes(parts []*stream, stubs map[*stream]bool, network Network) []*Node {
+func groupIntoNodes(parts []*stream, network Network) []*Node {
 	groups := map[string][]*stream{}
 	ids := writerIDs(parts)
 	named := map[string]string{} // group key of the log that states each ID
@@ -55,14 +55,12 @@ func groupIntoNodes(parts []*stream, stubs map[*stream]bool, network Network) []
 		sortStreams(sts)
 		n := &Node{streams: sts}
 		for _, st := range sts {
-			if id := ids[st]; id != "" && n.ID == "" {
-				n.ID = id
-			}
-			appendUnique(&n.Sources, st.key.source)
+			n.ID = cmp.Or(n.ID, ids[st])
+			appendUnique(&n.Sources, st.key.Source)
 		}
 		out = append(out, n)
 	}
-	out = attachSupervisorLogs(mergeNodesByID(out, stubs))
+	out = attachSupervisorLogs(mergeNodesByID(out))
 	inferIDs(out)
 	assignNames(out)
 	for _, n := range out {
@@ -141,15 +139,11 @@ func writerIDs(parts []*stream) map[*stream]string {
 	for _, sts := range logs {
 		sortStreams(sts)
 		id := ""
-		for i := len(sts) - 1; i >= 0; i-- {
-			if ids[sts[i]] != "" {
-				id = ids[sts[i]]
-			}
+		for _, st := range sts {
+			id = cmp.Or(id, ids[st])
 		}
 		for _, st := range sts {
-			if ids[st] != "" {
-				id = ids[st]
-			}
+			id = cmp.Or(ids[st], id)
 			ids[st] = id
 		}
 	}
@@ -217,6 +211,7 @@ func splitByID(st *stream) []*stream {
 			}
 			last.first, last.last = timeRange(last.matches)
 			last.continues = false
+			last.stub = false
 			next.first, next.last = timeRange(next.matches)
 			out = append(out, next)
 			from = cut
@@ -255,7 +250,7 @@ func statedID(st *stream) string {
 // exception is a log that ends at its startup line while the other shows a process that got further. Regardless of the
 // clocks, that may be a second process waiting for the first one's database lock, unless it started soon after the
 // other log broke off.
-func mergeNodesByID(in []*Node, stubs map[*stream]bool) []*Node {
+func mergeNodesByID(in []*Node) []*Node {
 	var out []*Node
 	by := map[string][]*Node{}
 next:
@@ -264,8 +259,8 @@ next:
 			if n.streams[0].log().Host != o.streams[0].log().Host || haveDifferentAddresses(n, o) {
 				continue
 			}
-			consecutive := disjointInTime(n, o) && !mayAwaitDBLockHeldBy(n, o, stubs) &&
-				!mayAwaitDBLockHeldBy(o, n, stubs)
+			consecutive := disjointInTime(n, o) && !mayAwaitDBLockHeldBy(n, o) &&
+				!mayAwaitDBLockHeldBy(o, n)
 			if consecutive || !logsOwnID(n) || !logsOwnID(o) {
 				o.streams = append(o.streams, n.streams...)
 				sortStreams(o.streams)
@@ -283,24 +278,16 @@ next:
 
 // haveDifferentAddresses reports whether both nodes log addresses of their own and have none in common.
 func haveDifferentAddresses(a, b *Node) bool {
-	x, y := ownAddresses(a), ownAddresses(b)
-	for _, at := range x {
-		if slices.Contains(y, at) {
-			return false
-		}
-	}
-	return len(x) > 0 && len(y) > 0
+	x, y := a.ownAddresses(), b.ownAddresses()
+	return len(x) > 0 && len(y) > 0 && !textutil.Intersect(x, y)
 }
 
 // ownAddresses returns the addresses that a node logs for itself.
-func ownAddresses(n *Node) []string {
+func (n *Node) ownAddresses() []string {
 	var out []string
-	for _, st := range n.streams {
-		for _, m := range st.matches {
-			describesSelf := m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting
-			if at := m.Capture("address"); at != "" && describesSelf && !slices.Contains(out, at) {
-				out = append(out, at)
-			}
+	for m := range n.lines() {
+		if m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting {
+			appendUnique(&out, m.Capture("address"))
 		}
 	}
 	return out
@@ -312,8 +299,8 @@ const maxRestartDelay = 5 * time.Minute
 // mayAwaitDBLockHeldBy reports whether a may be a second process waiting for b's database lock: a's log ends at a
 // startup line, b had opened its storage, and a does not look like a supervisor's
 // restart of b.
-func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
-	if !a.endsAtStartup(stubs) {
+func mayAwaitDBLockHeldBy(a, b *Node) bool {
+	if !a.endsAtStartup() {
 		return false
 	}
 	opened := false
@@ -332,20 +319,15 @@ func mayAwaitDBLockHeldBy(a, b *Node, stubs map[*stream]bool) bool {
 	return opened && !looksLikeRestart
 }
 
-// endsAtStartup reports whether the node has one log, whose last stream is among those that end at a startup line.
-func (n *Node) endsAtStartup(stubs map[*stream]bool) bool {
-	return stubs[n.streams[len(n.streams)-1]] && len(n.streamsByLog()) == 1
+// endsAtStartup reports whether the node has one log, which ends at a startup line.
+func (n *Node) endsAtStartup() bool {
+	return n.streams[len(n.streams)-1].stub && len(n.streamsByLog()) == 1
 }
 
 // logsOwnID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log
 // of the same process.
 func logsOwnID(n *Node) bool {
-	for _, st := range n.streams {
-		if statedID(st) != "" {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.streams, func(st *stream) bool { return statedID(st) != "" })
 }
 
 func disjointInTime(a, b *Node) bool {
@@ -367,9 +349,7 @@ func (hist *History) resolveIdentities() {
 		for _, m := range n.Significant {
 			switch m.Effect {
 			case effect.Started:
-				if v := m.Capture("version"); v != "" {
-					n.Version = v
-				}
+				n.Version = cmp.Or(m.Capture("version"), n.Version)
 				hist.addNodeAddress(n, m.Capture("address"))
 			case effect.Named, effect.Waiting:
 				hist.addNodeAddress(n, m.Capture("address"))

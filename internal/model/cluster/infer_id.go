@@ -190,28 +190,26 @@ const maxClues = 60
 func (n *Node) collectIDClues() idClues {
 	h := idClues{peers: map[string]bool{}, members: map[string]bool{}}
 	lists := map[string]bool{}
-	for _, st := range n.streams {
-		for _, m := range st.matches {
-			h.wasLeader = h.wasLeader || leaderOnlyEffects[m.Effect]
-			switch {
-			case effectsNamingPeer[m.Effect]:
-				h.addPeer(m, "peer")
-				if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) &&
-					len(h.connections) < maxClues {
-					h.connections = append(h.connections, m)
-				}
-			case m.Effect == effect.BecameFollower:
-				if h.addPeer(m, "leader") && len(h.follows) < maxClues {
-					h.follows = append(h.follows, m)
-				}
-			case m.Effect == effect.BecameLeader && len(h.elections) < maxClues:
-				h.elections = append(h.elections, m)
+	for m := range n.lines() {
+		h.wasLeader = h.wasLeader || leaderOnlyEffects[m.Effect]
+		switch {
+		case effectsNamingPeer[m.Effect]:
+			h.addPeer(m, "peer")
+			if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) &&
+				len(h.connections) < maxClues {
+				h.connections = append(h.connections, m)
 			}
-			if list := m.Capture("servers"); list != "" && !lists[list] {
-				lists[list] = true
-				for _, sv := range ParseServers(list) {
-					h.members[sv.ID] = true
-				}
+		case m.Effect == effect.BecameFollower:
+			if h.addPeer(m, "leader") && len(h.follows) < maxClues {
+				h.follows = append(h.follows, m)
+			}
+		case m.Effect == effect.BecameLeader && len(h.elections) < maxClues:
+			h.elections = append(h.elections, m)
+		}
+		if list := m.Capture("servers"); list != "" && !lists[list] {
+			lists[list] = true
+			for _, sv := range ParseServers(list) {
+				h.members[sv.ID] = true
 			}
 		}
 	}

@@ -218,14 +218,10 @@ func (hist *History) countUnreachableVoters(
 			}
 			switch m.Effect {
 			case effect.Unreachable, effect.ContactMissed:
-				if first == nil {
-					first = m
-				}
+				first = cmp.Or(first, m)
 				if m.Capture("why") == "refused" {
 					lastRefused = event.Later(lastRefused, m.LastAt)
-					if firstRefused == nil {
-						firstRefused = m
-					}
+					firstRefused = cmp.Or(firstRefused, m)
 				}
 			case effect.PeerConnected: // counts only as a reconnect after a failure
 				reconnected = first != nil && to.Sub(m.At) > 10*time.Second

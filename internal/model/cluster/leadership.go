@@ -76,13 +76,11 @@ func (hist *History) votersAt(node string, at time.Time) []Server {
 	if out == nil {
 		out = later
 	}
-	var v []Server
-	for _, sv := range out {
-		if sv.Voter {
-			v = append(v, sv)
-		}
-	}
-	return v
+	return votersAmong(out)
+}
+
+func votersAmong(servers []Server) []Server {
+	return slices.DeleteFunc(slices.Clone(servers), func(sv Server) bool { return !sv.Voter })
 }
 
 // Tenure is a period in which a node was leader.
@@ -257,11 +255,11 @@ func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 	return false
 }
 
-// memberIDAt returns the ID of the member with the given address in any configuration, or "".
-func (hist *History) memberIDAt(address string) string {
+// memberIDAt returns the ID of the member with one of the addresses in any configuration, or "".
+func (hist *History) memberIDAt(addresses ...string) string {
 	for _, m := range hist.Memberships {
 		for _, sv := range m.Servers {
-			if address != "" && sv.Address == address {
+			if sv.Address != "" && slices.Contains(addresses, sv.Address) {
 				return sv.ID
 			}
 		}
@@ -398,9 +396,7 @@ func (hist *History) previousTenure(i int) *Tenure {
 // FormatParsableDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its
 // result can be read back by time.ParseDuration, up to 48 hours.
 func FormatParsableDuration(d time.Duration) string {
-	if d < 0 {
-		d = 0
-	}
+	d = max(d, 0)
 	if d < 10*time.Second {
 		return d.Round(100 * time.Millisecond).String()
 	}

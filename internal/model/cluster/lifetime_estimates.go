@@ -34,10 +34,8 @@ func (hist *History) EstimateLifetimes(n *Node) []EstimatedLifetime {
 		if isFirstStartup && !n.First.IsZero() && n.lastMatchBefore(r.From.Add(-maxStartupIDDelay)) != nil {
 			last := n.lastTimeBeforeStartup(r.From)
 			if r.From.Sub(last) > maxStartupIDDelay || !n.reportedExit(n.First, r.From).IsZero() {
-				all = append(
-					all,
-					EstimatedLifetime{ProcessLifetime: ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}},
-				)
+				earlier := ProcessLifetime{From: n.First, To: last, Exit: ExitSilent}
+				all = append(all, EstimatedLifetime{ProcessLifetime: earlier})
 			}
 		}
 		all = append(all, EstimatedLifetime{ProcessLifetime: *r})
@@ -53,7 +51,7 @@ func (hist *History) EstimateLifetimes(n *Node) []EstimatedLifetime {
 			l.ExitReported = true
 		} else if lost := hist.firstContactLossTime(n, l.To, next); lost.IsZero() {
 			// A client's startup line may not be its first, so it need not have been down before that line.
-			l.ExitUnknown = next.Sub(l.To) > time.Minute || !IsController(n) && next.After(l.To)
+			l.ExitUnknown = next.Sub(l.To) > time.Minute || !n.IsController() && next.After(l.To)
 		} else if lost.Sub(l.To) > maxExitDetectionDelay {
 			l.To = lost
 		}
@@ -94,8 +92,7 @@ func (n *Node) lastTimeBeforeStartup(start time.Time) time.Time {
 // firstContactLossTime returns when another node first lost contact with n between from and to, or the zero time.
 func (hist *History) firstContactLossTime(n *Node, from, to time.Time) time.Time {
 	for _, m := range hist.significantMatchesBetween(from.Add(-time.Second), to) {
-		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name &&
-			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n
+		lostPeer := lostContactEffects[m.Effect] && m.Node != n.Name && hist.PeerOf(m) == n
 		lostLeader := m.Effect == effect.LostLeader && n.ID != "" && m.Capture("leader") == n.ID
 		if lostPeer || lostLeader {
 			return m.At

@@ -189,12 +189,9 @@ func (n *Node) IsFirstLine(m *event.Match) bool {
 
 // RanThroughout reports whether one process of the node is known to have run for the whole period.
 func (n *Node) RanThroughout(from, to time.Time) bool {
-	for _, r := range n.Lifetimes {
-		if !r.From.After(from) && !r.To.Before(to) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool {
+		return !r.From.After(from) && !r.To.Before(to)
+	})
 }
 
 // addRestartFacts adds the facts restart, killed and restart-loop.
@@ -234,7 +231,7 @@ func (hist *History) addRestartFacts(n *Node) {
 // addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
 // refused.
 func (hist *History) addKilledAtEndFact(n *Node) {
-	last := LastLifetime(n)
+	last := n.LastLifetime()
 	endsWithoutExit := last != nil && last.Exit == ExitLogEnd
 	if !endsWithoutExit || n.isTruncated() || last.endsAfterSnapshot() {
 		return
@@ -244,31 +241,28 @@ func (hist *History) addKilledAtEndFact(n *Node) {
 	}
 	var refused []*event.Match
 	for _, m := range hist.MentionsOf(n) {
-		if showsPeerContact(m) && m.At.After(last.To.Add(time.Second)) &&
-			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+		if showsPeerContact(m) && m.At.After(last.To.Add(time.Second)) && hist.PeerOf(m) == n {
 			return // it came back, so its log is incomplete
 		}
-		if IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second)) &&
-			hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+		if IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second)) && hist.PeerOf(m) == n {
 			refused = append(refused, m)
 		}
 	}
 	if len(refused) > 0 && refused[len(refused)-1].LastAt.Sub(last.To) > 3*time.Second {
 		hist.addFact("killed", n.Name, last.To, fields("how", "none", "away", "to the end", "id", n.ID),
-			refused[0], lastMatch(n))
+			refused[0], n.lastMatch())
 	}
 }
 
 // wasReachable reports whether any log shows a working connection between n and a peer.
 func (hist *History) wasReachable(n *Node) bool {
-	connected := func(m *event.Match) bool { return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating }
-	return slices.ContainsFunc(n.Matches, connected) || slices.ContainsFunc(hist.MentionsOf(n), connected)
+	return slices.ContainsFunc(n.Matches, showsPeerContact) || slices.ContainsFunc(hist.MentionsOf(n), showsPeerContact)
 }
 
 // addRouterRestartFacts adds the fact returned: a router stopped cleanly and restarted. Router logs are not reliable
 // enough for the other restart facts.
 func (hist *History) addRouterRestartFacts(n *Node) {
-	if IsController(n) {
+	if n.IsController() {
 		return
 	}
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
@@ -278,8 +272,8 @@ func (hist *History) addRouterRestartFacts(n *Node) {
 		}
 	}
 	// The log may end before the new process has logged anything.
-	if last := LastLifetime(n); last != nil && last.Exit == ExitClean {
-		if m := lastMatch(n); m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
+	if last := n.LastLifetime(); last != nil && last.Exit == ExitClean {
+		if m := n.lastMatch(); m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
 			away := fields("away", FormatParsableDuration(m.At.Sub(last.End.At)))
 			extendFact(hist.addFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
 		}
@@ -349,7 +343,7 @@ func (hist *History) exitUnconfirmed(n *Node, i int) bool {
 }
 
 // LastLifetime returns the lifetime of n's last process, or nil if none is known.
-func LastLifetime(n *Node) *ProcessLifetime {
+func (n *Node) LastLifetime() *ProcessLifetime {
 	if len(n.Lifetimes) == 0 {
 		return nil
 	}
@@ -368,7 +362,7 @@ func (n *Node) lastMatchBefore(t time.Time) *event.Match {
 	return last
 }
 
-func lastMatch(n *Node) *event.Match {
+func (n *Node) lastMatch() *event.Match {
 	if len(n.Matches) == 0 {
 		return nil
 	}
@@ -387,11 +381,8 @@ func (hist *History) NodesDownAfterLogEnd() map[string]bool {
 }
 
 // IsController reports whether the log of n shows a controller starting.
-func IsController(n *Node) bool {
-	for _, r := range n.Lifetimes {
-		if r.Start != nil || r.Blank != nil {
-			return true
-		}
-	}
-	return false
+func (n *Node) IsController() bool {
+	return slices.ContainsFunc(n.Lifetimes, func(r *ProcessLifetime) bool {
+		return r.Start != nil || r.Blank != nil
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
@@ -45,11 +46,10 @@ func summarizeLogs(parts []*stream) []*logSummary {
 	ids := writerIDs(parts)
 	var out []*logSummary
 	for _, st := range parts {
-		stem := st.log().File
 		p := place{st.log(), ids[st]}
 		l := by[p]
 		if l == nil {
-			l = &logSummary{dir: path.Dir(strings.ReplaceAll(stem, `\`, "/")), keySet: map[string]bool{}}
+			l = &logSummary{dir: path.Dir(st.path()), keySet: map[string]bool{}}
 			by[p] = l
 			out = append(out, l)
 		}
@@ -91,7 +91,7 @@ func (l *logSummary) addStream(st *stream, known map[string][]Server) {
 		case effect.Founded:
 			l.bootstraps = append(l.bootstraps, m.Time.UTC().Format(time.RFC3339Nano))
 		}
-		l.hadLeader = l.hadLeader || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+		l.hadLeader = l.hadLeader || followsLeader(m)
 		l.addSelf("", m.Capture("self"))
 		l.addPeers(m)
 		l.addKey("address ", m.Capture("endpoint")) // the controller that a router dials
@@ -195,11 +195,11 @@ func (l *logSummary) copyEntriesTo(entries map[uint64]int32) {
 // That is so if they share neither an address nor a peer (with a common peer, the controller may have moved), or if the
 // later one started empty and was never contacted.
 func (l *logSummary) isDifferentController(o *logSummary) bool {
-	if l.dir == o.dir || !intersects(l.ids, o.ids) {
+	if l.dir == o.dir || !textutil.Intersect(l.ids, o.ids) {
 		return false
 	}
-	otherAddress := len(l.addresses) > 0 && len(o.addresses) > 0 && !intersects(l.addresses, o.addresses)
-	unrelated := otherAddress && !intersects(l.members, o.members)
+	otherAddress := len(l.addresses) > 0 && len(o.addresses) > 0 && !textutil.Intersect(l.addresses, o.addresses)
+	unrelated := otherAddress && !textutil.Intersect(l.members, o.members)
 	return unrelated || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
 }
 
@@ -229,8 +229,4 @@ func (l *logSummary) isConcurrentWith(o *logSummary) bool {
 // indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.
 func (l *logSummary) indexRegressesIn(o *logSummary) bool {
 	return l.last.Before(o.first) && l.index > o.index && o.index > 0
-}
-
-func intersects(a, b []string) bool {
-	return slices.ContainsFunc(a, func(s string) bool { return slices.Contains(b, s) })
 }

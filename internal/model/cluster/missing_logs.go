@@ -135,7 +135,7 @@ func (hist *History) MissingLogLimitations() []diagnosis.Unassessed {
 func (hist *History) controllersWithoutRaftLog() []string {
 	var names []string
 	for _, n := range hist.Nodes {
-		if IsController(n) && n.lacksRaftLog() {
+		if n.IsController() && n.lacksRaftLog() {
 			names = append(names, n.Name)
 		}
 	}
@@ -172,7 +172,7 @@ func (n *Node) IsActiveController() bool {
 func (hist *History) controllersWithoutStartup() []string {
 	var names []string
 	for _, n := range hist.Nodes {
-		if IsController(n) || len(n.Lifetimes) > 0 && !n.startsMidProcess() {
+		if n.IsController() || len(n.Lifetimes) > 0 && !n.startsMidProcess() {
 			return nil
 		}
 		if n.IsActiveController() {
@@ -201,7 +201,7 @@ func (hist *History) UnreachableMembers() []diagnosis.Unassessed {
 				continue
 			}
 			if o.peer != nil {
-				if last := LastLifetime(o.peer); last == nil || last.Exit != ExitLogEnd || o.peer.Last.After(o.To) {
+				if last := o.peer.LastLifetime(); last == nil || last.Exit != ExitLogEnd || o.peer.Last.After(o.To) {
 					continue
 				}
 			}
@@ -350,12 +350,9 @@ func (g *Gap) isQuietEnd() bool {
 }
 
 func (hist *History) hasStuckStart(n *Node) bool {
-	for _, f := range hist.Facts {
-		if f.Signature == "fact:start-stuck" && f.Node == n.Name {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(hist.Facts, func(f *event.Match) bool {
+		return f.Signature == "fact:start-stuck" && f.Node == n.Name
+	})
 }
 
 // describe returns a sentence about the gap. subject names the log, such as "the log from ctrl1".

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path"
@@ -54,8 +55,7 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 	mentioners := map[*Node][]*Node{}
 	for i, name := range names {
 		for _, n := range ns[i] {
-			n.baseName = n.Name
-			switch alike := byName[n.baseName]; {
+			switch alike := byName[n.Name]; {
 			case len(alike) < 2:
 			case name != "":
 				n.Name += " (" + name + ")"
@@ -63,11 +63,9 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
 			}
 		}
-		p := Part{Name: name, History: b.buildCluster(ns[i], sources[i], in.stubs)}
+		p := Part{Name: name, History: b.buildCluster(ns[i], sources[i])}
 		for _, n := range p.Nodes {
-			if p.ID == "" {
-				p.ID = n.ClusterID
-			}
+			p.ID = cmp.Or(p.ID, n.ClusterID)
 		}
 		all.parts = append(all.parts, p)
 		all.Nodes = append(all.Nodes, p.Nodes...)
@@ -82,8 +80,8 @@ func (b *Builder) buildMultiCluster(clusters [][]*stream, unassigned []*stream, 
 	all.indexNodes()
 	all.index.mentions = mentions
 	all.index.mentioners = mentioners
-	sortMatches(all.Matches)
-	sortMatches(all.Facts)
+	slices.SortStableFunc(all.Matches, event.ByTime)
+	slices.SortStableFunc(all.Facts, event.ByTime)
 	all.indexMatches()
 	slices.SortStableFunc(all.Memberships, func(a, b Membership) int { return a.At.Compare(b.At) })
 	slices.SortStableFunc(all.Tenures, func(a, b *Tenure) int { return a.From.Compare(b.From) })
@@ -101,8 +99,8 @@ func (in *buildInput) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
 	counts := make([]int, len(parts))
 	for i, streams := range parts {
 		for _, st := range streams {
-			if h := partsBySource[st.key.source]; !slices.Contains(h, i) {
-				partsBySource[st.key.source] = append(h, i)
+			if h := partsBySource[st.key.Source]; !slices.Contains(h, i) {
+				partsBySource[st.key.Source] = append(h, i)
 				counts[i]++
 			}
 		}
@@ -203,7 +201,7 @@ func commonPrefixLen(a, b []string) int {
 func commonDir(streams []*stream) []string {
 	var all []string
 	for i, st := range streams {
-		dir := strings.Split(path.Dir(strings.ReplaceAll(st.log().File, `\`, "/")), "/")
+		dir := strings.Split(path.Dir(st.path()), "/")
 		if i == 0 {
 			all = dir
 		}
@@ -218,7 +216,7 @@ func nameByControllers(streams []*stream) string {
 	for _, st := range streams {
 		id := statedID(st)
 		if id == "" {
-			id = trimFileSuffixes(path.Base(strings.ReplaceAll(st.log().File, `\`, "/")))
+			id = trimFileSuffixes(path.Base(st.path()))
 		}
 		appendUnique(&ids, id)
 	}

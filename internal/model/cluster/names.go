@@ -75,10 +75,10 @@ func assignNames(ns []*Node) {
 
 // rename gives nodes their router or identity names, which are the names that OpenZiti's messages and commands use.
 // A controller keeps its ID, and a name that would not be unique is not used.
-func rename(ns []*Node, network Network) []*Node {
+func rename(ns []*Node, network Network) {
 	// No other log refers to a single node, but the dumps of a device do.
 	if network == nil || len(ns) == 1 && ns[0].streams[0].log().Device == "" {
-		return ns
+		return
 	}
 	names := map[*Node]string{}
 	uses := map[string]int{}
@@ -99,7 +99,6 @@ func rename(ns []*Node, network Network) []*Node {
 			n.Name = name
 		}
 	}
-	return ns
 }
 
 // fileName returns the base name of a node's first source, without its rotation suffix and extension.
@@ -107,7 +106,7 @@ func fileName(n *Node) string {
 	if n.streams[0].log().File == "-" {
 		return "stdin"
 	}
-	file := path.Base(strings.ReplaceAll(n.streams[0].log().File, `\`, "/"))
+	file := path.Base(n.streams[0].path())
 	return strings.TrimSuffix(file, path.Ext(file))
 }
 
@@ -120,13 +119,10 @@ func trimFileSuffixes(file string) string {
 // uniquePathSuffix returns the fewest trailing path elements that distinguish n's source from the others, such as
 // "host2/ziti.log".
 func uniquePathSuffix(n *Node, others []*Node) string {
-	parts := func(o *Node) []string {
-		return strings.Split(strings.ReplaceAll(o.streams[0].log().File, `\`, "/"), "/")
-	}
-	own := parts(n)
+	own := strings.Split(n.streams[0].path(), "/")
 	need := 1
 	for _, o := range others {
-		theirs := parts(o)
+		theirs := strings.Split(o.streams[0].path(), "/")
 		same := 0
 		for same < min(len(own), len(theirs)) && own[len(own)-1-same] == theirs[len(theirs)-1-same] {
 			same++
@@ -158,9 +154,6 @@ func (hist *History) adoptNamesAsIDs() {
 		}
 	}
 	for _, n := range hist.Nodes {
-		if n.baseName == "" {
-			n.baseName = n.Name
-		}
 		nameIsID := n.baseName != "" && mentioned[n.baseName]
 		if n.ID == "" && nameIsID && hist.FindNode(n.baseName, "") == nil {
 			n.ID = n.baseName

@@ -46,7 +46,7 @@ func (hist *History) separateBootstrapFacts() []*event.Match {
 				because = append(because, f)
 			}
 			for _, on := range o.Nodes {
-				if IsController(on) {
+				if on.IsController() {
 					appendUnique(&others, on.Name)
 				}
 			}
@@ -62,7 +62,7 @@ func (hist *History) separateBootstrapFacts() []*event.Match {
 // members or no bootstrap was logged.
 func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 	for _, n := range p.Nodes {
-		if !IsController(n) {
+		if !n.IsController() {
 			continue
 		}
 		if only != nil {
@@ -85,7 +85,7 @@ func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 // logs were collected together, in one directory or in one per host.
 func (p Part) mayBeIntendedMember(n *Node, o Part) bool {
 	return !slices.ContainsFunc(o.Nodes, func(on *Node) bool {
-		return on.ID == n.ID || intersects(on.Addresses, n.Addresses) || collectionDir(on) != collectionDir(n)
+		return on.ID == n.ID || textutil.Intersect(on.Addresses, n.Addresses) || collectionDir(on) != collectionDir(n)
 	})
 }
 

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
 )
 
 // nodeIndex provides constant-time lookups of nodes and sources. The analysis makes many passes, and there may be
@@ -17,7 +19,7 @@ type nodeIndex struct {
 	names map[string]*Node
 	rank  map[*Node]int
 	// the writer of each stream; with an empty stream name, the source's first writer
-	writers    map[streamKey]*Node
+	writers    map[streams.Key]*Node
 	sources    map[string]*diagnosis.Source
 	begin, end time.Time
 	mentions   map[*Node][]*event.Match // see History.MentionsOf
@@ -29,7 +31,7 @@ func (hist *History) indexNodes() {
 	d := &nodeIndex{
 		names:   map[string]*Node{},
 		rank:    map[*Node]int{},
-		writers: map[streamKey]*Node{},
+		writers: map[streams.Key]*Node{},
 		sources: make(map[string]*diagnosis.Source, len(hist.Sources)),
 	}
 	hist.index = d
@@ -38,7 +40,7 @@ func (hist *History) indexNodes() {
 			d.sources[src.Name] = src
 		}
 	}
-	firstWriters := map[streamKey]*Node{}
+	firstWriters := map[streams.Key]*Node{}
 	for i, n := range hist.Nodes {
 		d.rank[n] = i
 		if d.names[n.Name] == nil {
@@ -47,9 +49,8 @@ func (hist *History) indexNodes() {
 		hist.Inventory.AddLog(n.Name, n.Alias)
 		hist.Inventory.AddRaftID(n.Name, n.ID)
 		for _, p := range n.pieces() {
-			own := streamKey{p.Source, p.ID}
-			first := streamKey{source: p.Source}
-			d.writers[own] = cmp.Or(d.writers[own], n)
+			first := streams.Key{Source: p.Source}
+			d.writers[p.Key] = cmp.Or(d.writers[p.Key], n)
 			firstWriters[first] = cmp.Or(firstWriters[first], n)
 		}
 		for _, a := range n.Addresses {
@@ -82,12 +83,9 @@ func isBetterBegin(t, begin time.Time) bool {
 // hasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.
 func hasDate(t time.Time) bool { return t.Year() > 1970 }
 
-// source returns the summary of a stream's source, or nil.
-func (hist *History) source(st *stream) *diagnosis.Source { return hist.index.sources[st.key.source] }
-
 // NodeOf returns the name of the node that wrote a stream. If name is "", it returns the source's first writer.
 func (hist *History) NodeOf(source, name string) string {
-	if n := hist.index.writers[streamKey{source, name}]; n != nil {
+	if n := hist.index.writers[streams.Key{Source: source, Stream: name}]; n != nil {
 		return n.Name
 	}
 	return ""
@@ -124,6 +122,11 @@ func (hist *History) FindNode(id, address string) *Node {
 	return hist.Node(hist.Inventory.LoggedController(id, address))
 }
 
+// PeerOf returns the node that m names as its peer, or nil.
+func (hist *History) PeerOf(m *event.Match) *Node {
+	return hist.FindNode(m.Capture("peer"), m.Capture("address"))
+}
+
 // nodesWithID returns every node that has an ID.
 func (hist *History) nodesWithID(id string) []*Node {
 	var nodes []*Node
@@ -131,6 +134,11 @@ func (hist *History) nodesWithID(id string) []*Node {
 		nodes = append(nodes, hist.Node(name))
 	}
 	return nodes
+}
+
+// compare orders two nodes as they are in Nodes.
+func (hist *History) compare(a, b *Node) int {
+	return cmp.Compare(hist.index.rank[a], hist.index.rank[b])
 }
 
 // MentionsOf returns, in order, the matches in which other nodes name n as their peer or leader.
@@ -142,7 +150,7 @@ func (hist *History) indexPeerMentions() {
 	hist.index.mentions = map[*Node][]*event.Match{}
 	hist.index.mentioners = map[*Node][]*Node{}
 	for _, m := range hist.Significant {
-		peer := hist.FindNode(m.Capture("peer"), m.Capture("address"))
+		peer := hist.PeerOf(m)
 		for i, n := range []*Node{peer, hist.FindNode(m.Capture("leader"), "")} {
 			alreadyIndexed := i > 0 && n == peer
 			if n != nil && n.Name != m.Node && !alreadyIndexed {
@@ -151,16 +159,11 @@ func (hist *History) indexPeerMentions() {
 		}
 	}
 	for n, mentions := range hist.index.mentions {
-		seen := map[*Node]bool{}
-		var list []*Node
+		writers := map[*Node]bool{}
 		for _, m := range mentions {
-			if o := hist.Node(m.Node); !seen[o] {
-				seen[o] = true
-				list = append(list, o)
-			}
+			writers[hist.Node(m.Node)] = true
 		}
-		slices.SortFunc(list, func(a, b *Node) int { return cmp.Compare(hist.index.rank[a], hist.index.rank[b]) })
-		hist.index.mentioners[n] = list
+		hist.index.mentioners[n] = slices.SortedFunc(maps.Keys(writers), hist.compare)
 	}
 }
 
@@ -226,7 +229,7 @@ func (hist *History) Observed(node string, at time.Time) bool {
 func (hist *History) indexMatches() {
 	hist.Significant = filterSignificant(hist.Matches)
 	for _, m := range hist.Significant {
-		if m.Effect == effect.PeerConnected || m.Effect == effect.Replicating {
+		if showsPeerContact(m) {
 			hist.PeerContacts = append(hist.PeerContacts, m)
 		}
 	}

@@ -178,11 +178,6 @@ func IsConnectionRefused(m *event.Match) bool {
 	return m.Effect == effect.Unreachable && m.Capture("why") == "refused"
 }
 
-// showsPeerContact reports whether m shows that its writer was in contact with the peer that it names.
-func showsPeerContact(m *event.Match) bool {
-	return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating
-}
-
 // raftStates holds what a line says about the connection to the member that it names.
 var raftStates = map[effect.Effect]connection.State{
 	effect.ContactMissed: connection.Failed, effect.Unreachable: connection.Failed,

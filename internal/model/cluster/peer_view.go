@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/event"
@@ -61,13 +62,10 @@ func (hist *History) peerViewOfExit(n *Node, i int) peerView {
 			}
 		}
 		missed := 0
-		for _, st := range o.streams {
-			for _, a := range st.applied {
-				at := a.at().Add(-o.Offset)
-				isNewer := known && a.index > last
-				if isNewer && !at.After(by) && !at.After(until) {
-					missed++
-				}
+		for at, a := range o.applied() {
+			isNewer := known && a.index > last
+			if isNewer && !at.After(by) && !at.After(until) {
+				missed++
 			}
 		}
 		p.missedEntries = max(p.missedEntries, missed)
@@ -92,18 +90,11 @@ func (n *Node) exitedSilentlyAround(at time.Time) bool {
 // LastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
 // to rely on that.
 func (n *Node) LastIndex(at time.Time) (last uint64, known bool) {
-	for _, st := range n.streams {
-		known = known || len(st.applied) > 0
-		if len(st.applied) >= MaxApplied {
-			return 0, false
-		}
-		for _, a := range st.applied {
-			if !a.at().Add(-n.Offset).After(at) {
-				last = max(last, a.index)
-			}
-		}
+	if slices.ContainsFunc(n.streams, func(st *stream) bool { return len(st.applied) >= MaxApplied }) {
+		return 0, false
 	}
-	return last, known && last > 0
+	last = n.AppliedIndexAt(at)
+	return last, last > 0
 }
 
 // wasConnected reports whether o's log shows it connected to n at a time.
@@ -116,10 +107,10 @@ func (hist *History) wasConnected(o, n *Node, at time.Time) bool {
 		switch {
 		case m.Effect == effect.Started || m.Effect == effect.Stopping:
 			up = false
-		case m.Effect == effect.BecameFollower && m.Capture("leader") != "":
+		case followsLeader(m):
 			up = up || m.Capture("leader") == n.ID
-		case hist.FindNode(m.Capture("peer"), m.Capture("address")) != n:
-		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating:
+		case hist.PeerOf(m) != n:
+		case showsPeerContact(m):
 			up = true
 		case lostContactEffects[m.Effect] && !m.At.After(at): // a disconnect just after at means it was still connected
 			up = false
@@ -138,7 +129,7 @@ func (hist *History) firstContactLoss(o, n *Node, after, until time.Time) *event
 		if m.Effect == effect.LostLeader && m.Capture("leader") == n.ID {
 			return m
 		}
-		if lostContactEffects[m.Effect] && hist.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+		if lostContactEffects[m.Effect] && hist.PeerOf(m) == n {
 			if back := hist.RaftSpans(o).NextUp(n.Name, m.LastAt); back.IsZero() || back.Sub(m.At) > time.Second {
 				return m
 			}
@@ -182,7 +173,7 @@ func (l *ProcessLifetime) endsDuringStartup(n *Node) bool {
 
 // showsStartupComplete reports whether only a fully started process logs m.
 func showsStartupComplete(m *event.Match) bool {
-	return postStartupEffects[m.Effect] || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+	return postStartupEffects[m.Effect] || followsLeader(m)
 }
 
 // postStartupEffects are the effects that only a fully started process logs.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/panics"
@@ -35,9 +36,9 @@ func (b *Builder) placeStreams(plan *streams.Plan) []*stream {
 		hasRecords[b.sources[i].Name] = b.sources[i].Events > 0
 	}
 	for _, st := range b.order {
-		records, known := hasRecords[st.key.source]
+		records, known := hasRecords[st.key.Source]
 		st.supervisor = known && !records
-		st.pieces = []*streams.Piece{plan.Piece(st.key.source, st.key.name)}
+		st.pieces = []*streams.Piece{plan.Piece(st.key.Source, st.key.Stream)}
 		b.extendToPiece(st)
 	}
 	panics.Each(len(b.order), len(b.order), func() func(int) {
@@ -49,10 +50,10 @@ func (b *Builder) placeStreams(plan *streams.Plan) []*stream {
 			}
 		}
 	})
-	joined := map[streamKey]*stream{} // the copy that replaces each stream of a resumed log
+	joined := map[streams.Key]*stream{} // the copy that replaces each stream of a resumed log
 	for _, p := range plan.Pieces {
 		if p.Resumes {
-			b.resume(streamKey{p.Source, p.Cut.After}, streamKey{p.Source, p.ID}, joined)
+			b.resume(streams.Key{Source: p.Source, Stream: p.Cut.After}, p.Key, joined)
 		}
 	}
 	var all []*stream
@@ -85,7 +86,7 @@ func (b *Builder) extendToPiece(st *stream) {
 }
 
 // resume appends one stream to a copy of another, which may still grow, unless different controllers wrote them.
-func (b *Builder) resume(earlier, later streamKey, joined map[streamKey]*stream) {
+func (b *Builder) resume(earlier, later streams.Key, joined map[streams.Key]*stream) {
 	first, next := b.streams[earlier], b.streams[later]
 	if first == nil || next == nil {
 		return
@@ -114,6 +115,9 @@ func (b *Builder) resume(earlier, later streamKey, joined map[streamKey]*stream)
 
 // log returns the log that the stream is part of.
 func (s *stream) log() streams.Log { return s.pieces[0].Log }
+
+// path returns the file name of the stream's log, with forward slashes.
+func (s *stream) path() string { return strings.ReplaceAll(s.log().File, `\`, "/") }
 
 // precedes reports whether s ends before o begins.
 func (s *stream) precedes(o *stream) bool { return s.last.Sub(o.first) <= streams.Jitter }

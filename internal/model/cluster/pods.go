@@ -17,7 +17,7 @@ var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np
 func (s *stream) deployment() string {
 	name := s.log().Host
 	if name == "" {
-		name = path.Base(strings.ReplaceAll(s.log().File, `\`, "/"))
+		name = path.Base(s.path())
 		name = strings.TrimSuffix(name, path.Ext(name))
 	}
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path

@@ -81,8 +81,7 @@ func (n *Node) endsAsCandidate() bool {
 		if m.Effect == effect.BecameCandidate {
 			return true
 		}
-		followsLeader := m.Effect == effect.BecameFollower && m.Capture("leader") != ""
-		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader || followsLeader {
+		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader || followsLeader(m) {
 			break
 		}
 	}
@@ -156,13 +155,11 @@ func (hist *History) WritesBefore(controller string, until time.Time) string {
 	n := hist.controller(controller)
 	seen := map[uint64]bool{}
 	counts := map[string]int{}
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			isNewWrite := a.kind != 0 && !seen[a.index]
-			if isNewWrite && (until.IsZero() || a.at().Add(-n.Offset).Before(until)) {
-				seen[a.index] = true
-				counts[hist.commandNames[a.kind]]++
-			}
+	for when, a := range n.applied() {
+		isNewWrite := a.kind != 0 && !seen[a.index]
+		if isNewWrite && (until.IsZero() || when.Before(until)) {
+			seen[a.index] = true
+			counts[hist.commandNames[a.kind]]++
 		}
 	}
 	if len(seen) == 0 {

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -77,8 +78,8 @@ func (hist *History) timeBeforeFinalShutdown() time.Time {
 	end := hist.End()
 	var first time.Time
 	for _, n := range hist.Nodes {
-		last := LastLifetime(n)
-		if !IsController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
+		last := n.LastLifetime()
+		if !n.IsController() || last == nil || last.To.Before(end.Add(-time.Minute)) {
 			continue
 		}
 		if last.Exit == ExitLogEnd {
@@ -126,7 +127,7 @@ func (hist *History) lastVoters(at time.Time, targets []string) []Server {
 			found = m.Servers
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(found), func(sv Server) bool { return !sv.Voter })
+	return votersAmong(found)
 }
 
 // voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
@@ -147,7 +148,7 @@ func (hist *History) voterStateAt(sv Server, at time.Time) voterState {
 		if run == nil {
 			return voterUnknown
 		}
-		exited := run.To.Before(at) && (run != LastLifetime(n) || run.Exit != ExitLogEnd)
+		exited := run.To.Before(at) && (run != n.LastLifetime() || run.Exit != ExitLogEnd)
 		if exited || hist.NodesDownAfterLogEnd()[n.Name] {
 			return voterDown
 		}
@@ -237,11 +238,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 // step.
 func (st *quorumState) allLoggedOrRemoved(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
-		n := st.history.Node(m)
-		if n == nil {
-			n = st.history.FindNode(m, m)
-		}
-		return !slices.Contains(st.removed, m) && (n == nil || !IsController(n))
+		return !slices.Contains(st.removed, m) && !st.history.controller(m).IsController()
 	})
 }
 
@@ -264,10 +261,7 @@ func (st *quorumState) otherVoters(at int) (up, down, unknown []string) {
 // describeDataCopies returns a sentence on which other members have a copy of a member's data.
 func (st *quorumState) describeDataCopies(members []string) string {
 	for _, m := range members {
-		n := st.history.Node(m)
-		if n == nil {
-			n = st.history.FindNode(m, "")
-		}
+		n := cmp.Or(st.history.Node(m), st.history.FindNode(m, ""))
 		if n == nil {
 			continue
 		}
@@ -303,10 +297,8 @@ func (n *Node) hasAllEntriesOf(o *Node) bool {
 		return false
 	}
 	entries := map[uint64]int32{}
-	for _, st := range n.streams {
-		for _, a := range st.applied {
-			entries[a.index] = a.kind
-		}
+	for _, a := range n.applied() {
+		entries[a.index] = a.kind
 	}
 	return !(&logSummary{streams: o.streams}).hasConflictingEntry(entries)
 }

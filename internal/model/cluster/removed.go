@@ -39,7 +39,7 @@ func (hist *History) addRemovedRunningFacts() {
 	}
 	for _, n := range hist.Nodes {
 		m := last[n.ID]
-		r := LastLifetime(n)
+		r := n.LastLifetime()
 		if m == nil || n.ID == "" || r == nil {
 			continue
 		}

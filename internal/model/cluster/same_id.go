@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -26,19 +25,19 @@ func (hist *History) hasConcurrentDuplicate(n *Node) bool {
 func (hist *History) addSameIDFacts() {
 	for _, a := range hist.Nodes {
 		for _, b := range hist.nodesWithID(a.ID) {
-			isNewPair := a.ID != "" && hist.index.rank[b] > hist.index.rank[a]
+			isNewPair := a.ID != "" && hist.compare(a, b) < 0
 			if !isNewPair || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
 			// 1.3 and earlier log a name, which two members may share
-			x, y := hist.configuredID(a), hist.configuredID(b)
+			x, y := hist.memberIDAt(a.ownAddresses()...), hist.memberIDAt(b.ownAddresses()...)
 			if x == y && x != "" || a.Address == b.Address {
 				older, newer := a, b
 				if b.First.Before(a.First) {
 					older, newer = b, a
 				}
 				captures := fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
-				hist.addFact("same-id", b.Name, newer.First, captures, FirstStartup(b), FirstStartup(a))
+				hist.addFact("same-id", b.Name, newer.First, captures, b.FirstStartup(), a.FirstStartup())
 			}
 		}
 	}
@@ -102,19 +101,6 @@ func (hist *History) addAddressChangeFacts() {
 			}
 		}
 	}
-}
-
-// configuredID returns the ID that a Raft configuration lists for one of the node's own addresses, or "".
-func (hist *History) configuredID(n *Node) string {
-	own := ownAddresses(n)
-	for _, m := range hist.Memberships {
-		for _, sv := range m.Servers {
-			if slices.Contains(own, sv.Address) {
-				return sv.ID
-			}
-		}
-	}
-	return ""
 }
 
 func restartedRecently(n *Node, at time.Time) bool {

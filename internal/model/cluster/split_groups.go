@@ -18,9 +18,9 @@ func (g *logGroup) splitByCluster() []*logGroup {
 	g.joinByRejection(s)
 	g.joinBySharedEvents(s)
 	parts := groupsOf(g.logs, s)
-	parts = mergeCompatible(parts, func(p *logGroup) []string { return p.dirs() })
-	parts = mergeCompatible(parts, func(p *logGroup) []string { return p.ids() })
-	return mergeCompatible(parts, func(p *logGroup) []string { return p.keys() })
+	parts = mergeCompatible(parts, (*logGroup).dirs)
+	parts = mergeCompatible(parts, (*logGroup).ids)
+	return mergeCompatible(parts, (*logGroup).keys)
 }
 
 // joinByRejection merges, in s, the log of a controller that rejected a peer from another cluster with the logs of that
@@ -31,7 +31,7 @@ func (g *logGroup) joinByRejection(s unionFind) {
 			continue
 		}
 		for k, o := range g.logs {
-			if intersects(l.rejected, o.clusters) {
+			if textutil.Intersect(l.rejected, o.clusters) {
 				s.union(i, k)
 			}
 		}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/event"
@@ -18,14 +19,14 @@ const maxStorageOpenDelay = 8 * time.Second
 func (hist *History) addStuckStartFacts(n *Node) {
 	end := hist.End()
 	for i, m := range n.Matches {
-		if m.Effect != effect.Started || end.Sub(m.At) < maxStorageOpenDelay && !n.stub {
+		if m.Effect != effect.Started || end.Sub(m.At) < maxStorageOpenDelay && !n.endsAtStartup() {
 			continue
 		}
 		other := n.logContinuesWithoutExit(i) || i == len(n.Matches)-1 && hist.previousProcessSurvived(n, m)
 		for _, o := range hist.nodesWithID(n.ID) {
 			twin := o != n && n.ID != ""
 			if twin && !other {
-				other = o.RanThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.stub && o.everOpenedStorage()
+				other = o.RanThroughout(m.At, m.At.Add(maxStorageOpenDelay)) || n.endsAtStartup() && o.everOpenedStorage()
 			}
 		}
 		opened := !other
@@ -84,25 +85,14 @@ func opensStorage(what effect.Effect) bool {
 
 // everOpenedStorage reports whether any process of the node opened its Raft storage.
 func (n *Node) everOpenedStorage() bool {
-	for _, m := range n.Significant {
-		if opensStorage(m.Effect) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Significant, func(m *event.Match) bool { return opensStorage(m.Effect) })
 }
 
-// streamsEndingAtStartup returns the streams whose source ends exactly at the startup line with the process's ID.
-func (b *Builder) streamsEndingAtStartup(all []*stream) map[*stream]bool {
-	out := map[*stream]bool{}
-	if b.growing {
-		return out // more lines may follow
+// endsAtStartup reports whether the stream's source ends exactly at the startup line with the process's ID.
+func (s *stream) endsAtStartup() bool {
+	if len(s.matches) == 0 || len(s.applied) > 0 {
+		return false
 	}
-	for _, st := range all {
-		if n := len(st.matches); n > 0 && st.matches[n-1].Effect == effect.Started &&
-			st.matches[n-1].Last.Equal(st.pieces[len(st.pieces)-1].Last) {
-			out[st] = len(st.applied) == 0
-		}
-	}
-	return out
+	last := s.matches[len(s.matches)-1]
+	return last.Effect == effect.Started && last.Last.Equal(s.pieces[len(s.pieces)-1].Last)
 }

@@ -14,7 +14,7 @@ func (hist *History) addVersionFacts() {
 	reported := map[string]bool{}
 	var known []*Node // usually few, even among thousands of log fragments
 	for _, n := range hist.Nodes {
-		if lastStartupVersion(n) != "" {
+		if n.Version != "" {
 			known = append(known, n)
 		}
 	}
@@ -32,7 +32,7 @@ func (hist *History) addVersionFacts() {
 					reported[a.Name+"\x00"+b.Name] = true
 					over := "no"
 					switch {
-					case lastStartupVersion(a) == lastStartupVersion(b):
+					case a.Version == b.Version:
 						over = "yes"
 					case hist.hasHoleAfterLastStartup(a) || hist.hasHoleAfterLastStartup(b):
 						over = "unknown"
@@ -48,19 +48,8 @@ func (hist *History) addVersionFacts() {
 // hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
 // which could hide a restart.
 func (hist *History) hasHoleAfterLastStartup(n *Node) bool {
-	last := LastLifetime(n)
+	last := n.LastLifetime()
 	return last != nil && n.hasHole(last.From, hist.End())
-}
-
-// lastStartupVersion returns the last version that a node logged at startup, or "".
-func lastStartupVersion(n *Node) string {
-	v := ""
-	for _, r := range n.Lifetimes {
-		if r.Version != "" {
-			v = r.Version
-		}
-	}
-	return v
 }
 
 // ControllerVersions returns the last known version of each controller by name, including those without a log. It is
@@ -75,7 +64,7 @@ func (hist *History) ControllerVersions() map[string]string {
 		}
 	}
 	for _, n := range hist.Nodes {
-		if _, known := versions[n.Name]; !known && (IsController(n) || n.IsActiveController()) {
+		if _, known := versions[n.Name]; !known && (n.IsController() || n.IsActiveController()) {
 			versions[n.Name] = ""
 		}
 		for _, m := range n.Matches {

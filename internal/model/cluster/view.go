@@ -33,10 +33,6 @@ func (hist *History) View() View {
 		return v
 	}
 	for _, n := range hist.Nodes {
-		version := n.Version
-		if version == "" {
-			version = hist.NonStartupVersion(n)
-		}
 		starts := 0
 		for _, r := range n.Lifetimes {
 			if r.Failed {
@@ -49,12 +45,12 @@ func (hist *History) View() View {
 			Name:          n.Name,
 			ID:            n.ID,
 			Address:       n.Address,
-			Version:       version,
+			Version:       n.LastVersion(),
 			ClusterID:     n.ClusterID,
 			Starts:        starts,
 			LastState:     n.State,
 			ClockOffsetMS: n.Offset.Milliseconds(),
-			Kind:          hist.Kind(n),
+			Kind:          n.Kind(),
 			Clock:         hist.clockNote(n),
 			Sources:       n.Sources,
 		})
@@ -63,7 +59,7 @@ func (hist *History) View() View {
 }
 
 // Kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
-func (hist *History) Kind(n *Node) diagnosis.Kind {
+func (n *Node) Kind() diagnosis.Kind {
 	// Each of these embeds the next, of which alone a short piece may have lines.
 	for _, kind := range []diagnosis.Kind{
 		diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler, diagnosis.Client, diagnosis.UnknownKind,
@@ -72,15 +68,18 @@ func (hist *History) Kind(n *Node) diagnosis.Kind {
 			return kind
 		}
 	}
-	if IsController(n) || n.IsActiveController() {
+	if n.IsController() || n.IsActiveController() {
 		return diagnosis.Controller
 	}
 	return diagnosis.UnknownKind
 }
 
-// NonStartupVersion returns the last OpenZiti version that a node logged, or "". It does not consider a controller's
-// startup line.
-func (hist *History) NonStartupVersion(n *Node) string {
+// LastVersion returns the OpenZiti version in a controller's last startup line or, failing that, the last one that the
+// node logged elsewhere, or "".
+func (n *Node) LastVersion() string {
+	if n.Version != "" {
+		return n.Version
+	}
 	for _, m := range slices.Backward(n.Matches) {
 		if v := m.Capture("release"); v != "" {
 			return v
@@ -123,11 +122,6 @@ func (hist *History) clockNote(n *Node) string {
 // IncompleteLogReason explains why a node's log may lack lines between from and to, or returns "" if it is complete. An
 // empty node name means any node, and a zero time means no bound.
 func (hist *History) IncompleteLogReason(node string, from, to time.Time) string {
-	for _, p := range hist.parts {
-		if why := p.IncompleteLogReason(node, from, to); why != "" {
-			return why
-		}
-	}
 	if node == "" {
 		for _, n := range hist.Nodes {
 			if why := cmp.Or(n.droppedLinesReason(from, to), hist.sourceGapReason(n, from, to)); why != "" {
@@ -161,7 +155,7 @@ func (n *Node) coverageReason(from, to time.Time) string {
 	if !from.IsZero() && from.Before(n.First) && n.startsMidProcess() {
 		return "the log from " + n.Name + " starts at " + event.TimeOfDay(n.First) + ", after the process started"
 	}
-	last := LastLifetime(n)
+	last := n.LastLifetime()
 	exitUnlogged := last != nil && (last.Exit == ExitLogEnd || last.Exit == ExitSilent)
 	if !to.IsZero() && to.After(n.Last) && exitUnlogged {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
@@ -179,7 +173,7 @@ func (n *Node) coverageReason(from, to time.Time) string {
 // sourceGapReason describes a gap that was found while reading one of the node's sources, or returns "".
 func (hist *History) sourceGapReason(n *Node, from, to time.Time) string {
 	for _, st := range n.streams {
-		src := hist.source(st)
+		src := hist.index.sources[st.key.Source]
 		if src == nil {
 			continue
 		}

@@ -64,16 +64,14 @@ func selectWitnesses(ns []*Node) {
 // connectedPeers returns the first few nodes that n logged a connect or disconnect with.
 func (n *Node) connectedPeers(ids map[string]*Node) []*Node {
 	var out []*Node
-	for _, st := range n.streams {
-		for _, m := range st.matches {
-			if m.Effect != effect.PeerConnected && m.Effect != effect.PeerDisconnected {
-				continue
-			}
-			if o := ids[m.Capture("peer")]; o != nil && o != n && !slices.Contains(out, o) {
-				out = append(out, o)
-				if len(out) == witnessSampleSize {
-					return out
-				}
+	for m := range n.lines() {
+		if m.Effect != effect.PeerConnected && m.Effect != effect.PeerDisconnected {
+			continue
+		}
+		if o := ids[m.Capture("peer")]; o != nil && o != n && !slices.Contains(out, o) {
+			out = append(out, o)
+			if len(out) == witnessSampleSize {
+				return out
 			}
 		}
 	}

@@ -27,7 +27,7 @@ func (v *Views) connectionsAt(n *cluster.Node, at time.Time) []diagnosis.Link {
 		link.Why += attribution(c)
 		links = append(links, link)
 	}
-	if v.Kind(n) == diagnosis.Router {
+	if n.Kind() == diagnosis.Router {
 		links = append(links, v.unloggedControlChannels(n, links, at)...)
 	}
 	slices.SortFunc(links, func(a, b diagnosis.Link) int {
@@ -42,7 +42,7 @@ func (v *Views) unloggedControlChannels(
 	n *cluster.Node, known []diagnosis.Link, at time.Time,
 ) (links []diagnosis.Link) {
 	for _, peer := range v.Nodes {
-		if v.Kind(peer) != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
+		if peer.Kind() != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
 			return l.Kind == diagnosis.ControlChannel && (l.Peer == peer.Name || l.Peer == "")
 		}) {
 			continue

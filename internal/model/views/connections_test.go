@@ -82,7 +82,7 @@ func TestConnections_OutageIsOnLaneAndTimeline(t *testing.T) {
 		t.Errorf("lane has %+v, want one outage of 70s", links)
 	}
 	var got []string
-	for _, m := range s.Moments() {
+	for _, m := range s.MomentsOf("") {
 		got = append(got, m.What)
 	}
 	if want := "started; link to b up; link to b down; link to b up; stopped cleanly"; strings.Join(got, "; ") != want {

@@ -75,7 +75,7 @@ func (l loss) isRoutine(end lossEnd) bool {
 func (v *Views) incidentOf(l loss) *Incident {
 	var found *Incident
 	// A controller witnesses many incidents, which have nothing to do with the routers that it loses meanwhile.
-	witness := l.Kind == diagnosis.ControlChannel && v.Kind(l.node) == diagnosis.Controller
+	witness := l.Kind == diagnosis.ControlChannel && l.node.Kind() == diagnosis.Controller
 	// An incident that shows only on demand starts some time after the loss.
 	to := l.Last.Add(2 * event.Related)
 	if !l.Until.IsZero() {

@@ -107,8 +107,8 @@ func TestLoss_FollowerRegainsPeerWhenItRestarts(t *testing.T) {
 		t.Errorf("lanes are %q, want %q", got, want)
 	}
 	const event = "could not reach ctrl1 for 59s (connection refused)"
-	if !slices.ContainsFunc(v.Moments(), func(m diagnosis.Moment) bool { return m.What == event }) {
-		t.Errorf("no event %q in %+v", event, v.Moments())
+	if !slices.ContainsFunc(v.MomentsOf(""), func(m diagnosis.Moment) bool { return m.What == event }) {
+		t.Errorf("no event %q in %+v", event, v.MomentsOf(""))
 	}
 	for second, want := range map[int]string{630: "no", 3600: "unknown", 7200: "yes"} {
 		if l := v.StatesAt(v.Begin().Add(time.Duration(second) * time.Second))[1].Links[0]; l.Up != want {

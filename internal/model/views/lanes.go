@@ -171,7 +171,7 @@ const (
 // only lost a failing peer has its other connections, but a tunneler may have no other.
 func (v *Views) sideAtFault(l loss, end lossEnd) side {
 	in := end.incident
-	kind := v.Kind(l.node)
+	kind := l.node.Kind()
 	listed := in != nil && in.Listed
 	switch {
 	case l.isRoutine(end):
@@ -220,7 +220,7 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 			from = n.First
 		}
 		why := exitDescriptions[r.Exit]
-		if r.Exit == cluster.ExitSilent && !cluster.IsController(n) { // not every client's shutdown line is known
+		if r.Exit == cluster.ExitSilent && !n.IsController() { // not every client's shutdown line is known
 			why = "exited"
 		}
 		if r.Exit == cluster.ExitLogEnd && !dead && n.ContinuesAfterRange() {
@@ -233,12 +233,10 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 			next = runs[i+1].From
 		} else if r.Exit == cluster.ExitLogEnd && !dead {
 			state = "unseen"
+			why = "log ends"
 		}
 		if r.Exit == cluster.ExitLogEnd && dead {
 			why = exitSeenByPeers
-		}
-		if state == "unseen" {
-			why = "log ends"
 		}
 		if r.ExitUnknown {
 			state = "unseen"
@@ -252,12 +250,9 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 }
 
 func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
-	if to.Before(from) {
-		to = from
-	}
 	return diagnosis.Span{
 		From:  diagnosis.Time{Time: from},
-		To:    diagnosis.Time{Time: to},
+		To:    diagnosis.Time{Time: event.Later(from, to)},
 		State: state,
 		Term:  term,
 		Why:   why,

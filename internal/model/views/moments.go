@@ -25,11 +25,8 @@ const (
 	alarming
 )
 
-// Moments returns the full timeline in estimated order, with repeated events folded.
-func (v *Views) Moments() []diagnosis.Moment { return v.MomentsOf("") }
-
-// MomentsOf returns the part of the timeline that is about one node, with the node's own times and lines. If node is
-// empty, it returns the whole.
+// MomentsOf returns the timeline in estimated order, with repeated events folded. Unless node is empty, it returns only
+// the part that is about that node, with its own times and lines.
 func (v *Views) MomentsOf(node string) []diagnosis.Moment {
 	var out []diagnosis.Moment
 	for _, m := range v.foldedMoments(node) {
@@ -94,19 +91,14 @@ func promoteChangesBefore(all []*moment, start time.Time) {
 // foldedMoments returns the moments of the time range in order, of one node unless that is empty. Events of different
 // clusters are never folded together.
 func (v *Views) foldedMoments(node string) []*moment {
-	fold := func(of *Views) []*moment {
-		return foldMoments(slices.DeleteFunc(of.collectMoments(), func(m *moment) bool {
-			tooEarly := !m.Time.IsZero() && m.Time.Before(v.Since)
-			ofOtherNode := node != "" && m.Node != node
-			return tooEarly || ofOtherNode
-		}))
-	}
-	if len(v.parts) == 0 {
-		return fold(v)
+	isExcluded := func(m *moment) bool {
+		tooEarly := !m.Time.IsZero() && m.Time.Before(v.Since)
+		ofOtherNode := node != "" && m.Node != node
+		return tooEarly || ofOtherNode
 	}
 	var all []*moment
-	for _, p := range v.parts {
-		all = append(all, fold(p)...)
+	for _, p := range v.clusters() {
+		all = append(all, foldMoments(slices.DeleteFunc(p.collectMoments(), isExcluded))...)
 	}
 	slices.SortStableFunc(all, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return all

@@ -99,7 +99,7 @@ func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime,
 			what += " after " + cluster.FormatParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
-	case r.FirstLine != nil && i > 0 && !cluster.IsController(n):
+	case r.FirstLine != nil && i > 0 && !n.IsController():
 		what := "restarted"
 		last := lastToRun(runs[:i])
 		// A silent exit has no time, but the next process may have failed to start.
@@ -110,7 +110,7 @@ func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime,
 			what += " after " + cluster.FormatParsableDuration(r.From.Sub(runs[last].To))
 		}
 		l.add(routine, r.From, n.Name, what, r.FirstLine).Kind = diagnosis.ProcessStarted
-	case r.FirstLine != nil && !cluster.IsController(n):
+	case r.FirstLine != nil && !n.IsController():
 		l.add(detail, r.From, n.Name, "started", r.FirstLine).Kind = diagnosis.ProcessStarted
 	}
 }
@@ -122,7 +122,7 @@ func (l *momentList) addExit(n *cluster.Node, runs []cluster.EstimatedLifetime, 
 	switch {
 	case r.Exit == cluster.ExitLogEnd, r.Exit == cluster.ExitInGap, r.Exit == cluster.ExitSilent && i == len(runs)-1:
 		return
-	case r.Exit == cluster.ExitSilent && !cluster.IsController(n): // many clients never log a shutdown
+	case r.Exit == cluster.ExitSilent && !n.IsController(): // many clients never log a shutdown
 		return
 	case r.Exit == cluster.ExitClean:
 		weight = routine

@@ -70,7 +70,7 @@ func TestKeyMoments_KeepTheChangeBeforeAProblem(t *testing.T) {
 func TestMoments_DowntimeEndsAtTheExitDespiteSupervisorLine(t *testing.T) {
 	v := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 100 stopping", "ctrl1 107 "+string(effect.ServiceStarted),
 		"ctrl1 107.3 started id=ctrl1")
-	if got := v.Moments(); !slices.ContainsFunc(got,
+	if got := v.MomentsOf(""); !slices.ContainsFunc(got,
 		func(m diagnosis.Moment) bool { return m.What == "restarted after 7.3s" }) {
 		t.Errorf("got %+v, want a restart after 7.3s", got)
 	}
@@ -86,7 +86,7 @@ func TestMoments_StartupEndsWithAConnection(t *testing.T) {
 			events[i].Time = v.Begin().Add(time.Second)
 		}
 		v.AttachConnections(func(_, _ string) []connection.Event { return events })
-		if got := v.Moments(); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
+		if got := v.MomentsOf(""); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
 			t.Errorf("got %+v, want %q", got, want)
 		}
 	}

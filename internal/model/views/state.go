@@ -75,8 +75,8 @@ func (v *Views) runsRaft(n *cluster.Node) bool {
 // nodeStateAt returns the state of a node whose log is present, without its connections.
 func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
-		Node: n.Name, Kind: v.Kind(n), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
-		Version: cmp.Or(n.Version, v.NonStartupVersion(n)), ClusterID: n.ClusterID,
+		Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
+		Version: n.LastVersion(), ClusterID: n.ClusterID,
 		Role: "running", Certainty: "known", Why: "its log covers this time",
 	}
 	if at.Before(n.First) {
@@ -141,7 +141,7 @@ func (v *Views) removalOf(id string, at time.Time) (removal *cluster.Membership)
 		switch mb := &v.Memberships[i]; {
 		case mb.At.After(at):
 			return removal
-		case mb.Match == nil || mb.Match.Effect != effect.MembersChanged:
+		case mb.Match.Effect != effect.MembersChanged:
 		case slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.ID == id }):
 			removal = nil
 		case id != "" && mb.Match.Capture("member") == id:
@@ -276,8 +276,7 @@ func (v *Views) refusedAfterLogEnd(n *cluster.Node, at time.Time) *event.Match {
 		if m.At.After(at) {
 			return nil
 		}
-		if cluster.IsConnectionRefused(m) && m.At.After(n.Last) &&
-			v.FindNode(m.Capture("peer"), m.Capture("address")) == n {
+		if cluster.IsConnectionRefused(m) && m.At.After(n.Last) && v.PeerOf(m) == n {
 			return m
 		}
 	}
@@ -304,7 +303,7 @@ func (v *Views) missingMemberStateAt(sv cluster.Server, at time.Time) diagnosis.
 			if st.Role != "leader" {
 				st.Role = "running"
 			}
-		case same && m.Effect == effect.Unreachable && m.Capture("why") == "refused":
+		case same && cluster.IsConnectionRefused(m):
 			st.Role = "gone"
 			st.Why = m.Node + " got connection refused"
 		case same && (m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed):

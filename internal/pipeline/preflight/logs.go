@@ -24,7 +24,7 @@ func (logs logChecker) check(candidate string) (joiner string, checks []diagnosi
 		return "", nil
 	}
 	members := slices.DeleteFunc(slices.Clone(logs.Nodes),
-		func(n *cluster.Node) bool { return n == j || !cluster.IsController(n) })
+		func(n *cluster.Node) bool { return n == j || !n.IsController() })
 	return j.Name, []diagnosis.Check{
 		logs.checkUninitialized(j, members), checkIDs(j, members), logs.checkClusterIDs(j, members),
 		checkVersions(j, members),
@@ -37,7 +37,7 @@ func (logs logChecker) check(candidate string) (joiner string, checks []diagnosi
 func (logs logChecker) controllers() []string {
 	var names []string
 	for _, n := range logs.Nodes {
-		if cluster.IsController(n) {
+		if n.IsController() {
 			names = append(names, n.Name)
 		}
 	}
@@ -146,10 +146,10 @@ func checkIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
 	for _, m := range members {
 		if m.ID == j.ID {
 			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID),
-				cluster.FirstStartup(j))
+				j.FirstStartup())
 		}
 	}
-	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), cluster.FirstStartup(j))
+	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), j.FirstStartup())
 }
 
 func (logs logChecker) checkClusterIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
@@ -167,14 +167,14 @@ func (logs logChecker) checkClusterIDs(j *cluster.Node, members []*cluster.Node)
 	for _, m := range members {
 		if m.ClusterID != "" && m.ClusterID != j.ClusterID {
 			return cite(c.Problem(logs.recipeForExistingData(j, members), "%s has the cluster ID %s, but %s has %s.",
-				j.Name, j.ClusterID, m.Name, m.ClusterID), cluster.FirstStartup(j))
+				j.Name, j.ClusterID, m.Name, m.ClusterID), j.FirstStartup())
 		}
 	}
 	if slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.ClusterID == j.ClusterID }) {
-		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), cluster.FirstStartup(j))
+		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), j.FirstStartup())
 	}
 	return cite(c.Unknown("", "%s has the cluster ID %s, and the members' logs do not show theirs.",
-		j.Name, j.ClusterID), cluster.FirstStartup(j))
+		j.Name, j.ClusterID), j.FirstStartup())
 }
 
 func checkVersions(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
@@ -188,14 +188,14 @@ func checkVersions(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
 		if m.Version != j.Version {
 			return cite(c.Problem("preflight-same-version",
 				"%s runs %s, but %s runs %s. The cluster would become read-only.",
-				j.Name, j.Version, m.Name, m.Version), cluster.FirstStartup(j))
+				j.Name, j.Version, m.Name, m.Version), j.FirstStartup())
 		}
 	}
 	if j.Version == "v0.0.0" {
 		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."),
-			cluster.FirstStartup(j))
+			j.FirstStartup())
 	}
-	return cite(c.OK("All controllers run %s.", j.Version), cluster.FirstStartup(j))
+	return cite(c.OK("All controllers run %s.", j.Version), j.FirstStartup())
 }
 
 func (logs logChecker) checkAddress(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
@@ -210,7 +210,7 @@ func (logs logChecker) checkAddress(j *cluster.Node, members []*cluster.Node) di
 	for _, m := range members {
 		if j.Address != "" && slices.Contains(m.Addresses, j.Address) {
 			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address),
-				cluster.FirstStartup(j))
+				j.FirstStartup())
 		}
 	}
 	for _, m := range logs.Matches {
@@ -293,5 +293,5 @@ func (logs logChecker) checkLogsComplete(j *cluster.Node, members []*cluster.Nod
 	if missing := logs.NeededLogs(append([]*cluster.Node{j}, members...)); len(missing) > 0 {
 		return c.Unknown("", "Missing: %s.", textutil.And(missing))
 	}
-	return cite(c.OK("The logs from all controllers were provided."), cluster.FirstStartup(j))
+	return cite(c.OK("The logs from all controllers were provided."), j.FirstStartup())
 }
