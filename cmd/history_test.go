@@ -13,7 +13,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/history"
+	"zlog/internal/model/intake"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
@@ -50,7 +51,7 @@ func analyzeFiles(t *testing.T, files []string) *analysis.Outcome {
 }
 
 // formatHistory lists the process lifetimes, the leaders and the final voter status of each node, one per line.
-func formatHistory(s *cluster.History) string {
+func formatHistory(s *history.History) string {
 	var b strings.Builder
 	for _, n := range s.Nodes {
 		for _, r := range n.Lifetimes {
@@ -203,7 +204,7 @@ func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
 
 // checkClockOffsets checks that the shift of one node's clock was estimated to within a second, for nodes that have at
 // least three pairs of matching events.
-func checkClockOffsets(t *testing.T, s *cluster.History, moved int, by time.Duration) {
+func checkClockOffsets(t *testing.T, s *history.History, moved int, by time.Duration) {
 	t.Helper()
 	for i, n := range s.Nodes {
 		if i == moved || n.Pairs < 3 || s.Nodes[moved].Pairs < 3 {
@@ -216,14 +217,14 @@ func checkClockOffsets(t *testing.T, s *cluster.History, moved int, by time.Dura
 }
 
 func TestHistory_MatchCountIsBounded(t *testing.T) {
-	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
+	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i := range 300_000 {
 		when := at.Add(time.Duration(i) * 50 * time.Millisecond)
 		b.Add(&event.Match{Signature: fmt.Sprintf("s%d", i%40), Source: "x.log", Line: i + 1, Time: when, Last: when, Count: 1,
 			Captures: []event.Field{{Key: "peer", Value: fmt.Sprint("p", i)}}})
 	}
-	s := b.Build()
+	s := history.Build(b)
 	if len(s.Matches) > record.BatchBudget.Series || s.Matches[len(s.Matches)-1].Line != 300_000 || !b.Record.Logs()[0].Truncated {
 		t.Errorf("%d matches are kept; want only the latest, and a record of that", len(s.Matches))
 	}
@@ -231,7 +232,7 @@ func TestHistory_MatchCountIsBounded(t *testing.T) {
 
 // Evidence from a quiet node must be kept, however much a busy node logs.
 func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
-	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
+	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, n int) {
 		for i := range n {
@@ -242,7 +243,7 @@ func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
 	add("busy.log", 50_000)
 	add("quiet.log", 900)
 	kept := 0
-	for _, m := range b.Build().Matches {
+	for _, m := range history.Build(b).Matches {
 		if m.Source == "quiet.log" && m.Count == 1 {
 			kept++
 		}

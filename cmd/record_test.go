@@ -11,7 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 )
@@ -50,7 +50,7 @@ func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 					sess.AddEvent(e)
 					if events++; events%restartEvery == 50 && restartEvery < unlimited {
 						data, err := json.Marshal(sess.History.Save())
-						var saved cluster.Saved
+						var saved intake.Saved
 						err = errors.Join(err, json.Unmarshal(data, &saved))
 						sess = a.NewSession()
 						if err := errors.Join(err, sess.History.Restore(saved)); err != nil {

@@ -311,7 +311,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		return err
 	}
 	st, result := o.History, l.ignored.apply(o.Result)
-	nodeOf, moments := cachedNodeNames(st), o.Timeline()
+	nodeOf, moments := cachedNodeNames(st.Set), o.Timeline()
 	subjects := o.Subjects()
 	l.index.SetClock(st.OffsetOf)
 	if limit == 0 {

@@ -9,7 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/tui"
@@ -80,7 +80,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 }
 
 // cachedNodeNames returns a memoized st.NodeOf that falls back to the stream name, then to the file's base name.
-func cachedNodeNames(st *cluster.History) func(source, stream string) string {
+func cachedNodeNames(st *nodes.Set) func(source, stream string) string {
 	var mu sync.Mutex
 	known := map[[2]string]string{}
 	return func(source, stream string) string {

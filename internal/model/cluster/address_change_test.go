@@ -1,8 +1,10 @@
-package cluster
+package cluster_test
 
 import (
 	"slices"
 	"testing"
+
+	"zlog/internal/model/history/historytest"
 )
 
 func TestAddressLeft_RunningMemberRefusesConnections(t *testing.T) {
@@ -21,7 +23,7 @@ func TestAddressLeft_RunningMemberRefusesConnections(t *testing.T) {
 		{"listening, but certificate rejected", false, slices.Concat(begin, []string{"ctrl1 25 " + refused, "ctrl1 50 " + refused, "ctrl1 55 unreachable peer=ctrl2 why=certificate address=" + there}, runs)},
 		{"never reached there", false, slices.Concat([]string{begin[0], begin[1], begin[3], "ctrl2 5 stopping", "ctrl2 6 started id=ctrl2"}, []string{"ctrl1 25 " + refused, "ctrl1 55 " + refused}, runs)},
 	} {
-		if got := factNodes(buildHistory(x.lines...), "address-left") != ""; got != x.moved {
+		if got := historytest.FactNodes(historytest.Build(x.lines...), "address-left") != ""; got != x.moved {
 			t.Errorf("%s: moved %v, want %v", x.name, got, x.moved)
 		}
 	}
@@ -35,12 +37,12 @@ func TestQuorumLost_VotersListenAtOtherAddresses(t *testing.T) {
 		{"they listen soon", "", "30"},
 		{"they never do", "ctrl1", "55"},
 	} {
-		lines := []string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl3 0 started id=ctrl3", "ctrl1 1 configured servers=[" + threeVoters + "]", "ctrl1 20 became-candidate"}
+		lines := []string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl3 0 started id=ctrl3", "ctrl1 1 configured servers=[" + historytest.ThreeVoters + "]", "ctrl1 20 became-candidate"}
 		for _, at := range []string{"22", x.until} {
 			lines = append(lines, "ctrl1 "+at+" unreachable peer=ctrl2 why=refused", "ctrl1 "+at+" unreachable peer=ctrl3 why=refused")
 		}
 		lines = append(lines, "ctrl1 60 became-candidate", "ctrl1 70 stopping", "ctrl2 15 other", "ctrl2 70 stopping", "ctrl3 15 other", "ctrl3 70 stopping")
-		if got := factNodes(buildHistory(lines...), "quorum-lost"); got != x.lost {
+		if got := historytest.FactNodes(historytest.Build(lines...), "quorum-lost"); got != x.lost {
 			t.Errorf("%s: quorum lost on %q, want %q", x.name, got, x.lost)
 		}
 	}
@@ -65,7 +67,7 @@ func TestQuorumUnreachable_InfersVotersFromDials(t *testing.T) {
 		{"one unreachable peer, others unknown", "", slices.Concat(ask("ctrl1", "ctrl3"), []string{"ctrl1 50 stopping"})},
 		{"a leader is found", "", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4"), []string{"ctrl1 50 became-follower leader=ctrl2", "ctrl1 90 stopping"})},
 	} {
-		if got := factNodes(buildHistory(x.lines...), "quorum-unreachable"); got != x.lost {
+		if got := historytest.FactNodes(historytest.Build(x.lines...), "quorum-unreachable"); got != x.lost {
 			t.Errorf("%s: quorum-unreachable on %q, want %q", x.name, got, x.lost)
 		}
 	}

@@ -1,9 +1,10 @@
-package cluster
+package cluster_test
 
-import "testing"
+import (
+	"testing"
 
-const threeVoters = "{Suffrage:Voter~ID:ctrl1~Address:tls:10.0.0.1:6262}~{Suffrage:Voter~ID:ctrl2~Address:tls:10.0.0.2:6262}~" +
-	"{Suffrage:Voter~ID:ctrl3~Address:tls:10.0.0.3:6262}"
+	"zlog/internal/model/history/historytest"
+)
 
 func TestQuorumLost_NotReportedForColdStart(t *testing.T) {
 	for _, x := range []struct {
@@ -15,10 +16,10 @@ func TestQuorumLost_NotReportedForColdStart(t *testing.T) {
 		{"it finds none", "stopping", "ctrl1 50 waiting", "ctrl1"},
 		{"it finds one too late", "stopping", "ctrl1 150 became-follower leader=ctrl2", "ctrl1"},
 	} {
-		s := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=["+threeVoters+"]", "ctrl1 10 "+x.before,
+		s := historytest.Build("ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=["+historytest.ThreeVoters+"]", "ctrl1 10 "+x.before,
 			"ctrl1 20 started id=ctrl1", "ctrl1 25 lost-leader", "ctrl1 26 became-candidate",
 			"ctrl1 27 unreachable peer=ctrl2 why=refused", "ctrl1 27 unreachable peer=ctrl3 why=refused", "ctrl1 40 became-candidate", x.after)
-		if got := factNodes(s, "quorum-lost"); got != x.want {
+		if got := historytest.FactNodes(s, "quorum-lost"); got != x.want {
 			t.Errorf("%s: quorum-lost on %q, want %q", x.name, got, x.want)
 		}
 	}

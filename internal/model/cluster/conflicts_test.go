@@ -1,9 +1,9 @@
-package cluster
+package cluster_test
 
 import (
 	"testing"
 
-	"zlog/internal/input/streams"
+	"zlog/internal/model/history/historytest"
 )
 
 func TestHistoryConflict_RequiresInteraction(t *testing.T) {
@@ -13,7 +13,7 @@ func TestHistoryConflict_RequiresInteraction(t *testing.T) {
 		{"they were connected", "ctrl1 6 peer-connected peer=ctrl2", "ctrl2"},
 		{"one added the other", "ctrl1 6 members-changed command=0 member=ctrl2 servers=[{Suffrage:Voter~ID:ctrl2~Address:tls:10.0.0.2:6262}]", "ctrl2"},
 	} {
-		if got := factNodes(buildHistory(append(append([]string{}, lines...), x.line)...), "history-conflict"); got != x.want {
+		if got := historytest.FactNodes(historytest.Build(append(append([]string{}, lines...), x.line)...), "history-conflict"); got != x.want {
 			t.Errorf("%s: conflict on %q, want %q", x.name, got, x.want)
 		}
 	}
@@ -31,39 +31,8 @@ func TestApplyDisagreement_RequiresLogToContinue(t *testing.T) {
 		{"the next entry is there", "ctrl1", []string{"ctrl2 5 applied index=4 type=create"}},
 		{"log continues for a second", "ctrl1", []string{"ctrl2 6 peer-connected peer=ctrl1"}},
 	} {
-		if got := factNodes(buildHistory(append(append([]string{}, lines...), x.more...)...), "apply-disagreement"); got != x.want {
+		if got := historytest.FactNodes(historytest.Build(append(append([]string{}, lines...), x.more...)...), "apply-disagreement"); got != x.want {
 			t.Errorf("%s: disagreement on %q, want %q", x.name, got, x.want)
-		}
-	}
-}
-
-func TestAssignNames_DisambiguatesByPath(t *testing.T) {
-	for _, x := range []struct {
-		id                   string
-		sources, names, want []string
-	}{
-		{"ctrl1", []string{"/logs/host1/ziti.log", "/logs/host2/ziti.log"}, nil, []string{"ctrl1 (host1/ziti.log)", "ctrl1 (host2/ziti.log)"}},
-		{"ctrl1", []string{"a.log", "b.log"}, nil, []string{"ctrl1 (a.log)", "ctrl1 (b.log)"}},
-		{"ctrl1", []string{"ziti.log", "/var/ziti.log"}, nil, []string{"ctrl1 (ziti.log)", "ctrl1 (var/ziti.log)"}},
-		{"ctrl1", []string{`C:\one\x\ziti.log`, `C:\two\x\ziti.log`}, nil, []string{"ctrl1 (one/x/ziti.log)", "ctrl1 (two/x/ziti.log)"}},
-		{"ctrl1", []string{"-", "-"}, nil, []string{"ctrl1 (-)", "ctrl1 (-) 2"}},
-		{"", []string{"/logs/host1/ziti.log.2.gz", "/logs/host2/ziti.log"}, nil, []string{"host1/ziti", "host2/ziti"}},
-		{"ctrl1", []string{"a.log", "a.log"}, []string{"ziti-1", "ziti-2"}, []string{"ctrl1 (ziti-1)", "ctrl1 (ziti-2)"}},
-		{"", []string{"/logs/host1/ziti.log", "/logs/host2/ctrl.log"}, nil, []string{"ziti", "ctrl"}},
-	} {
-		var ns []*Node
-		for i, source := range x.sources {
-			piece := new(streams.Plan).Piece(source, "")
-			if x.names != nil {
-				piece.Log.Host = x.names[i]
-			}
-			ns = append(ns, &Node{ID: x.id, streams: []*stream{{pieces: []*streams.Piece{piece}}}})
-		}
-		assignNames(ns)
-		for i, n := range ns {
-			if n.Name != x.want[i] {
-				t.Errorf("%q: %s, want %s", x.sources[i], n.Name, x.want[i])
-			}
 		}
 	}
 }

@@ -7,28 +7,33 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/clock"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 )
 
 // addDataLossFacts adds the fact blank-again: a member that had Raft state starts without it. This is expected after
 // the member was removed, and does not apply to a second process with the same ID.
-func (hist *History) addDataLossFacts(n *Node) {
+func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
 	for _, m := range n.Significant {
 		switch {
 		case m.Effect == effect.Blank:
 			if state == nil {
-				state = hist.findMemberListing(n, before, m)
+				state = raft.findMemberListing(n, before, m)
 			}
-			if state != nil && !hist.removedBetween(n, state.At, m.At) && !n.previousExitInGap(m.At) {
+			if state != nil && !raft.removedBetween(n, state.At, m.At) && !previousExitInGap(n, m.At) {
 				removal := "none"
-				if !hist.leaderLogCovers(n, state.At, m.At) {
+				if !raft.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"
 				}
-				hist.addFact("blank-again", n.Name, m.At, fields("id", n.ID, "removal", removal), m, state)
+				raft.set.AddFact("blank-again", n.Name, m.At, nodes.Fields("id", n.ID, "removal", removal), m, state)
 			}
 			state = nil
 			before = m
-		case len(ParseServers(m.Capture("servers"))) > 0, m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
+		case len(raftlog.ParseServers(m.Capture("servers"))) > 0,
+			m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
 			state = m
 		}
 	}
@@ -36,30 +41,30 @@ func (hist *History) addDataLossFacts(n *Node) {
 
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
 // so, the two may be unrelated processes.
-func (n *Node) previousExitInGap(at time.Time) bool {
+func previousExitInGap(n *nodes.Node, at time.Time) bool {
 	i := slices.Index(n.Lifetimes, n.LifetimeAt(at))
-	return i > 0 && n.Lifetimes[i-1].Exit == ExitInGap
+	return i > 0 && n.Lifetimes[i-1].Exit == process.ExitInGap
 }
 
 // addRollbackFact adds the fact rolled-back: a node's Raft log ends before an entry that it had already applied, so its
 // data directory was restored from an older copy.
-func (hist *History) addRollbackFact(n *Node) {
+func (raft *Raft) addRollbackFact(n *nodes.Node) {
 	for _, m := range n.Significant {
-		if m.Effect != effect.LogShort || parseUint(m.Capture("last")) == 0 { // an empty log is reported as blank-again
+		last := raftlog.ParseIndex(m.Capture("last"))
+		if m.Effect != effect.LogShort || last == 0 { // an empty log is reported as blank-again
 			continue
 		}
 		had, known := n.LastIndex(m.At.Add(-time.Second))
-		if started := n.lastRestartBefore(m.At); known && started != nil &&
-			had > parseUint(m.Capture("last"))+minMissingEntries {
-			captures := fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
-			hist.addFact("rolled-back", n.Name, m.At, captures, m, started)
+		if started := lastRestartBefore(n, m.At); known && started != nil && had > last+raftlog.MinMissingEntries {
+			captures := nodes.Fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
+			raft.set.AddFact("rolled-back", n.Name, m.At, captures, m, started)
 			return
 		}
 	}
 }
 
 // lastRestartBefore returns the startup line of the last restart before a time, or nil.
-func (n *Node) lastRestartBefore(at time.Time) *event.Match {
+func lastRestartBefore(n *nodes.Node, at time.Time) *event.Match {
 	var start *event.Match
 	for i, r := range n.Lifetimes {
 		if i > 0 && r.Start != nil && r.Start.At.Before(at) {
@@ -72,15 +77,15 @@ func (n *Node) lastRestartBefore(at time.Time) *event.Match {
 // findMemberListing returns a line in which another node lists n as a member, at n's address, or nil. The line must lie
 // between before and blank, two startups at which n had no Raft state; before may be nil. The clocks must be aligned. A
 // newly added member has no state yet, so if before is set, n must have applied an entry since.
-func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *event.Match {
-	if n.Pairs < minPairs || n.ID == "" || hist.hasConcurrentDuplicate(n) {
+func (raft *Raft) findMemberListing(n *nodes.Node, before, blank *event.Match) *event.Match {
+	if n.Pairs < clock.MinPairs || n.ID == "" || raft.set.HasConcurrentDuplicate(n) {
 		return nil
 	}
-	if before != nil && !n.appliedBetween(before.At, blank.At) {
+	if before != nil && !appliedBetween(n, before.At, blank.At) {
 		return nil
 	}
 	var found *event.Match
-	for _, mb := range hist.Memberships {
+	for _, mb := range raft.Memberships {
 		tooEarly := before != nil && mb.At.Before(before.At)
 		tooLate := mb.At.After(blank.At.Add(-2 * time.Second))
 		if mb.Node == n.Name || tooEarly || tooLate {
@@ -96,8 +101,8 @@ func (hist *History) findMemberListing(n *Node, before, blank *event.Match) *eve
 }
 
 // appliedBetween reports whether the node applied a Raft entry or installed a snapshot between two times.
-func (n *Node) appliedBetween(from, to time.Time) bool {
-	for at := range n.applied() {
+func appliedBetween(n *nodes.Node, from, to time.Time) bool {
+	for at := range n.Applied() {
 		if at.After(from) && at.Before(to) {
 			return true
 		}
@@ -113,14 +118,14 @@ func (n *Node) appliedBetween(from, to time.Time) bool {
 
 // leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
 // show a removal.
-func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
-	for _, r := range hist.Tenures {
-		o := hist.Node(r.Node)
+func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
+	for _, r := range raft.Tenures {
+		o := raft.set.Node(r.Node)
 		ledByPeer := o != nil && o != n
 		if !ledByPeer || r.From.After(to) || r.To.Before(from) {
 			continue
 		}
-		if !slices.ContainsFunc(o.Gaps, func(g Gap) bool { return !g.To.Before(from) && !g.From.After(to) }) {
+		if !slices.ContainsFunc(o.Gaps, func(g nodes.Gap) bool { return !g.To.Before(from) && !g.From.After(to) }) {
 			return true
 		}
 	}
@@ -128,8 +133,8 @@ func (hist *History) leaderLogCovers(n *Node, from, to time.Time) bool {
 }
 
 // removedBetween reports whether n was removed from the cluster between two times.
-func (hist *History) removedBetween(n *Node, from, to time.Time) bool {
-	for _, m := range hist.Significant {
+func (raft *Raft) removedBetween(n *nodes.Node, from, to time.Time) bool {
+	for _, m := range raft.set.Significant {
 		removesNode := isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID
 		if removesNode && m.At.After(from) && m.At.Before(to) {
 			return true
@@ -138,7 +143,13 @@ func (hist *History) removedBetween(n *Node, from, to time.Time) bool {
 	return false
 }
 
-// isRemoval reports whether m records the removal of a member.
-func isRemoval(m *event.Match) bool {
-	return m.Effect == effect.MembersChanged && (m.Capture("command") == "3" || m.Capture("command") == "RemoveServer")
+// RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this
+// as last index 0, and the leader as next index 1.
+func (raft *Raft) RejoinedEmptyAt(at time.Time) bool {
+	return slices.ContainsFunc(raft.set.Matches, func(m *event.Match) bool {
+		if !m.At.Equal(at) {
+			return false
+		}
+		return m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1"
+	})
 }

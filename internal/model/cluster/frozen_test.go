@@ -1,6 +1,10 @@
-package cluster
+package cluster_test
 
-import "testing"
+import (
+	"testing"
+
+	"zlog/internal/model/history/historytest"
+)
 
 func TestFrozen_IdleNodeIsNotStalled(t *testing.T) {
 	quiet := []string{"ctrl1 0 started id=ctrl1", "ctrl1 2 became-leader", "ctrl2 0 started id=ctrl2", "ctrl2 5 became-follower leader=ctrl1"}
@@ -21,7 +25,7 @@ func TestFrozen_IdleNodeIsNotStalled(t *testing.T) {
 			back = x.back
 		}
 		lines := append(append(append([]string{}, quiet...), x.lines...), back)
-		if got := factNodes(buildHistory(lines...), "frozen"); got != x.want {
+		if got := historytest.FactNodes(historytest.Build(lines...), "frozen"); got != x.want {
 			t.Errorf("%s: frozen on %q, want %q", x.name, got, x.want)
 		}
 	}

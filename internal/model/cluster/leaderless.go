@@ -9,51 +9,55 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 )
 
 // addLeaderlessFacts adds a fact for each period in which a voter had no leader: shut-out if another node was leader,
 // and no-leader otherwise. If too few voters were reachable to elect one, it also adds quorum-lost or
 // quorum-unreachable.
-func (hist *History) addLeaderlessFacts() {
-	for _, n := range hist.Nodes {
-		for _, c := range hist.LeaderlessPeriods(n) {
+func (raft *Raft) addLeaderlessFacts() {
+	for _, n := range raft.set.Nodes {
+		for _, c := range raft.LeaderlessPeriods(n) {
 			others := 0 // other nodes that were leader during the period
-			for _, r := range hist.Tenures {
-				if o := hist.Node(r.Node); o != nil && hist.InDifferentClusters(o, n) {
+			for _, r := range raft.Tenures {
+				if o := raft.set.Node(r.Node); o != nil && raft.InDifferentClusters(o, n) {
 					continue // leader of another cluster
 				}
 				if r.Node != n.Name && r.From.Before(c.To) && r.To.After(c.From.Add(time.Second)) {
 					others++
 				}
 			}
-			voters := hist.votersAt(n.Name, c.From)
+			voters := raft.votersAt(n.Name, c.From)
 			length := c.To.Sub(c.From)
 			guessed := len(voters) == 0 && length >= MaxListenDelay && c.To.Add(time.Second).After(n.Last)
 			if guessed {
-				voters = hist.inferVoters(c)
+				voters = raft.inferVoters(c)
 			}
 			if len(voters) < 2 || guessed && len(voters) < 3 { // if only two are known, a third may be reachable
 				continue
 			}
-			caps := fields("for", FormatParsableDuration(length), "voters", strconv.Itoa(len(voters)))
+			caps := nodes.Fields("for", textutil.ParsableDuration(length), "voters", strconv.Itoa(len(voters)))
 			if others > 0 {
-				extendFact(hist.addFact("shut-out", n.Name, c.From, caps, c.Evidence...), c.To)
+				nodes.ExtendFact(raft.set.AddFact("shut-out", n.Name, c.From, caps, c.Evidence...), c.To)
 				continue
 			}
-			extendFact(hist.addFact("no-leader", n.Name, c.From, caps, c.Evidence...), c.To)
-			if length < 6*time.Second || n.isColdStart(c) {
+			nodes.ExtendFact(raft.set.AddFact("no-leader", n.Name, c.From, caps, c.Evidence...), c.To)
+			if length < 6*time.Second || isColdStart(n, c) {
 				continue
 			}
-			gone, refused, because := hist.countUnreachableVoters(n, voters, c.From.Add(-5*time.Second), c.To)
+			gone, refused, because := raft.countUnreachableVoters(n, voters, c.From.Add(-5*time.Second), c.To)
 			need := len(voters)/2 + 1
-			if len(voters)-gone < need && (refused > 0 || n.keepsSeekingLeader(c)) {
-				caps = append(caps,
-					fields("gone", strconv.Itoa(gone), "need", strconv.Itoa(need), "refused", strconv.Itoa(refused))...)
+			if len(voters)-gone < need && (refused > 0 || keepsSeekingLeader(n, c)) {
+				caps = append(caps, nodes.Fields("gone", strconv.Itoa(gone), "need", strconv.Itoa(need),
+					"refused", strconv.Itoa(refused))...)
 				name := "quorum-lost"
 				if refused == 0 || guessed {
 					name = "quorum-unreachable"
 				}
-				extendFact(hist.addFact(name, n.Name, c.From, caps, slices.Concat(c.Evidence, because)...), c.To)
+				because = slices.Concat(c.Evidence, because)
+				nodes.ExtendFact(raft.set.AddFact(name, n.Name, c.From, caps, because...), c.To)
 			}
 		}
 	}
@@ -61,28 +65,28 @@ func (hist *History) addLeaderlessFacts() {
 
 // inferVoters guesses the voters when no member list was logged: the nodes that failed to reach a peer during the
 // period, and those peers. Reachable voters may leave no trace, so there may be more.
-func (hist *History) inferVoters(c LeaderlessPeriod) []Server {
-	found := map[string]Server{}
+func (raft *Raft) inferVoters(c LeaderlessPeriod) []raftlog.Server {
+	found := map[string]raftlog.Server{}
 	idOf := map[string]string{}
-	for _, m := range hist.significantMatchesBetween(c.From, c.To) {
+	for _, m := range raft.set.SignificantBetween(c.From, c.To) {
 		if id, at := m.Capture("peer"), m.Capture("address"); m.Effect == effect.Unreachable && id != "" && at != "" {
 			idOf[at] = id
 		}
 	}
-	for _, m := range hist.significantMatchesBetween(c.From, c.To) {
+	for _, m := range raft.set.SignificantBetween(c.From, c.To) {
 		if m.Effect != effect.Unreachable {
 			continue
 		}
 		id := m.Capture("peer")
 		at := m.Capture("address")
 		id = cmp.Or(id, idOf[at], at)
-		found[id] = Server{ID: id, Address: cmp.Or(found[id].Address, at), Voter: true}
-		if n := hist.Node(m.Node); n != nil {
+		found[id] = raftlog.Server{ID: id, Address: cmp.Or(found[id].Address, at), Voter: true}
+		if n := raft.set.Node(m.Node); n != nil {
 			self := cmp.Or(n.ID, n.Name)
-			found[self] = Server{ID: self, Address: cmp.Or(found[self].Address, n.Address), Voter: true}
+			found[self] = raftlog.Server{ID: self, Address: cmp.Or(found[self].Address, n.Address), Voter: true}
 		}
 	}
-	var out []Server
+	var out []raftlog.Server
 	for _, id := range textutil.SortedKeys(found) {
 		out = append(out, found[id])
 	}
@@ -91,12 +95,12 @@ func (hist *History) inferVoters(c LeaderlessPeriod) []Server {
 
 // keepsSeekingLeader reports whether the node kept looking for a leader during the period, as it does every few seconds
 // without one. A voter that stops has found a leader, which 1.3 and earlier do not log.
-func (n *Node) keepsSeekingLeader(c LeaderlessPeriod) bool {
+func keepsSeekingLeader(n *nodes.Node, c LeaderlessPeriod) bool {
 	if n.Last.Sub(c.From) < 15*time.Second {
 		return true // the log ends too soon to know
 	}
 	for _, m := range n.Significant {
-		seeksLeader := noLeaderEffects[m.Effect] || lostContactEffects[m.Effect]
+		seeksLeader := raftlog.ShowsNoLeader(m) || raftlog.ShowsLostContact(m)
 		if seeksLeader && !m.At.After(c.To) && m.LastAt.After(c.From.Add(3*time.Second)) {
 			return true
 		}
@@ -130,12 +134,12 @@ func (p *LeaderlessPeriod) foundLeaderBy(t time.Time) bool {
 }
 
 // LeaderlessPeriods returns the periods in which n had no leader, according to its own log.
-func (hist *History) LeaderlessPeriods(n *Node) []LeaderlessPeriod {
+func (raft *Raft) LeaderlessPeriods(n *nodes.Node) []LeaderlessPeriod {
 	var out []LeaderlessPeriod
 	var c *LeaderlessPeriod
 	started := false
 	var lastEffect effect.Effect
-	raftless := n.lacksRaftLog() // if so, no line shows that a leader was found
+	raftless := n.LacksRaftLog() // if so, no line shows that a leader was found
 	for _, m := range n.Significant {
 		switch m.Effect {
 		case effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless:
@@ -198,8 +202,8 @@ const MaxListenDelay = 20 * time.Second
 
 // countUnreachableVoters counts the voters that n could not reach between from and to, and how many of those refused
 // the connection.
-func (hist *History) countUnreachableVoters(
-	n *Node, voters []Server, from, to time.Time,
+func (raft *Raft) countUnreachableVoters(
+	n *nodes.Node, voters []raftlog.Server, from, to time.Time,
 ) (gone, refused int, because []*event.Match) {
 	for _, v := range voters {
 		if v.ID == n.ID {
@@ -230,7 +234,7 @@ func (hist *History) countUnreachableVoters(
 		if first == nil || reconnected {
 			continue
 		}
-		o := hist.FindNode(v.ID, v.Address)
+		o := raft.set.FindNode(v.ID, v.Address)
 		hasOwnLog := o != nil && o != n
 		refusedBriefly := firstRefused != nil && lastRefused.Sub(firstRefused.At) < MaxListenDelay
 		if hasOwnLog && refusedBriefly &&
@@ -247,4 +251,36 @@ func (hist *History) countUnreachableVoters(
 		}
 	}
 	return gone, refused, because
+}
+
+// maxColdStart is how long a fully stopped cluster may take to elect a leader after a member starts.
+const maxColdStart = time.Minute
+
+// isColdStart reports whether the node had no leader only because it started before the other members: it had stopped
+// cleanly, had no leader since, and found one or applied entries within maxColdStart. This is normal when a whole
+// cluster is restarted.
+func isColdStart(n *nodes.Node, c LeaderlessPeriod) bool {
+	run := n.LifetimeAt(c.From)
+	if run == nil || run.Start == nil {
+		return false
+	}
+	if i := slices.Index(n.Lifetimes, run); i == 0 || n.Lifetimes[i-1].Exit != process.ExitClean {
+		return false
+	}
+	for _, m := range n.Significant {
+		led := m.Effect == effect.BecameLeader || raftlog.FollowsLeader(m)
+		switch {
+		case !led || m.At.Before(run.From):
+		case m.At.Before(c.From):
+			return false
+		default:
+			return m.At.Sub(run.From) <= maxColdStart
+		}
+	}
+	for at := range n.Applied() {
+		if at.After(run.From) {
+			return at.After(c.From) && at.Sub(run.From) <= maxColdStart
+		}
+	}
+	return false
 }

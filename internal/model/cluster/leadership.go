@@ -3,85 +3,15 @@ package cluster
 import (
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 )
-
-// Membership is a Raft configuration that a node logged at some time.
-type Membership struct {
-	At      time.Time
-	Node    string
-	Servers []Server
-	Match   *event.Match
-}
-
-// collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
-// controllers log in 2.0 and later.
-func (hist *History) collectMemberships() {
-	for _, capture := range []string{"servers", "list"} {
-		for _, m := range hist.Significant {
-			if sv := ParseServers(m.Capture(capture)); len(sv) > 0 {
-				hist.addMemberships(Membership{m.At, m.Node, sv, m})
-			}
-		}
-		if len(hist.Memberships) > 0 {
-			hist.usesMemberLists = capture == "list"
-			return
-		}
-	}
-}
-
-// addMemberships appends memberships, and indexes their servers.
-func (hist *History) addMemberships(all ...Membership) {
-	hist.Memberships = append(hist.Memberships, all...)
-	for _, m := range all {
-		for _, sv := range m.Servers {
-			hist.Inventory.AddMember(sv.ID, sv.Address)
-		}
-	}
-}
-
-// listedMembers returns the members listed in m.
-func (hist *History) listedMembers(m *event.Match) []Server {
-	if hist.usesMemberLists {
-		return ParseServers(m.Capture("list"))
-	}
-	return ParseServers(m.Capture("servers"))
-}
-
-// votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
-// none had been logged by then, it uses the first later one.
-func (hist *History) votersAt(node string, at time.Time) []Server {
-	var own, others, later []Server
-	for _, m := range hist.Memberships {
-		switch {
-		case m.At.After(at.Add(time.Second)):
-			if later == nil {
-				later = m.Servers
-			}
-		case m.Node == node:
-			own = m.Servers
-		default:
-			others = m.Servers
-		}
-	}
-	out := own
-	if len(others) > len(out) {
-		out = others
-	}
-	if out == nil {
-		out = later
-	}
-	return votersAmong(out)
-}
-
-func votersAmong(servers []Server) []Server {
-	return slices.DeleteFunc(slices.Clone(servers), func(sv Server) bool { return !sv.Voter })
-}
 
 // Tenure is a period in which a node was leader.
 type Tenure struct {
@@ -95,15 +25,15 @@ type Tenure struct {
 }
 
 // findTenures determines which node was leader when.
-func (hist *History) findTenures() {
+func (raft *Raft) findTenures() {
 	open := map[string]*Tenure{}
 	terms := map[string]string{}
 	follows := map[string]*event.Match{} // each node's latest change to follower
 	lostLeader := map[string]bool{}      // nodes that lost their leader and have not found another
 	leaderless := map[string]time.Time{} // when each node first reported having no leader
 	raftless := map[string]bool{}        // nodes whose logs have no Raft messages
-	for _, n := range hist.Nodes {
-		raftless[n.Name] = n.lacksRaftLog()
+	for _, n := range raft.set.Nodes {
+		raftless[n.Name] = n.LacksRaftLog()
 	}
 	closeAt := func(r *Tenure, m *event.Match, reason string) {
 		if r != nil {
@@ -113,7 +43,7 @@ func (hist *History) findTenures() {
 			delete(open, r.Node)
 		}
 	}
-	for _, m := range hist.Significant {
+	for _, m := range raft.set.Significant {
 		r := open[m.Node]
 		switch m.Effect {
 		case effect.ElectionWon, effect.BecameCandidate:
@@ -125,7 +55,7 @@ func (hist *History) findTenures() {
 			}
 		case effect.LostLeader:
 			lostLeader[m.Node] = true
-			hist.addInferredTenure(m, follows)
+			raft.addInferredTenure(m, follows)
 		case effect.BecameLeader:
 			closeAt(r, m, "gone")
 			n := &Tenure{Node: m.Node, Term: terms[m.Node], From: m.At, Start: m}
@@ -133,11 +63,11 @@ func (hist *History) findTenures() {
 			// sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
 			hadLeader := !lostLeader[m.Node] &&
 				(leaderless[m.Node].IsZero() || m.At.Sub(leaderless[m.Node]) < time.Second)
-			n.Transferred = len(hist.Tenures) > 0 && hadLeader
+			n.Transferred = len(raft.Tenures) > 0 && hadLeader
 			lostLeader[m.Node] = false
 			delete(leaderless, m.Node)
 			open[m.Node] = n
-			hist.Tenures = append(hist.Tenures, n)
+			raft.Tenures = append(raft.Tenures, n)
 		case effect.Leaderless:
 			if leaderless[m.Node].IsZero() {
 				leaderless[m.Node] = m.At
@@ -149,13 +79,14 @@ func (hist *History) findTenures() {
 				continue
 			}
 			for _, name := range textutil.SortedKeys(open) { // their loss of leadership is not logged
-				if name != m.Node && raftless[name] && !hist.InDifferentClusters(hist.Node(name), hist.Node(m.Node)) {
+				isRaftlessPeer := name != m.Node && raftless[name]
+				if isRaftlessPeer && !raft.InDifferentClusters(raft.set.Node(name), raft.set.Node(m.Node)) {
 					closeAt(open[name], m, "newer")
 				}
 			}
 			if r == nil {
 				open[m.Node] = &Tenure{Node: m.Node, From: m.At, Start: m}
-				hist.Tenures = append(hist.Tenures, open[m.Node])
+				raft.Tenures = append(raft.Tenures, open[m.Node])
 			}
 		case effect.BecameFollower, effect.SteppedDown:
 			if m.Capture("leader") != "" {
@@ -170,20 +101,20 @@ func (hist *History) findTenures() {
 		case effect.Started, effect.Panicked, effect.Aborted:
 			if r != nil {
 				closeAt(r, m, "gone")
-				if run := hist.Node(m.Node).LifetimeAt(r.From); run != nil && run.To.Before(r.To) {
+				if run := raft.set.Node(m.Node).LifetimeAt(r.From); run != nil && run.To.Before(r.To) {
 					r.To = run.To // a killed leader's tenure ends at its last line, not at its restart
 				}
 			}
 		}
 	}
-	hist.endTenuresAtLogEnd(open)
+	raft.endTenuresAtLogEnd(open)
 }
 
 // endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log.
-func (hist *History) endTenuresAtLogEnd(open map[string]*Tenure) {
+func (raft *Raft) endTenuresAtLogEnd(open map[string]*Tenure) {
 	for _, r := range open {
 		r.EndReason = "log-end"
-		if n := hist.Node(r.Node); n != nil {
+		if n := raft.set.Node(r.Node); n != nil {
 			r.To = n.Last
 		}
 	}
@@ -191,13 +122,13 @@ func (hist *History) endTenuresAtLogEnd(open map[string]*Tenure) {
 
 // addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
 // follow that leader until the follower lost it.
-func (hist *History) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
+func (raft *Raft) addInferredTenure(lost *event.Match, follows map[string]*event.Match) {
 	id := lost.Capture("leader")
 	since := follows[lost.Node]
-	if id == "" || since == nil || hist.FindNode(id, "") != nil {
+	if id == "" || since == nil || raft.set.FindNode(id, "") != nil {
 		return
 	}
-	for _, r := range hist.Tenures { // merge the reports of several followers
+	for _, r := range raft.Tenures { // merge the reports of several followers
 		if r.Node != id {
 			continue
 		}
@@ -219,14 +150,14 @@ func (hist *History) addInferredTenure(lost *event.Match, follows map[string]*ev
 		}
 		return
 	}
-	hist.Tenures = append(hist.Tenures, &Tenure{
+	raft.Tenures = append(raft.Tenures, &Tenure{
 		Node: id, From: since.At, To: lost.At, Start: since, end: lost, EndReason: "unseen",
 	})
 }
 
 // tenureAt returns the node's tenure as leader at a time, or nil.
-func (hist *History) tenureAt(node string, at time.Time) *Tenure {
-	for _, r := range hist.Tenures {
+func (raft *Raft) tenureAt(node string, at time.Time) *Tenure {
+	for _, r := range raft.Tenures {
 		if r.Node == node && !r.From.After(at) && r.To.After(at) {
 			return r
 		}
@@ -236,17 +167,17 @@ func (hist *History) tenureAt(node string, at time.Time) *Tenure {
 
 // appearsToHaveExited reports whether a member's process seems to have exited at about the given time: it refused
 // connections, or its connections closed before any follower timed out.
-func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
+func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
-	for _, m := range hist.significantMatchesBetween(at.Add(-MaxDetectionTime), at.Add(MaxDetectionTime)) {
+	for _, m := range raft.set.SignificantBetween(at.Add(-MaxDetectionTime), at.Add(MaxDetectionTime)) {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
-		case IsConnectionRefused(m) && (m.Capture("peer") == id || hist.memberIDAt(m.Capture("address")) == id):
+		case raftlog.IsConnectionRefused(m) && (m.Capture("peer") == id || raft.memberIDAt(m.Capture("address")) == id):
 			return true
 		}
 	}
-	for _, m := range hist.significantMatchesBetween(lost.Add(-MaxDetectionTime), lost.Add(-time.Second)) {
+	for _, m := range raft.set.SignificantBetween(lost.Add(-MaxDetectionTime), lost.Add(-time.Second)) {
 		disconnected := m.Effect == effect.PeerDisconnected && m.Capture("peer") == id
 		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < MaxDetectionTime {
 			return true
@@ -255,48 +186,36 @@ func (hist *History) appearsToHaveExited(id string, at time.Time) bool {
 	return false
 }
 
-// memberIDAt returns the ID of the member with one of the addresses in any configuration, or "".
-func (hist *History) memberIDAt(addresses ...string) string {
-	for _, m := range hist.Memberships {
-		for _, sv := range m.Servers {
-			if sv.Address != "" && slices.Contains(addresses, sv.Address) {
-				return sv.ID
-			}
-		}
-	}
-	return ""
-}
-
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
-func (hist *History) addLeadershipFacts() {
-	slices.SortStableFunc(hist.Tenures, func(a, b *Tenure) int { return a.From.Compare(b.From) })
+func (raft *Raft) addLeadershipFacts() {
+	slices.SortStableFunc(raft.Tenures, func(a, b *Tenure) int { return a.From.Compare(b.From) })
 	var unplanned []*event.Match
-	for i, r := range hist.Tenures {
-		before := hist.previousTenure(i)
-		caps := fields("term", r.Term, "leader", r.Node)
-		hist.addFact("leader", r.Node, r.From, caps, r.Start)
+	for i, r := range raft.Tenures {
+		before := raft.previousTenure(i)
+		caps := nodes.Fields("term", r.Term, "leader", r.Node)
+		raft.set.AddFact("leader", r.Node, r.From, caps, r.Start)
 		if before == nil {
 			continue
 		}
-		caps = append(caps, fields("from", before.Node, "how", before.EndReason)...)
-		f := hist.addFact("leader-changed", r.Node, r.From, caps, r.Start, before.end)
-		var run *ProcessLifetime
-		if n := hist.Node(before.Node); n != nil {
+		caps = append(caps, nodes.Fields("from", before.Node, "how", before.EndReason)...)
+		f := raft.set.AddFact("leader-changed", r.Node, r.From, caps, r.Start, before.end)
+		var run *process.Lifetime
+		if n := raft.set.Node(before.Node); n != nil {
 			run = n.LifetimeAt(before.To)
 		}
-		restarted := run != nil && run.Exit == ExitClean && run.To.Before(r.From.Add(time.Second))
+		restarted := run != nil && run.Exit == process.ExitClean && run.To.Before(r.From.Add(time.Second))
 		switch {
 		case r.Transferred:
-			hist.addFact("leader-moved", r.Node, r.From, caps, r.Start, before.end)
+			raft.set.AddFact("leader-moved", r.Node, r.From, caps, r.Start, before.end)
 		case restarted || before.EndReason == "stopped":
-			hist.addFact("leader-handed-over", r.Node, r.From, caps, r.Start, before.end)
-		case r.Node == before.Node && len(hist.votersAt(r.Node, r.From)) < 2:
+			raft.set.AddFact("leader-handed-over", r.Node, r.From, caps, r.Start, before.end)
+		case r.Node == before.Node && len(raft.votersAt(r.Node, r.From)) < 2:
 			// the only voter re-elected itself
 		default:
 			if r.Node != before.Node {
-				hist.addFact("failover", r.Node, r.From, caps, r.Start, before.end)
+				raft.set.AddFact("failover", r.Node, r.From, caps, r.Start, before.end)
 			}
-			if hist.Node(before.Node) == nil && hist.appearsToHaveExited(before.Node, r.From) {
+			if raft.set.Node(before.Node) == nil && raft.appearsToHaveExited(before.Node, r.From) {
 				continue // only its own log could show whether the exit was planned
 			}
 			unplanned = append(unplanned, f)
@@ -306,12 +225,12 @@ func (hist *History) addLeadershipFacts() {
 				for _, u := range unplanned[max(0, k-6):k] {
 					ev = append(ev, u.Because...)
 				}
-				captures := fields("times", strconv.Itoa(k+1), "every", FormatParsableDuration(gap))
-				extendFact(hist.addFact("flapping", r.Node, unplanned[k-2].At, captures, ev...), r.From)
+				captures := nodes.Fields("times", strconv.Itoa(k+1), "every", textutil.ParsableDuration(gap))
+				nodes.ExtendFact(raft.set.AddFact("flapping", r.Node, unplanned[k-2].At, captures, ev...), r.From)
 			}
 		}
 	}
-	hist.addSlowFlappingFacts(unplanned)
+	raft.addSlowFlappingFacts(unplanned)
 }
 
 // Leadership flaps slowly if it changes unplanned at least slowFlaps times within slowFlapWindow. A nightly backup
@@ -323,7 +242,7 @@ const (
 
 // addSlowFlappingFacts adds one flapping fact for each period in which leadership changed too often over hours or days.
 // changes are the unplanned leader changes, in order.
-func (hist *History) addSlowFlappingFacts(changes []*event.Match) {
+func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) {
 	// A burst of elections is one event here. Bursts are reported as flapping on their own.
 	var events []*event.Match
 	for i, c := range changes {
@@ -350,14 +269,14 @@ func (hist *History) addSlowFlappingFacts(changes []*event.Match) {
 		}
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
-		captures := fields("times", strconv.Itoa(len(period)), "every",
-			FormatParsableDuration(every.Round(time.Minute)))
+		captures := nodes.Fields("times", strconv.Itoa(len(period)), "every",
+			textutil.ParsableDuration(every.Round(time.Minute)))
 		var leaders []string
 		for _, c := range period {
-			appendUnique(&leaders, c.Node)
+			textutil.AppendUnique(&leaders, c.Node)
 		}
 		for _, node := range leaders {
-			extendFact(hist.addFact("flapping", node, begin.At, captures, because...), end.At)
+			nodes.ExtendFact(raft.set.AddFact("flapping", node, begin.At, captures, because...), end.At)
 		}
 	}
 }
@@ -381,34 +300,14 @@ func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 }
 
 // previousTenure returns the tenure before the i-th in the same cluster, or nil.
-func (hist *History) previousTenure(i int) *Tenure {
-	n := hist.Node(hist.Tenures[i].Node)
+func (raft *Raft) previousTenure(i int) *Tenure {
+	n := raft.set.Node(raft.Tenures[i].Node)
 	for i--; i >= 0; i-- {
-		o := hist.Node(hist.Tenures[i].Node)
+		o := raft.set.Node(raft.Tenures[i].Node)
 		distinctNodes := n != nil && o != nil && o != n
-		if !distinctNodes || !hist.InDifferentClusters(o, n) {
-			return hist.Tenures[i]
+		if !distinctNodes || !raft.InDifferentClusters(o, n) {
+			return raft.Tenures[i]
 		}
 	}
 	return nil
-}
-
-// FormatParsableDuration rounds d to tenths of a second below 10s and to seconds above. Unlike textutil.Duration, its
-// result can be read back by time.ParseDuration, up to 48 hours.
-func FormatParsableDuration(d time.Duration) string {
-	d = max(d, 0)
-	if d < 10*time.Second {
-		return d.Round(100 * time.Millisecond).String()
-	}
-	if d >= 48*time.Hour {
-		return textutil.Duration(d)
-	}
-	out := d.Round(time.Second).String()
-	if strings.HasSuffix(out, "m0s") {
-		out = strings.TrimSuffix(out, "0s")
-	}
-	if strings.HasSuffix(out, "h0m") {
-		out = strings.TrimSuffix(out, "0m")
-	}
-	return out
 }

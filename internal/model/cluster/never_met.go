@@ -8,51 +8,47 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
 )
 
 // maxClusterSize is the largest realistic number of members. More clusters than this were not meant to be one.
 const maxClusterSize = 7
 
-// separateBootstrapFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only
+// SeparateBootstrapFacts returns the fact never-met for each controller that bootstrapped a cluster and stayed its only
 // member, while neighboring logs are from another cluster. This happens when every controller is initialized instead of
 // only the first. Separate clusters may be intended, so the facts belong to neither cluster's history.
-func (hist *History) separateBootstrapFacts() []*event.Match {
-	var named []Part
-	for _, p := range hist.parts {
-		if p.Name != "" {
-			named = append(named, p)
-		}
-	}
-	if len(named) < 2 || len(named) > maxClusterSize {
+func SeparateBootstrapFacts(clusters []*Raft) []*event.Match {
+	if len(clusters) < 2 || len(clusters) > maxClusterSize {
 		return nil
 	}
-	crossCluster := &History{}
-	for i, p := range named {
+	crossCluster := &nodes.Set{}
+	for i, p := range clusters {
 		n, bootstrap := p.soleBootstrapper()
 		if n == nil {
 			continue
 		}
 		var others []string
 		because := []*event.Match{bootstrap}
-		for k, o := range named {
+		for k, o := range clusters {
 			if i == k {
 				continue
 			}
-			if !p.mayBeIntendedMember(n, o) {
+			if !mayBeIntendedMember(n, o.set) {
 				others = nil
 				break
 			}
 			if _, f := o.soleBootstrapper(); f != nil {
 				because = append(because, f)
 			}
-			for _, on := range o.Nodes {
+			for _, on := range o.set.Nodes {
 				if on.IsController() {
-					appendUnique(&others, on.Name)
+					textutil.AppendUnique(&others, on.Name)
 				}
 			}
 		}
 		if len(others) > 0 {
-			crossCluster.addFact("never-met", n.Name, bootstrap.At, fields("others", textutil.And(others)), because...)
+			captures := nodes.Fields("others", textutil.And(others))
+			crossCluster.AddFact("never-met", n.Name, bootstrap.At, captures, because...)
 		}
 	}
 	return crossCluster.Facts
@@ -60,8 +56,8 @@ func (hist *History) separateBootstrapFacts() []*event.Match {
 
 // soleBootstrapper returns the cluster's only controller and its bootstrap line. It returns nil if there are other
 // members or no bootstrap was logged.
-func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
-	for _, n := range p.Nodes {
+func (raft *Raft) soleBootstrapper() (only *nodes.Node, bootstrap *event.Match) {
+	for _, n := range raft.set.Nodes {
 		if !n.IsController() {
 			continue
 		}
@@ -70,7 +66,7 @@ func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 		}
 		only = n
 	}
-	if only == nil || only.ID == "" || len(p.missingMembers()) > 0 {
+	if only == nil || only.ID == "" || len(raft.MissingMembers()) > 0 {
 		return nil, nil
 	}
 	for _, m := range only.Significant {
@@ -83,14 +79,14 @@ func (p Part) soleBootstrapper() (only *Node, bootstrap *event.Match) {
 
 // mayBeIntendedMember reports whether n could be meant as a member of o: no node there has its ID or address, and the
 // logs were collected together, in one directory or in one per host.
-func (p Part) mayBeIntendedMember(n *Node, o Part) bool {
-	return !slices.ContainsFunc(o.Nodes, func(on *Node) bool {
+func mayBeIntendedMember(n *nodes.Node, o *nodes.Set) bool {
+	return !slices.ContainsFunc(o.Nodes, func(on *nodes.Node) bool {
 		return on.ID == n.ID || textutil.Intersect(on.Addresses, n.Addresses) || collectionDir(on) != collectionDir(n)
 	})
 }
 
 // collectionDir returns the directory of a node's logs, or its parent if the directory is named after the node.
-func collectionDir(n *Node) string {
+func collectionDir(n *nodes.Node) string {
 	if len(n.Sources) == 0 {
 		return ""
 	}

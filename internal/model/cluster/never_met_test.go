@@ -1,8 +1,10 @@
-package cluster
+package cluster_test
 
 import (
 	"slices"
 	"testing"
+
+	"zlog/internal/model/history/historytest"
 )
 
 func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
@@ -24,7 +26,7 @@ func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 		{"one alone", "", bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1")},
 	} {
 		got := ""
-		for _, f := range buildHistory(x.lines...).CrossClusterFacts() {
+		for _, f := range historytest.Build(x.lines...).CrossClusterFacts {
 			got += " " + f.Node
 		}
 		if want := x.want; got != want && got != " "+want {

@@ -12,20 +12,23 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 )
 
 // An Outage summarizes the failed attempts in a span in which one member could not reach another.
 type Outage struct {
 	*health.Span
-	Node     *Node
-	peer     *Node // nil if its log was not provided
-	id, addr string
-	From, To time.Time
-	timeouts int
-	refused  int
-	errors   map[string]int // the number of lines, by the name of their error
-	evidence []*event.Match
-	recovery *event.Match // the line that shows recovery, or nil
+	Node        *nodes.Node
+	peer        *nodes.Node // nil if its log was not provided
+	ID, Address string
+	From, To    time.Time
+	timeouts    int
+	refused     int
+	errors      map[string]int // the number of lines, by the name of their error
+	Evidence    []*event.Match
+	recovery    *event.Match // the line that shows recovery, or nil
 }
 
 // MinOutage is how long two members must be out of contact for a fact and for a timeline event.
@@ -33,10 +36,10 @@ const MinOutage = 5 * time.Second
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
 // it ends. The captures record whether the peer was running and whether a path through other voters remained.
-func (hist *History) addLinkFacts() {
+func (raft *Raft) addLinkFacts() {
 	var all []*Outage
-	for _, n := range hist.Nodes {
-		all = append(all, hist.Outages(n)...)
+	for _, n := range raft.set.Nodes {
+		all = append(all, raft.Outages(n)...)
 	}
 	for _, o := range all {
 		if o.To.Sub(o.From) < MinOutage {
@@ -50,13 +53,13 @@ func (hist *History) addLinkFacts() {
 			}
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
-		voters := hist.votersAt(o.Node.Name, o.From)
+		voters := raft.votersAt(o.Node.Name, o.From)
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}
-		addr := o.addr
+		addr := o.Address
 		for _, v := range voters {
-			if addr == "" && v.ID == o.id {
+			if addr == "" && v.ID == o.ID {
 				addr = v.Address
 			}
 		}
@@ -67,11 +70,12 @@ func (hist *History) addLinkFacts() {
 		case o.timeouts > 0:
 			why = "timeout"
 		}
-		captures := fields("peer", o.id, "address", addr, "for", FormatParsableDuration(o.To.Sub(o.From)), "why", why,
-			"peer-state", peer, "scope", scope)
-		extendFact(hist.addFact("link-down", o.Node.Name, o.From, captures, o.evidence...), o.confirmedUntil())
+		captures := nodes.Fields("peer", o.ID, "address", addr, "for", textutil.ParsableDuration(o.To.Sub(o.From)),
+			"why", why, "peer-state", peer, "scope", scope)
+		fact := raft.set.AddFact("link-down", o.Node.Name, o.From, captures, o.Evidence...)
+		nodes.ExtendFact(fact, o.confirmedUntil())
 		if o.recovery != nil {
-			hist.addFact("link-up", o.Node.Name, o.To, fields("peer", o.id, "address", addr), o.recovery)
+			raft.set.AddFact("link-up", o.Node.Name, o.To, nodes.Fields("peer", o.ID, "address", addr), o.recovery)
 		}
 	}
 }
@@ -81,7 +85,12 @@ func (o *Outage) FirstLine() *event.Match {
 	if o.From.Sub(o.Time) <= event.Nearby {
 		return o.Match
 	}
-	return o.evidence[0]
+	return o.Evidence[0]
+}
+
+// LooksLikeRestartOf reports whether n is the peer of o, refused connections and was then reached again.
+func (o *Outage) LooksLikeRestartOf(n *nodes.Node) bool {
+	return o.peer == n && o.refused != 0 && o.recovery != nil
 }
 
 // EndsInTimeout reports whether the last connection attempt in s timed out.
@@ -103,7 +112,7 @@ func (o *Outage) confirmedUntil() time.Time {
 
 // addAbandonedAddressFacts adds the fact address-left: a member keeps refusing connections at an address where n had
 // reached it before, although its own log shows it running. It must have restarted with a different address.
-func (hist *History) addAbandonedAddressFacts(n *Node) {
+func (raft *Raft) addAbandonedAddressFacts(n *nodes.Node) {
 	type refusal struct {
 		from, to time.Time
 		why      []*event.Match
@@ -131,25 +140,25 @@ func (hist *History) addAbandonedAddressFacts(n *Node) {
 	}
 	for _, at := range textutil.SortedKeys(refusing) {
 		c := refusing[at]
-		o := hist.FindNode("", at)
+		o := raft.set.FindNode("", at)
 		isPeer := o != nil && o != n && o.ID != n.ID
 		if isPeer && c.to.Sub(c.from) >= MaxListenDelay && o.RanThroughout(c.from.Add(-time.Second), c.to) {
-			captures := fields("member", o.ID, "old", at, "for", FormatParsableDuration(c.to.Sub(c.from)))
-			extendFact(hist.addFact("address-left", n.Name, c.from, captures, c.why...), c.to)
+			captures := nodes.Fields("member", o.ID, "old", at, "for", textutil.ParsableDuration(c.to.Sub(c.from)))
+			nodes.ExtendFact(raft.set.AddFact("address-left", n.Name, c.from, captures, c.why...), c.to)
 		}
 	}
 }
 
 // hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
 // link failed; otherwise the cluster was partitioned.
-func hasAlternatePath(all []*Outage, o *Outage, voters []Server) bool {
+func hasAlternatePath(all []*Outage, o *Outage, voters []raftlog.Server) bool {
 	reached := map[string]bool{o.Node.ID: true}
 	queue := []string{o.Node.ID}
 	for len(queue) > 0 {
 		at := queue[0]
 		queue = queue[1:]
 		for _, v := range voters {
-			isFailedLink := at == o.Node.ID && v.ID == o.id
+			isFailedLink := at == o.Node.ID && v.ID == o.ID
 			if reached[v.ID] || isFailedLink || hasConcurrentOutage(all, at, v.ID, o) {
 				continue
 			}
@@ -157,25 +166,20 @@ func hasAlternatePath(all []*Outage, o *Outage, voters []Server) bool {
 			queue = append(queue, v.ID)
 		}
 	}
-	return reached[o.id]
+	return reached[o.ID]
 }
 
 // hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
 func hasConcurrentOutage(all []*Outage, a, b string, o *Outage) bool {
 	for _, x := range all {
-		forward := x.Node.ID == a && x.id == b
-		backward := x.Node.ID == b && x.id == a
+		forward := x.Node.ID == a && x.ID == b
+		backward := x.Node.ID == b && x.ID == a
 		sameEnds := forward || backward
 		if sameEnds && x.From.Before(o.To) && x.To.After(o.From) {
 			return true
 		}
 	}
 	return false
-}
-
-// IsConnectionRefused reports whether m shows that a dial to a peer failed with connection refused.
-func IsConnectionRefused(m *event.Match) bool {
-	return m.Effect == effect.Unreachable && m.Capture("why") == "refused"
 }
 
 // raftStates holds what a line says about the connection to the member that it names.
@@ -185,16 +189,15 @@ var raftStates = map[effect.Effect]connection.State{
 	effect.PeerConnected:    connection.Up, effect.Replicating: connection.Up, effect.BecameFollower: connection.Up,
 }
 
-var exitEffects = effectSet(effect.Started, effect.Stopping, effect.Panicked, effect.Aborted)
+var exitEffects = effect.SetOf(effect.Started, effect.Stopping, effect.Panicked, effect.Aborted)
 
 // RaftSpans returns the states of n's connections to other members. The instance of each is the member's ID, if that is
-// known. The result is cached, so all nodes must be identified first.
-func (hist *History) RaftSpans(n *Node) health.Spans {
-	if n.raftPeers != nil {
-		return n.raftPeers
-	}
+// known.
+func (raft *Raft) RaftSpans(n *nodes.Node) health.Spans { return raft.members[n].spans }
+
+func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 	idOf := map[string]string{}
-	for _, m := range hist.Memberships {
+	for _, m := range raft.Memberships {
 		for _, sv := range m.Servers {
 			idOf[sv.Address] = sv.ID
 		}
@@ -211,37 +214,35 @@ func (hist *History) RaftSpans(n *Node) health.Spans {
 		id := cmp.Or(m.Capture("peer"), m.Capture("leader"))
 		address := m.Capture("address")
 		if id == "" || strings.Contains(id, ":") {
-			id = cmp.Or(idOf[address], cmp.Or(hist.FindNode("", address), &Node{}).ID, id)
+			id = cmp.Or(idOf[address], cmp.Or(raft.set.FindNode("", address), &nodes.Node{}).ID, id)
 		}
 		e := connection.Event{
 			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
 			State: raftStates[m.Effect], Time: m.At, Repeated: m.LastAt.Sub(m.At), Match: m,
 		}
-		if peer := hist.FindNode(id, address); peer != nil && peer != n {
+		if peer := raft.set.FindNode(id, address); peer != nil && peer != n {
 			e.Peer = peer.Name
 		}
 		if dialsItself := id != "" && id == n.ID; e.Peer != "" && !dialsItself { // at its own former address
 			events = append(events, e)
 		}
 	}
-	n.raftPeers = append(health.Spans{}, health.Replay(events, exits)...)
-	return n.raftPeers
+	return health.Replay(events, exits)
 }
 
 // Outages returns the spans in which n failed to reach a known member.
-func (hist *History) Outages(n *Node) []*Outage {
-	if n.outages != nil {
-		return n.outages
-	}
-	n.outages = []*Outage{}
-	for _, s := range hist.RaftSpans(n) {
+func (raft *Raft) Outages(n *nodes.Node) []*Outage { return raft.members[n].outages }
+
+func (raft *Raft) findOutages(n *nodes.Node, spans health.Spans) []*Outage {
+	var outages []*Outage
+	for _, s := range spans {
 		if len(s.Attempts) == 0 || s.Instance == "" {
 			continue
 		}
 		first := s.Attempts[0]
 		o := &Outage{
 			Span: s, Node: n,
-			peer: hist.Node(s.Peer), id: s.Instance, addr: first.Capture("address"), From: first.At,
+			peer: raft.set.Node(s.Peer), ID: s.Instance, Address: first.Capture("address"), From: first.At,
 			errors: map[string]int{},
 		}
 		for _, m := range s.Attempts {
@@ -253,16 +254,16 @@ func (hist *History) Outages(n *Node) []*Outage {
 			o.To = s.Until
 			o.recovery = s.Recovery.Match
 		}
-		n.outages = append(n.outages, o)
+		outages = append(outages, o)
 	}
-	return n.outages
+	return outages
 }
 
 // addFailure extends o to a further line that reports it.
 func (o *Outage) addFailure(m *event.Match) {
 	o.To = m.LastAt
-	if len(o.evidence) < 8 {
-		o.evidence = append(o.evidence, m)
+	if len(o.Evidence) < 8 {
+		o.Evidence = append(o.Evidence, m)
 	}
 	name := m.Capture("error-name")
 	switch m.Capture("why") {
@@ -303,4 +304,58 @@ func (o *Outage) DescribeCause() string {
 		return ""
 	}
 	return " (" + o.DescribeErrors() + ")"
+}
+
+// UnexplainedOutages returns one outage for each member that stays unreachable until the end of the logs, and whose own
+// log is missing or ends too early to show why.
+func (raft *Raft) UnexplainedOutages() []*Outage {
+	var out []*Outage
+	reported := map[string]bool{}
+	for _, n := range raft.set.Nodes {
+		for _, o := range raft.Outages(n) {
+			persists := o.recovery == nil && o.To.Sub(o.From) >= logEndTolerance
+			isUnreportedMember := o.ID != "" && !reported[o.ID]
+			if !persists || !isUnreportedMember || raft.outageResolved(o) {
+				continue
+			}
+			if o.peer != nil {
+				last := o.peer.LastLifetime()
+				if last == nil || last.Exit != process.ExitLogEnd || o.peer.Last.After(o.To) {
+					continue
+				}
+			}
+			reported[o.ID] = true
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+// outageResolved reports whether the unreachable peer was removed from the cluster or was later in contact with any
+// node.
+func (raft *Raft) outageResolved(o *Outage) bool {
+	resolved, known := raft.resolvedOutages[o]
+	if !known { // cached, because every diagnosis needs it
+		resolved = raft.peerRemovedOrSeenLater(o)
+		raft.resolvedOutages[o] = resolved
+	}
+	return resolved
+}
+
+func (raft *Raft) peerRemovedOrSeenLater(o *Outage) bool {
+	namesPeer := func(m *event.Match) bool {
+		return m.Capture("peer") == o.ID || o.Address != "" && m.Capture("address") == o.Address
+	}
+	for _, m := range raft.set.Significant {
+		switch {
+		case isRemoval(m) && m.Capture("member") == o.ID:
+			return true
+		case m.At.Before(o.To):
+		case raftlog.ShowsPeerContact(m) && namesPeer(m):
+			return true
+		case m.Effect == effect.BecameFollower && m.Capture("leader") == o.ID:
+			return true
+		}
+	}
+	return false
 }

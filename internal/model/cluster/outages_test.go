@@ -1,8 +1,10 @@
-package cluster
+package cluster_test
 
 import (
 	"fmt"
 	"testing"
+
+	"zlog/internal/model/history/historytest"
 )
 
 // fiveMemberLines returns the logs of five members, with ctrl1 as leader and the given links down from second 20 to 60.
@@ -40,12 +42,12 @@ func TestLinkDown_PartitionOrSingleLink(t *testing.T) {
 		{"one link", "one", [][2]int{{1, 3}}},
 		{"two links of one node, which reaches the rest", "one", [][2]int{{1, 3}, {1, 4}}},
 	} {
-		for _, f := range buildHistory(fiveMemberLines(x.lost...)...).Facts {
+		for _, f := range historytest.Build(fiveMemberLines(x.lost...)...).Facts {
 			if f.Signature == "fact:link-down" && f.Capture("scope") != x.scope {
 				t.Errorf("%s: %s to %s has scope %s, want %s", x.name, f.Node, f.Capture("peer"), f.Capture("scope"), x.scope)
 			}
 		}
-		if factNodes(buildHistory(fiveMemberLines(x.lost...)...), "link-down") == "" {
+		if historytest.FactNodes(historytest.Build(fiveMemberLines(x.lost...)...), "link-down") == "" {
 			t.Errorf("%s: no link is down", x.name)
 		}
 	}

@@ -9,6 +9,8 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
 )
 
 // Property returns what a repair needs to know about a controller, given by name, ID or address, as of the end of the
@@ -22,37 +24,37 @@ import (
 //	removed       its ID, if it was removed from the cluster
 //	other-voters  the voters of the other controllers' cluster, not counting itself, if there are at least two
 //	writes        a summary of the Raft entries that it applied
-func (hist *History) Property(controller, property string) string {
-	n := hist.controller(controller)
+func (raft *Raft) Property(controller, property string) string {
+	n := raft.set.Controller(controller)
 	switch property {
 	case "id":
 		return n.ID
 	case "address":
 		return n.Address
 	case "datadir":
-		return n.dataDir()
+		return dataDir(n)
 	case "stopped":
 		if n.State == "stopped" {
 			return n.Name
 		}
 	case "leaderless":
-		if n.endsAsCandidate() {
+		if endsAsCandidate(n) {
 			return n.Name
 		}
 	case "listed":
-		for _, sv := range hist.lastMembersWithout(n) {
-			if n.is(sv) {
+		for _, sv := range raft.lastMembersWithout(n) {
+			if isServer(n, sv) {
 				return sv.ID
 			}
 		}
 	case "removed":
-		if hist.IsRemoved(n.Name) {
+		if raft.IsRemoved(n.Name) {
 			return cmp.Or(n.ID, n.Name)
 		}
 	case "other-voters":
 		var ids []string
-		for _, sv := range hist.lastMembersWithout(n) {
-			if sv.Voter && !n.is(sv) {
+		for _, sv := range raft.lastMembersWithout(n) {
+			if sv.Voter && !isServer(n, sv) {
 				ids = append(ids, sv.ID)
 			}
 		}
@@ -60,28 +62,23 @@ func (hist *History) Property(controller, property string) string {
 			return textutil.And(ids)
 		}
 	case "writes":
-		return hist.WritesBefore(controller, time.Time{})
+		return raft.WritesBefore(controller, time.Time{})
 	}
 	return ""
 }
 
-// controller returns the node with the given name, ID or address. Without a log, the node has only a name.
-func (hist *History) controller(name string) *Node {
-	return cmp.Or(hist.Node(name), hist.FindNode(name, name), &Node{Name: name})
-}
-
-// is reports whether a member of a Raft configuration is n.
-func (n *Node) is(sv Server) bool {
+// isServer reports whether a member of a Raft configuration is n.
+func isServer(n *nodes.Node, sv raftlog.Server) bool {
 	return sv.ID == cmp.Or(n.ID, n.Name) || sv.Address != "" && sv.Address == cmp.Or(n.Address, n.Name)
 }
 
 // endsAsCandidate reports whether n's last election produced no leader that it knows of.
-func (n *Node) endsAsCandidate() bool {
+func endsAsCandidate(n *nodes.Node) bool {
 	for _, m := range slices.Backward(n.Significant) {
 		if m.Effect == effect.BecameCandidate {
 			return true
 		}
-		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader || followsLeader(m) {
+		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader || raftlog.FollowsLeader(m) {
 			break
 		}
 	}
@@ -89,9 +86,12 @@ func (n *Node) endsAsCandidate() bool {
 }
 
 // JoinedAt returns when a Raft configuration first listed all of the given controllers, or the zero time.
-func (hist *History) JoinedAt(controllers []string) time.Time {
-	for _, m := range hist.Memberships {
-		absent := func(name string) bool { return !slices.ContainsFunc(m.Servers, hist.controller(name).is) }
+func (raft *Raft) JoinedAt(controllers []string) time.Time {
+	for _, m := range raft.Memberships {
+		absent := func(name string) bool {
+			n := raft.set.Controller(name)
+			return !slices.ContainsFunc(m.Servers, func(sv raftlog.Server) bool { return isServer(n, sv) })
+		}
 		if len(m.Servers) > 1 && !slices.ContainsFunc(controllers, absent) {
 			return m.At
 		}
@@ -101,9 +101,9 @@ func (hist *History) JoinedAt(controllers []string) time.Time {
 
 // lastMembersWithout returns the latest Raft configuration that a node other than n logged. It prefers that of another
 // cluster, which is then the one that n is to join.
-func (hist *History) lastMembersWithout(n *Node) (servers []Server) {
-	for _, m := range slices.Backward(hist.Memberships) {
-		switch id := hist.controller(m.Node).ClusterID; {
+func (raft *Raft) lastMembersWithout(n *nodes.Node) (servers []raftlog.Server) {
+	for _, m := range slices.Backward(raft.Memberships) {
+		switch id := raft.set.Controller(m.Node).ClusterID; {
 		case m.Node == n.Name:
 		case id != "" && id != n.ClusterID:
 			return m.Servers
@@ -116,10 +116,10 @@ func (hist *History) lastMembersWithout(n *Node) (servers []Server) {
 
 // StoppedVoters returns the names of the stopped controllers that vote in the same cluster as the given ones, without
 // those.
-func (hist *History) StoppedVoters(besides []string) []string {
+func (raft *Raft) StoppedVoters(besides []string) []string {
 	var names []string
-	for _, sv := range hist.lastVoters(hist.End(), nil) {
-		n := hist.FindNode(sv.ID, sv.Address)
+	for _, sv := range raft.lastVoters(raft.set.End(), nil) {
+		n := raft.set.FindNode(sv.ID, sv.Address)
 		if n != nil && n.State == "stopped" && !slices.Contains(besides, n.Name) {
 			names = append(names, n.Name)
 		}
@@ -133,7 +133,7 @@ func (hist *History) StoppedVoters(besides []string) []string {
 var databasePath = regexp.MustCompile(`dbPath[\\":=\[ ]+(/[^\s"\\\]]+)/[^\s"/\\\]]+\.db\b`)
 
 // dataDir returns the directory in which the node last opened its database, or "".
-func (n *Node) dataDir() string {
+func dataDir(n *nodes.Node) string {
 	for _, m := range slices.Backward(n.Significant) {
 		if m.Effect != effect.StorageOpened {
 			continue
@@ -151,15 +151,15 @@ const maxWriteTypes = 4
 
 // WritesBefore summarizes the Raft entries that a controller applied before a time, or all of them for the zero time:
 // "3 writes (2 CreateEntityCommand[Identity] and 1 SyncSnapshotCommand)". It returns "" if its log shows none.
-func (hist *History) WritesBefore(controller string, until time.Time) string {
-	n := hist.controller(controller)
+func (raft *Raft) WritesBefore(controller string, until time.Time) string {
+	n := raft.set.Controller(controller)
 	seen := map[uint64]bool{}
 	counts := map[string]int{}
-	for when, a := range n.applied() {
-		isNewWrite := a.kind != 0 && !seen[a.index]
+	for when, a := range n.Applied() {
+		isNewWrite := a.Kind != 0 && !seen[a.Index]
 		if isNewWrite && (until.IsZero() || when.Before(until)) {
-			seen[a.index] = true
-			counts[hist.commandNames[a.kind]]++
+			seen[a.Index] = true
+			counts[raft.commandNames[a.Kind]]++
 		}
 	}
 	if len(seen) == 0 {
@@ -177,14 +177,4 @@ func (hist *History) WritesBefore(controller string, until time.Time) string {
 		parts = append(parts, textutil.Count(others, "other", "others"))
 	}
 	return fmt.Sprintf("%s (%s)", textutil.Count(len(seen), "write", "writes"), textutil.And(parts))
-}
-
-// Texts returns the text of the first limit matches of a node.
-func (hist *History) Texts(node string, limit int) []string {
-	matches := hist.controller(node).Matches
-	texts := make([]string, min(len(matches), limit))
-	for i := range texts {
-		texts[i] = matches[i].Text
-	}
-	return texts
 }

@@ -9,12 +9,15 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 )
 
 // QuorumRisks returns a warning, or "", for each of the steps of a procedure, which describes the step's effect on
 // quorum as of the end of the logs. Steps are simulated in order, so a member that an earlier step removed no longer
 // votes. nodes are the members that a step acts on unless it names one.
-func (hist *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
+func (raft *Raft) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 	targets := make([][]string, len(steps))
 	warnings := make([]string, len(steps))
 	for i, step := range steps {
@@ -28,7 +31,7 @@ func (hist *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []strin
 	for i, step := range steps {
 		if step.Impact != "" {
 			if now == nil {
-				now = hist.quorumState(slices.Concat(targets...))
+				now = raft.quorumState(slices.Concat(targets...))
 			}
 			warnings[i] = now.applyDisruption(step.Impact, targets[i])
 		}
@@ -39,7 +42,7 @@ func (hist *History) QuorumRisks(steps []diagnosis.Step, nodes []string) []strin
 // quorumState is the state of a cluster's voters at the end of the logs, or just before the whole cluster was shut
 // down.
 type quorumState struct {
-	history *History
+	raft    *Raft
 	at      time.Time
 	voters  []voter
 	removed []string // IDs and names of the members that earlier steps removed
@@ -60,11 +63,11 @@ const (
 )
 
 // quorumState returns the state of the voters, as seen by the members that are not among the targets.
-func (hist *History) quorumState(targets []string) *quorumState {
-	st := &quorumState{history: hist, at: hist.timeBeforeFinalShutdown()}
-	for _, sv := range hist.lastVoters(st.at, targets) {
-		v := voter{id: sv.ID, name: sv.ID, address: sv.Address, state: hist.voterStateAt(sv, st.at)}
-		if n := hist.FindNode(sv.ID, sv.Address); n != nil {
+func (raft *Raft) quorumState(targets []string) *quorumState {
+	st := &quorumState{raft: raft, at: raft.timeBeforeFinalShutdown()}
+	for _, sv := range raft.lastVoters(st.at, targets) {
+		v := voter{id: sv.ID, name: sv.ID, address: sv.Address, state: raft.voterStateAt(sv, st.at)}
+		if n := raft.set.FindNode(sv.ID, sv.Address); n != nil {
 			v.name = n.Name
 		}
 		st.voters = append(st.voters, v)
@@ -74,15 +77,15 @@ func (hist *History) quorumState(targets []string) *quorumState {
 
 // timeBeforeFinalShutdown returns the end of the logs or, if all controllers were stopped at the end, the moment before
 // that. Operators often stop a cluster before collecting its logs.
-func (hist *History) timeBeforeFinalShutdown() time.Time {
-	end := hist.End()
+func (raft *Raft) timeBeforeFinalShutdown() time.Time {
+	end := raft.set.End()
 	var first time.Time
-	for _, n := range hist.Nodes {
+	for _, n := range raft.set.Nodes {
 		last := n.LastLifetime()
 		if !n.IsController() || last == nil || last.To.Before(end.Add(-time.Minute)) {
 			continue
 		}
-		if last.Exit == ExitLogEnd {
+		if last.Exit == process.ExitLogEnd {
 			return end
 		}
 		for _, m := range n.Significant {
@@ -103,16 +106,16 @@ func (hist *History) timeBeforeFinalShutdown() time.Time {
 // lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
 // targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
 // one.
-func (hist *History) lastVoters(at time.Time, targets []string) []Server {
+func (raft *Raft) lastVoters(at time.Time, targets []string) []raftlog.Server {
 	leader := ""
-	for _, r := range hist.Tenures {
+	for _, r := range raft.Tenures {
 		if !r.From.After(at) && !slices.Contains(targets, r.Node) {
 			leader = r.Node
 		}
 	}
-	var found []Server
+	var found []raftlog.Server
 	best := -1
-	for _, m := range hist.Memberships {
+	for _, m := range raft.Memberships {
 		rank := 1
 		switch {
 		case m.At.After(at):
@@ -131,30 +134,30 @@ func (hist *History) lastVoters(at time.Time, targets []string) []Server {
 }
 
 // voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
-func (hist *History) voterStateAt(sv Server, at time.Time) voterState {
-	for _, n := range hist.Nodes {
-		for _, o := range hist.Outages(n) {
-			if o.id != sv.ID {
+func (raft *Raft) voterStateAt(sv raftlog.Server, at time.Time) voterState {
+	for _, n := range raft.set.Nodes {
+		for _, o := range raft.Outages(n) {
+			if o.ID != sv.ID {
 				continue
 			}
 			ongoing := !o.From.After(at) && (o.recovery == nil || o.To.After(at))
-			if ongoing && !hist.outageResolved(o) {
+			if ongoing && !raft.outageResolved(o) {
 				return voterDown
 			}
 		}
 	}
-	if n := hist.FindNode(sv.ID, sv.Address); n != nil {
+	if n := raft.set.FindNode(sv.ID, sv.Address); n != nil {
 		run := n.LifetimeAt(at)
 		if run == nil {
 			return voterUnknown
 		}
-		exited := run.To.Before(at) && (run != n.LastLifetime() || run.Exit != ExitLogEnd)
-		if exited || hist.NodesDownAfterLogEnd()[n.Name] {
+		exited := run.To.Before(at) && (run != n.LastLifetime() || run.Exit != process.ExitLogEnd)
+		if exited || raft.set.NodesDownAfterLogEnd()[n.Name] {
 			return voterDown
 		}
 		return voterUp
 	}
-	for _, m := range hist.Significant {
+	for _, m := range raft.set.Significant {
 		if m.At.After(at) {
 			continue
 		}
@@ -173,7 +176,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		return st.describeDataCopies(members)
 	}
 	if len(st.voters) == 0 {
-		if what == diagnosis.ImpactStop && len(st.history.missingMembers()) == 0 && len(st.history.Nodes) < 2 {
+		if what == diagnosis.ImpactStop && len(st.raft.MissingMembers()) == 0 && len(st.raft.set.Nodes) < 2 {
 			return "" // a standalone controller
 		}
 		return "The logs do not show the voters, so check the member list first."
@@ -238,7 +241,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 // step.
 func (st *quorumState) allLoggedOrRemoved(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
-		return !slices.Contains(st.removed, m) && !st.history.controller(m).IsController()
+		return !slices.Contains(st.removed, m) && !st.raft.set.Controller(m).IsController()
 	})
 }
 
@@ -261,15 +264,15 @@ func (st *quorumState) otherVoters(at int) (up, down, unknown []string) {
 // describeDataCopies returns a sentence on which other members have a copy of a member's data.
 func (st *quorumState) describeDataCopies(members []string) string {
 	for _, m := range members {
-		n := cmp.Or(st.history.Node(m), st.history.FindNode(m, ""))
+		n := cmp.Or(st.raft.set.Node(m), st.raft.set.FindNode(m, ""))
 		if n == nil {
 			continue
 		}
 		var have []string
 		for _, v := range st.voters {
-			o := st.history.Node(v.name)
+			o := st.raft.set.Node(v.name)
 			isRunningPeer := o != nil && o != n && v.state == voterUp
-			if isRunningPeer && o.hasAllEntriesOf(n) {
+			if isRunningPeer && hasAllEntriesOf(o, n) {
 				have = append(have, v.name)
 			}
 		}
@@ -290,15 +293,13 @@ func joinNamesWithVerb(names []string, one, several string) string {
 }
 
 // hasAllEntriesOf reports whether n applied at least as many entries as o, and none that conflict with o's.
-func (n *Node) hasAllEntriesOf(o *Node) bool {
+func hasAllEntriesOf(n *nodes.Node, o *nodes.Node) bool {
 	last, known := n.LastIndex(n.Last)
 	want, wanted := o.LastIndex(o.Last)
 	if !known || !wanted || last < want {
 		return false
 	}
 	entries := map[uint64]int32{}
-	for _, a := range n.applied() {
-		entries[a.index] = a.kind
-	}
-	return !(&logSummary{streams: o.streams}).hasConflictingEntry(entries)
+	n.CopyEntriesTo(entries)
+	return !o.HasConflictingEntry(entries)
 }

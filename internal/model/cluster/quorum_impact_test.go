@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/history/historytest"
 )
 
 func TestQuorumRisks(t *testing.T) {
@@ -43,7 +44,7 @@ func TestQuorumRisks(t *testing.T) {
 		{"all were stopped before the logs were taken", slices.Concat(three, []string{"a 95 stopping", "b 96 stopping", "c 97 stopping"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"all affected nodes", three, []diagnosis.Step{{Impact: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
 	} {
-		warnings := buildHistory(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
+		warnings := historytest.Build(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
 		for i, want := range x.want {
 			if got := warnings[i]; !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%s, step %d: %q, want %q", x.name, i+1, got, want)

@@ -6,38 +6,27 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
 )
 
-// hasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
-func (hist *History) hasConcurrentDuplicate(n *Node) bool {
-	if n.ID == "" {
-		return false
-	}
-	for _, o := range hist.nodesWithID(n.ID) {
-		if o != n && o.First.Before(n.Last) && n.First.Before(o.Last) {
-			return true
-		}
-	}
-	return false
-}
-
 // addSameIDFacts adds the fact same-id: two processes ran with the same ID at the same time.
-func (hist *History) addSameIDFacts() {
-	for _, a := range hist.Nodes {
-		for _, b := range hist.nodesWithID(a.ID) {
-			isNewPair := a.ID != "" && hist.compare(a, b) < 0
+func (raft *Raft) addSameIDFacts() {
+	for _, a := range raft.set.Nodes {
+		for _, b := range raft.set.WithID(a.ID) {
+			isNewPair := a.ID != "" && raft.set.Compare(a, b) < 0
 			if !isNewPair || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
 			// 1.3 and earlier log a name, which two members may share
-			x, y := hist.memberIDAt(a.ownAddresses()...), hist.memberIDAt(b.ownAddresses()...)
+			x, y := raft.memberIDAt(a.OwnAddresses()...), raft.memberIDAt(b.OwnAddresses()...)
 			if x == y && x != "" || a.Address == b.Address {
 				older, newer := a, b
 				if b.First.Before(a.First) {
 					older, newer = b, a
 				}
-				captures := fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
-				hist.addFact("same-id", b.Name, newer.First, captures, b.FirstStartup(), a.FirstStartup())
+				captures := nodes.Fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
+				raft.set.AddFact("same-id", b.Name, newer.First, captures, b.FirstStartup(), a.FirstStartup())
 			}
 		}
 	}
@@ -45,14 +34,14 @@ func (hist *History) addSameIDFacts() {
 
 // addReplacementFacts looks for members that are removed and immediately added again at another address. It adds the
 // fact address-changed if the member had just restarted, and otherwise member-replaced: a second process took its ID.
-func (hist *History) addReplacementFacts() {
+func (raft *Raft) addReplacementFacts() {
 	type removal struct {
 		m       *event.Match
 		address string
 	}
 	removals := map[string]removal{} // by logging node and member ID
 	addresses := map[string]string{} // by member ID
-	for _, m := range hist.Significant {
+	for _, m := range raft.set.Significant {
 		id := m.Capture("member")
 		switch key := m.Node + "\x00" + id; {
 		case m.Effect != effect.MembersChanged:
@@ -66,13 +55,13 @@ func (hist *History) addReplacementFacts() {
 				break
 			}
 			name := "member-replaced"
-			if old := hist.FindNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
+			if old := raft.set.FindNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
 				name = "address-changed"
 			}
-			hist.addFact(name, m.Node, m.At, fields("member", id, "old", r.address, "new", m.Capture("address")), m,
-				r.m)
+			captures := nodes.Fields("member", id, "old", r.address, "new", m.Capture("address"))
+			raft.set.AddFact(name, m.Node, m.At, captures, m, r.m)
 		}
-		for _, sv := range ParseServers(m.Capture("servers")) {
+		for _, sv := range raftlog.ParseServers(m.Capture("servers")) {
 			addresses[sv.ID] = sv.Address
 		}
 	}
@@ -80,11 +69,11 @@ func (hist *History) addReplacementFacts() {
 
 // addAddressChangeFacts adds the fact address-changed when a peer connects from an address that differs from the one in
 // the Raft configuration.
-func (hist *History) addAddressChangeFacts() {
+func (raft *Raft) addAddressChangeFacts() {
 	known := map[string]string{}
 	reported := map[string]bool{}
-	for _, m := range hist.Significant {
-		for _, v := range hist.listedMembers(m) {
+	for _, m := range raft.set.Significant {
+		for _, v := range raft.listedMembers(m) {
 			known[v.ID] = v.Address
 		}
 		id := m.Capture("peer")
@@ -95,15 +84,16 @@ func (hist *History) addAddressChangeFacts() {
 		moved := known[id] != "" && known[id] != addr
 		if moved && !reported[id+addr] {
 			reported[id+addr] = true
-			n := hist.FindNode(id, "")
+			n := raft.set.FindNode(id, "")
 			if n == nil || restartedRecently(n, m.At) {
-				hist.addFact("address-changed", m.Node, m.At, fields("member", id, "old", known[id], "new", addr), m)
+				captures := nodes.Fields("member", id, "old", known[id], "new", addr)
+				raft.set.AddFact("address-changed", m.Node, m.At, captures, m)
 			}
 		}
 	}
 }
 
-func restartedRecently(n *Node, at time.Time) bool {
+func restartedRecently(n *nodes.Node, at time.Time) bool {
 	for _, r := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		if r.From.Before(at) && at.Sub(r.From) < 2*time.Minute {
 			return true

@@ -7,13 +7,13 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
 )
 
 // connectionsAt returns a node's connections at a time, sorted by kind and peer.
-func (v *Views) connectionsAt(n *cluster.Node, at time.Time) []diagnosis.Link {
+func (v *Views) connectionsAt(n *nodes.Node, at time.Time) []diagnosis.Link {
 	var links []diagnosis.Link
 	for _, c := range n.Connections.At(at) {
 		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "yes", Why: "since " + timeSeenFrom(c.Time, at)}
@@ -39,7 +39,7 @@ func (v *Views) connectionsAt(n *cluster.Node, at time.Time) []diagnosis.Link {
 // unloggedControlChannels returns the control channels of a router that a controller has lost at a time, and that are
 // not among the known ones because the router's log starts after they were established.
 func (v *Views) unloggedControlChannels(
-	n *cluster.Node, known []diagnosis.Link, at time.Time,
+	n *nodes.Node, known []diagnosis.Link, at time.Time,
 ) (links []diagnosis.Link) {
 	for _, peer := range v.Nodes {
 		if peer.Kind() != diagnosis.Controller || slices.ContainsFunc(known, func(l diagnosis.Link) bool {
@@ -71,7 +71,7 @@ func attribution(c *health.Span) string {
 }
 
 // doubtByPeer makes a connection unknown if its other end has lost it. One end can take minutes longer to notice.
-func (v *Views) doubtByPeer(link *diagnosis.Link, n *cluster.Node, up *health.Span, at time.Time) {
+func (v *Views) doubtByPeer(link *diagnosis.Link, n *nodes.Node, up *health.Span, at time.Time) {
 	peer := v.Node(up.Peer)
 	for i := 0; peer != nil && i < len(peer.Connections); i++ {
 		c := peer.Connections[i]
@@ -100,7 +100,7 @@ func (v *Views) doubtHosting(link *diagnosis.Link, at time.Time) {
 
 // addConnectionMoments adds a node's connection changes to the timeline. The first time that a connection comes up is
 // shown only in the full timeline, and so is a routine reconnect if there are incidents to show instead.
-func (v *Views) addConnectionMoments(l *momentList, n *cluster.Node) {
+func (v *Views) addConnectionMoments(l *momentList, n *nodes.Node) {
 	minor := map[connection.Key]bool{} // the latest loss was shown only in the full timeline
 	for _, c := range n.Connections {
 		weight := routine

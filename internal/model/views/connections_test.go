@@ -9,8 +9,9 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/history"
+	"zlog/internal/model/intake"
 )
 
 var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
@@ -18,7 +19,7 @@ var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 // routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
 // STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
 func routerHistory(lines ...string) *Views {
-	b, c := cluster.NewBuilder(record.New(nil, record.BatchBudget)), &connection.Log{}
+	b, c := intake.NewCollector(record.New(nil, record.BatchBudget)), &connection.Log{}
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
 		f := append(strings.Fields(line), "", "", "")
 		second, _ := strconv.Atoi(f[0])
@@ -34,7 +35,7 @@ func routerHistory(lines ...string) *Views {
 		}
 		c.Add(m)
 	}
-	s := b.Build()
+	s := history.Build(b)
 	s.AttachConnections(func(_, _ string) []connection.Event { return c.Events() })
 	return New(s, nil)
 }

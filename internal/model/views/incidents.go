@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
 )
 
 // An Incident is one occurrence of a finding, with the nodes that it involves.
@@ -42,7 +43,7 @@ func (v *Views) incidentSpans(node string) []diagnosis.IncidentSpan {
 // A loss is a span in which a connection of a node was down.
 type loss struct {
 	*health.Span
-	node *cluster.Node
+	node *nodes.Node
 }
 
 // A lossEnd is how a loss ended, according to all logs and the incidents.

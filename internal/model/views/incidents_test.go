@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/cluster/clustertest"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/history/historytest"
 )
 
 // networkHistory returns the history of the hour-long logs of a, b and ctrl. Each line is "NODE MINUTE KIND STATE PEER
@@ -101,7 +101,7 @@ func TestLoss_EndsWhenAnyLogShowsOrImpliesRecovery(t *testing.T) {
 }
 
 func TestLoss_FollowerRegainsPeerWhenItRestarts(t *testing.T) {
-	v := buildHistory(clustertest.ConnectedPair("ctrl1 600 stopping", "ctrl1 600 stopped", "ctrl2 601 unreachable peer=ctrl1 why=refused",
+	v := buildHistory(historytest.ConnectedPair("ctrl1 600 stopping", "ctrl1 600 stopped", "ctrl2 601 unreachable peer=ctrl1 why=refused",
 		"ctrl1 660 started id=ctrl1", "ctrl1 7200 peer-connected peer=ctrl2", "ctrl2 7200 peer-connected peer=ctrl1")...)
 	if got, want := describeLanes(v), "ctrl2>ctrl1 19:10-19:11"; got != want {
 		t.Errorf("lanes are %q, want %q", got, want)

@@ -12,6 +12,9 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/restarts"
 )
 
 // maxLaneSpans limits the spans and links in a lane, since a node may restart or lose a link for days on end.
@@ -86,7 +89,7 @@ func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 	end := v.End()
 	for _, n := range v.Nodes {
 		l := laneOf(n.Name)
-		l.Spans = append(l.Spans, processSpans(n, v.EstimateLifetimes(n), end, dead[n.Name])...)
+		l.Spans = append(l.Spans, processSpans(n, restarts.EstimateLifetimes(v.Set, n), end, dead[n.Name])...)
 		for _, c := range v.LeaderlessPeriods(n) {
 			l.Spans = append(l.Spans, newSpan(v.leaderLostAt(n, &c), c.To, "seeking", "", "no leader"))
 		}
@@ -99,7 +102,7 @@ func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 
 // leaderLostAt returns when n lost its leader at the start of c. A node notices only with its next heartbeat timeout
 // that the leader has exited, or that there was none when it restarted.
-func (v *Views) leaderLostAt(n *cluster.Node, c *cluster.LeaderlessPeriod) time.Time {
+func (v *Views) leaderLostAt(n *nodes.Node, c *cluster.LeaderlessPeriod) time.Time {
 	first := c.Evidence[0]
 	if r := n.LifetimeAt(c.From); r != nil {
 		restartedWithState := r.Start != nil && r.Blank == nil && r != n.Lifetimes[0]
@@ -127,7 +130,7 @@ type laneLink struct {
 }
 
 // downLinks returns the lost connections in a node's log that the lanes show.
-func (v *Views) downLinks(n *cluster.Node) []laneLink {
+func (v *Views) downLinks(n *nodes.Node) []laneLink {
 	var out []laneLink
 	add := func(lane, peer, why string, from time.Time, end lossEnd) {
 		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.Unknown}
@@ -188,13 +191,13 @@ func (v *Views) sideAtFault(l loss, end lossEnd) side {
 }
 
 // exitDescriptions describes how a process exited.
-var exitDescriptions = map[cluster.ExitKind]string{
-	cluster.ExitClean:    "stopped cleanly",
-	cluster.ExitPanic:    "exited with a panic or fatal error",
-	cluster.ExitAborted:  "exited on SIGQUIT",
-	cluster.ExitSnapshot: "exited to load a snapshot",
-	cluster.ExitSilent:   "exited without logging a shutdown",
-	cluster.ExitInGap:    "exited during a gap in the log",
+var exitDescriptions = map[process.ExitKind]string{
+	process.ExitClean:    "stopped cleanly",
+	process.ExitPanic:    "exited with a panic or fatal error",
+	process.ExitAborted:  "exited on SIGQUIT",
+	process.ExitSnapshot: "exited to load a snapshot",
+	process.ExitSilent:   "exited without logging a shutdown",
+	process.ExitInGap:    "exited during a gap in the log",
 }
 
 // exitSeenByPeers describes an exit that only the other nodes' logs show.
@@ -212,7 +215,7 @@ var tenureEndDescriptions = map[string]string{
 
 // processSpans returns the spans in which the node's process ran, and those between them. The state after the end of
 // the log is unknown, unless peers found the node dead.
-func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
+func processSpans(n *nodes.Node, runs []restarts.EstimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
 	var out []diagnosis.Span
 	for i, r := range runs {
 		from := r.From
@@ -220,10 +223,10 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 			from = n.First
 		}
 		why := exitDescriptions[r.Exit]
-		if r.Exit == cluster.ExitSilent && !n.IsController() { // not every client's shutdown line is known
+		if r.Exit == process.ExitSilent && !n.IsController() { // not every client's shutdown line is known
 			why = "exited"
 		}
-		if r.Exit == cluster.ExitLogEnd && !dead && n.ContinuesAfterRange() {
+		if r.Exit == process.ExitLogEnd && !dead && n.ContinuesAfterRange() {
 			r.To = end
 		}
 		out = append(out, newSpan(from, r.To, "up", "", why))
@@ -231,11 +234,11 @@ func processSpans(n *cluster.Node, runs []cluster.EstimatedLifetime, end time.Ti
 		state := "down"
 		if i+1 < len(runs) {
 			next = runs[i+1].From
-		} else if r.Exit == cluster.ExitLogEnd && !dead {
+		} else if r.Exit == process.ExitLogEnd && !dead {
 			state = "unseen"
 			why = "log ends"
 		}
-		if r.Exit == cluster.ExitLogEnd && dead {
+		if r.Exit == process.ExitLogEnd && dead {
 			why = exitSeenByPeers
 		}
 		if r.ExitUnknown {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/cluster/clustertest"
+	"zlog/internal/model/history/historytest"
 )
 
 func TestLifetimes_SilentExit(t *testing.T) {
@@ -54,7 +54,7 @@ func TestLanes_EarlierCrashDoesNotMarkEndOfLogAsDown(t *testing.T) {
 
 // A follower notices that its leader has stopped only with the next heartbeat timeout, and dials it only then.
 func TestLanes_LossesStartWhenThePeerStopped(t *testing.T) {
-	s := buildHistory(clustertest.ConnectedPair("ctrl2 100 stopping", "ctrl1 100 peer-disconnected peer=ctrl2",
+	s := buildHistory(historytest.ConnectedPair("ctrl2 100 stopping", "ctrl1 100 peer-disconnected peer=ctrl2",
 		"ctrl1 104 lost-leader leader=ctrl2", "ctrl1 104 became-candidate", "ctrl1 105 became-leader",
 		"ctrl1 105 unreachable peer=ctrl2 why=refused", "ctrl1 125 unreachable peer=ctrl2 why=refused",
 		"ctrl2 130 started id=ctrl2", "ctrl1 131 peer-connected peer=ctrl2")...)

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/cluster"
 )
 
 // moment is a timeline event with its rank in a short timeline.
@@ -142,7 +142,7 @@ func foldMoments(in []*moment) []*moment {
 	}
 	for m, d := range spread {
 		if d >= time.Second {
-			m.What += ", all within " + cluster.FormatParsableDuration((d + time.Second - 1).Truncate(time.Second))
+			m.What += ", all within " + textutil.ParsableDuration((d + time.Second - 1).Truncate(time.Second))
 		}
 	}
 	return out

@@ -6,10 +6,14 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/restarts"
 )
 
 // momentList accumulates timeline events. Each description is a phrase that follows the node's name.
@@ -30,7 +34,7 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 func (v *Views) collectMoments() []*moment {
 	var l momentList
 	for _, n := range v.Nodes {
-		runs := v.EstimateLifetimes(n)
+		runs := restarts.EstimateLifetimes(v.Set, n)
 		for i := range runs {
 			if runs[i].IsFailedStart() {
 				l.addFailedStart(n, runs, i)
@@ -53,7 +57,7 @@ func (v *Views) collectMoments() []*moment {
 }
 
 // lastToRun returns the index of the last of some processes that did not fail to start, or 0 if all did.
-func lastToRun(runs []cluster.EstimatedLifetime) int {
+func lastToRun(runs []restarts.EstimatedLifetime) int {
 	i := len(runs) - 1
 	for i > 0 && runs[i].IsFailedStart() {
 		i--
@@ -62,7 +66,7 @@ func lastToRun(runs []cluster.EstimatedLifetime) int {
 }
 
 // addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
-func (l *momentList) addFailedStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+func (l *momentList) addFailedStart(n *nodes.Node, runs []restarts.EstimatedLifetime, i int) {
 	if i > 0 && runs[i-1].IsFailedStart() && runs[i].From.Sub(runs[i-1].To) <= event.Related {
 		(*l)[len(*l)-1].Count += runs[i].End.Count
 		return
@@ -78,7 +82,7 @@ func (l *momentList) addFailedStart(n *cluster.Node, runs []cluster.EstimatedLif
 }
 
 // addStart adds the start of the node's i-th process, if the log shows it.
-func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+func (l *momentList) addStart(n *nodes.Node, runs []restarts.EstimatedLifetime, i int) {
 	r := runs[i]
 	version := ""
 	if r.Version != "" && r.Version != "v0.0.0" {
@@ -90,24 +94,24 @@ func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime,
 	case r.Start != nil:
 		weight := notable
 		what := "restarted"
-		if runs[i-1].Exit == cluster.ExitClean {
+		if runs[i-1].Exit == process.ExitClean {
 			weight = routine
 		}
 		previous := runs[lastToRun(runs[:i])]
-		exitTimeKnown := !previous.ExitUnknown && previous.Exit != cluster.ExitInGap
+		exitTimeKnown := !previous.ExitUnknown && previous.Exit != process.ExitInGap
 		if downtime := r.From.Sub(previous.To); downtime > 0 && exitTimeKnown {
-			what += " after " + cluster.FormatParsableDuration(downtime)
+			what += " after " + textutil.ParsableDuration(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.FirstLine != nil && i > 0 && !n.IsController():
 		what := "restarted"
 		last := lastToRun(runs[:i])
 		// A silent exit has no time, but the next process may have failed to start.
-		if runs[last].Exit == cluster.ExitSilent {
+		if runs[last].Exit == process.ExitSilent {
 			last++
 		}
 		if last < i {
-			what += " after " + cluster.FormatParsableDuration(r.From.Sub(runs[last].To))
+			what += " after " + textutil.ParsableDuration(r.From.Sub(runs[last].To))
 		}
 		l.add(routine, r.From, n.Name, what, r.FirstLine).Kind = diagnosis.ProcessStarted
 	case r.FirstLine != nil && !n.IsController():
@@ -116,17 +120,17 @@ func (l *momentList) addStart(n *cluster.Node, runs []cluster.EstimatedLifetime,
 }
 
 // addExit adds the exit of the node's i-th process, if it exited.
-func (l *momentList) addExit(n *cluster.Node, runs []cluster.EstimatedLifetime, i int) {
+func (l *momentList) addExit(n *nodes.Node, runs []restarts.EstimatedLifetime, i int) {
 	r := runs[i]
 	weight := alarming
 	switch {
-	case r.Exit == cluster.ExitLogEnd, r.Exit == cluster.ExitInGap, r.Exit == cluster.ExitSilent && i == len(runs)-1:
+	case r.Exit == process.ExitLogEnd, r.Exit == process.ExitInGap, r.Exit == process.ExitSilent && i == len(runs)-1:
 		return
-	case r.Exit == cluster.ExitSilent && !n.IsController(): // many clients never log a shutdown
+	case r.Exit == process.ExitSilent && !n.IsController(): // many clients never log a shutdown
 		return
-	case r.Exit == cluster.ExitClean:
+	case r.Exit == process.ExitClean:
 		weight = routine
-	case r.Exit == cluster.ExitSnapshot:
+	case r.Exit == process.ExitSnapshot:
 		weight = notable
 	}
 	what := exitDescriptions[r.Exit]
@@ -166,11 +170,11 @@ func (v *Views) addOutageMoments(l *momentList) {
 			switch d := end.At.Sub(o.FirstLine().At); {
 			case d < time.Second:
 			case end.Unknown:
-				what += " for at least " + cluster.FormatParsableDuration(d)
+				what += " for at least " + textutil.ParsableDuration(d)
 			case end.At.Before(o.To): // the peer was back by then, but followers reconnect only on demand
-				what = "could not reach " + o.Peer + " for " + cluster.FormatParsableDuration(d)
+				what = "could not reach " + o.Peer + " for " + textutil.ParsableDuration(d)
 			default:
-				what += " for " + cluster.FormatParsableDuration(d)
+				what += " for " + textutil.ParsableDuration(d)
 			}
 			what += o.DescribeCause()
 			l.add(notable, o.FirstLine().At, n.Name, what, o.FirstLine())
@@ -178,16 +182,16 @@ func (v *Views) addOutageMoments(l *momentList) {
 	}
 }
 
-func (l *momentList) addGaps(n *cluster.Node) {
+func (l *momentList) addGaps(n *nodes.Node) {
 	for _, g := range n.Gaps {
 		switch g.Kind {
-		case cluster.GapLate:
+		case nodes.GapLate:
 			l.add(routine, g.To, n.Name, "log starts", nil).Kind = diagnosis.LogBoundary
-		case cluster.GapHole:
+		case nodes.GapHole:
 			l.add(notable, g.From, n.Name, "log has a gap until "+event.TimeOfDay(g.To), nil)
-		case cluster.GapEarly:
+		case nodes.GapEarly:
 			l.add(notable, g.From, n.Name, "log ends", nil).Kind = diagnosis.LogBoundary
-		case cluster.GapStart:
+		case nodes.GapStart:
 			what := "log ends during startup"
 			if n.ConnectedSinceLastStart() {
 				what = "log ends"
@@ -272,13 +276,13 @@ func describeClockSkew(f *event.Match) string {
 	case err != nil:
 		return "clock differs from the other nodes"
 	case jumped && offset < 0:
-		return "clock jumped back by " + cluster.FormatParsableDuration(-offset)
+		return "clock jumped back by " + textutil.ParsableDuration(-offset)
 	case jumped:
-		return "clock jumped forward by " + cluster.FormatParsableDuration(offset)
+		return "clock jumped forward by " + textutil.ParsableDuration(offset)
 	case offset < 0:
-		return "clock is " + cluster.FormatParsableDuration(-offset) + " behind"
+		return "clock is " + textutil.ParsableDuration(-offset) + " behind"
 	}
-	return "clock is " + cluster.FormatParsableDuration(offset) + " ahead"
+	return "clock is " + textutil.ParsableDuration(offset) + " ahead"
 }
 
 // addRaftEventMoments adds the events that a single log line shows.
@@ -334,7 +338,7 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 		return notable, "installed a snapshot"
 	case effect.Leaderless:
 		if d, err := time.ParseDuration(get("elapsed")); err == nil {
-			return notable, "reported no leader for " + cluster.FormatParsableDuration(d)
+			return notable, "reported no leader for " + textutil.ParsableDuration(d)
 		}
 		return notable, "reported no leader"
 	case effect.VoteRefused:

@@ -11,6 +11,10 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
+	"zlog/internal/model/restarts"
 )
 
 // StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
@@ -62,18 +66,18 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
 
 // runsRaft reports whether the logs show that n is a clustered controller.
-func (v *Views) runsRaft(n *cluster.Node) bool {
+func (v *Views) runsRaft(n *nodes.Node) bool {
 	if n.IsActiveController() ||
-		slices.ContainsFunc(n.Lifetimes, func(r *cluster.ProcessLifetime) bool { return r.Blank != nil }) {
+		slices.ContainsFunc(n.Lifetimes, func(r *process.Lifetime) bool { return r.Blank != nil }) {
 		return true
 	}
 	return n.ID != "" && slices.ContainsFunc(v.Memberships, func(mb cluster.Membership) bool {
-		return slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.ID == n.ID })
+		return slices.ContainsFunc(mb.Servers, func(sv raftlog.Server) bool { return sv.ID == n.ID })
 	})
 }
 
 // nodeStateAt returns the state of a node whose log is present, without its connections.
-func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
+func (v *Views) nodeStateAt(n *nodes.Node, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
 		Version: n.LastVersion(), ClusterID: n.ClusterID,
@@ -87,7 +91,7 @@ func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 	}
 	confirmed := replayRoles(n, &st, at)
 	st.Index = n.AppliedIndexAt(at)
-	pastStartup := min(at.Sub(confirmed), n.Last.Sub(confirmed)) > cluster.AssumeStartedAfter
+	pastStartup := min(at.Sub(confirmed), n.Last.Sub(confirmed)) > process.AssumeStartedAfter
 	switch booting := st.Role == "starting"; {
 	case (booting || st.Role == "waiting") && st.Index > 2:
 		st.Role = "follower"
@@ -101,14 +105,14 @@ func (v *Views) nodeStateAt(n *cluster.Node, at time.Time) diagnosis.State {
 		st.Why = "removed from the cluster at " + timeSeenFrom(mb.At, at)
 		st.Source, st.Line = mb.Match.Source, mb.Match.Line
 	}
-	runs := v.EstimateLifetimes(n)
+	runs := restarts.EstimateLifetimes(v.Set, n)
 	firstStartupMissing := len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil
 	if firstStartupMissing && at.Before(runs[1].From) {
 		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
 	}
 	markGoneIfExited(&st, runs, at)
 	for _, g := range n.Gaps {
-		if g.Kind == cluster.GapHole && !g.From.Before(confirmed) && !g.From.After(at) {
+		if g.Kind == nodes.GapHole && !g.From.Before(confirmed) && !g.From.After(at) {
 			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.From, at) + " to " +
 				timeSeenFrom(g.To, at)
 			st.Certainty = "unknown"
@@ -142,7 +146,7 @@ func (v *Views) removalOf(id string, at time.Time) (removal *cluster.Membership)
 		case mb.At.After(at):
 			return removal
 		case mb.Match.Effect != effect.MembersChanged:
-		case slices.ContainsFunc(mb.Servers, func(sv cluster.Server) bool { return sv.ID == id }):
+		case slices.ContainsFunc(mb.Servers, func(sv raftlog.Server) bool { return sv.ID == id }):
 			removal = nil
 		case id != "" && mb.Match.Capture("member") == id:
 			removal = mb
@@ -153,7 +157,7 @@ func (v *Views) removalOf(id string, at time.Time) (removal *cluster.Membership)
 
 // replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
 // last line that set the role.
-func replayRoles(n *cluster.Node, st *diagnosis.State, at time.Time) (confirmed time.Time) {
+func replayRoles(n *nodes.Node, st *diagnosis.State, at time.Time) (confirmed time.Time) {
 	for _, m := range n.Significant {
 		if m.At.After(at) {
 			break
@@ -181,7 +185,7 @@ func replayRoles(n *cluster.Node, st *diagnosis.State, at time.Time) (confirmed 
 }
 
 // roleAfter returns the role that m shows and the reason as of a later time, or "" if m leaves the role unchanged.
-func roleAfter(n *cluster.Node, m *event.Match, current string, at time.Time) (role, why string) {
+func roleAfter(n *nodes.Node, m *event.Match, current string, at time.Time) (role, why string) {
 	switch m.Effect {
 	case effect.Started:
 		return "starting", "started at " + timeSeenFrom(m.At, at)
@@ -191,7 +195,7 @@ func roleAfter(n *cluster.Node, m *event.Match, current string, at time.Time) (r
 		}
 	case effect.RouterStopping:
 		if !n.HasController {
-			return "stopped", exitDescriptions[cluster.ExitClean]
+			return "stopped", exitDescriptions[process.ExitClean]
 		}
 	case effect.Waiting:
 		if current == "starting" || current == "running" {
@@ -210,27 +214,27 @@ func roleAfter(n *cluster.Node, m *event.Match, current string, at time.Time) (r
 	case effect.SteppedDown:
 		return "follower", "stepped down"
 	case effect.Stopping, effect.Stopped:
-		return "stopped", exitDescriptions[cluster.ExitClean]
+		return "stopped", exitDescriptions[process.ExitClean]
 	case effect.Panicked, effect.StartFailed:
-		return "stopped", exitDescriptions[cluster.ExitPanic]
+		return "stopped", exitDescriptions[process.ExitPanic]
 	case effect.Aborted:
-		return "stopped", exitDescriptions[cluster.ExitAborted]
+		return "stopped", exitDescriptions[process.ExitAborted]
 	}
 	return "", ""
 }
 
 // markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
 // time of that exit is unknown.
-func markGoneIfExited(st *diagnosis.State, runs []cluster.EstimatedLifetime, at time.Time) {
+func markGoneIfExited(st *diagnosis.State, runs []restarts.EstimatedLifetime, at time.Time) {
 	for i := 1; i < len(runs); i++ {
 		r, next := runs[i-1], runs[i]
-		exitTimeUnknown := r.Exit == cluster.ExitSilent && r.To.Equal(next.From)
+		exitTimeUnknown := r.Exit == process.ExitSilent && r.To.Equal(next.From)
 		if exitTimeUnknown && !at.Before(r.From) && at.Before(r.To) {
 			st.Certainty = "inferred"
 			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
 		}
 		hasExited := r.To.Before(at) || r.ExitReported && r.To.Equal(at)
-		if r.Exit == cluster.ExitClean || !hasExited || !next.From.After(at) {
+		if r.Exit == process.ExitClean || !hasExited || !next.From.After(at) {
 			continue
 		}
 		st.Role = "gone"
@@ -271,12 +275,12 @@ func markGoneIfExited(st *diagnosis.State, runs []cluster.EstimatedLifetime, at 
 
 // refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
 // log had ended, or nil.
-func (v *Views) refusedAfterLogEnd(n *cluster.Node, at time.Time) *event.Match {
+func (v *Views) refusedAfterLogEnd(n *nodes.Node, at time.Time) *event.Match {
 	for _, m := range v.MentionsOf(n) {
 		if m.At.After(at) {
 			return nil
 		}
-		if cluster.IsConnectionRefused(m) && m.At.After(n.Last) && v.PeerOf(m) == n {
+		if raftlog.IsConnectionRefused(m) && m.At.After(n.Last) && v.PeerOf(m) == n {
 			return m
 		}
 	}
@@ -284,7 +288,7 @@ func (v *Views) refusedAfterLogEnd(n *cluster.Node, at time.Time) *event.Match {
 }
 
 // missingMemberStateAt infers the state of a member whose log is missing from the other members' logs.
-func (v *Views) missingMemberStateAt(sv cluster.Server, at time.Time) diagnosis.State {
+func (v *Views) missingMemberStateAt(sv raftlog.Server, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: sv.ID, Kind: diagnosis.Controller, Raft: true, ID: sv.ID, Address: sv.Address,
 		Role: "unknown", Certainty: "unknown", Why: "log not provided",
@@ -303,7 +307,7 @@ func (v *Views) missingMemberStateAt(sv cluster.Server, at time.Time) diagnosis.
 			if st.Role != "leader" {
 				st.Role = "running"
 			}
-		case same && cluster.IsConnectionRefused(m):
+		case same && raftlog.IsConnectionRefused(m):
 			st.Role = "gone"
 			st.Why = m.Node + " got connection refused"
 		case same && (m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed):
@@ -357,7 +361,7 @@ func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.S
 }
 
 // describeRaftLink sets the state of n's link to peer at a time.
-func (v *Views) describeRaftLink(n *cluster.Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+func (v *Views) describeRaftLink(n *nodes.Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
 	if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
 		link.Why = "not logged since the process started"
 	}

@@ -5,24 +5,25 @@ package views
 import (
 	"slices"
 
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/history"
+	"zlog/internal/model/nodes"
 )
 
 // Views holds what the views are built from.
 type Views struct {
-	*cluster.History
+	*history.History
 	incidents []Incident
 	parts     []*Views // set if the logs are from several clusters
 }
 
 // New returns the views of a history. Of two incidents that fit a lost connection, the first counts.
-func New(history *cluster.History, incidents []Incident) *Views {
-	v := &Views{History: history, incidents: incidents}
-	for _, p := range history.Parts() {
+func New(hist *history.History, incidents []Incident) *Views {
+	v := &Views{History: hist, incidents: incidents}
+	for _, p := range hist.Parts() {
 		isElsewhere := func(in Incident) bool {
-			return !slices.ContainsFunc(p.Nodes, func(n *cluster.Node) bool { return in.Parts[n.Name] != "" })
+			return !slices.ContainsFunc(p.Nodes, func(n *nodes.Node) bool { return in.Parts[n.Name] != "" })
 		}
-		if p.History != history {
+		if p.History != hist {
 			v.parts = append(v.parts, New(p.History, slices.DeleteFunc(slices.Clone(incidents), isElsewhere)))
 		}
 	}

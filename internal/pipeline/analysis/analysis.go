@@ -18,8 +18,8 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/fileio"
 	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/history"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
@@ -62,7 +62,7 @@ type StoreHooks struct {
 // Outcome is the result of an analysis, together with the intermediate data that other views need.
 type Outcome struct {
 	Result     *diagnosis.Result
-	History    *cluster.History
+	History    *history.History
 	Views      *views.Views
 	Network    *dial.Network // the dials found in the logs
 	ReadFailed bool          // a source could not be read completely

@@ -2,14 +2,14 @@ package analysis
 
 import (
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/history"
 	"zlog/rules"
 )
 
 // buildHistory builds the cluster history. It passes the names in terminator and edge router lists to the dial
 // collector, and router and identity names from there to the history, so that a node has one name throughout a report.
-func (sess *Session) buildHistory() *cluster.History {
+func (sess *Session) buildHistory() *history.History {
 	sess.network = dial.Trace(sess.History.Record)
 	for _, t := range sess.evidence.Terminators() {
 		sess.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
@@ -17,23 +17,23 @@ func (sess *Session) buildHistory() *cluster.History {
 	for _, router := range sess.evidence.Routers() {
 		sess.network.AddRouter(router.ID, router.Name)
 	}
-	history := sess.History.BuildWith(sess.network, sess.overlaps)
-	sess.network.SetNodeNameLookup(history.NodeOf)
-	sess.network.UseClocks(history.OffsetOf)
-	sess.network.UseConnections(history.AttachConnections(sess.network.Connections))
-	sess.completeInventory(history)
-	if parts := history.Parts(); len(parts) > 1 {
+	hist := history.BuildWith(sess.History, sess.network, sess.overlaps)
+	sess.network.SetNodeNameLookup(hist.NodeOf)
+	sess.network.UseClocks(hist.OffsetOf)
+	sess.network.UseConnections(hist.AttachConnections(sess.network.Connections))
+	sess.completeInventory(hist)
+	if parts := hist.Parts(); len(parts) > 1 {
 		for _, p := range parts {
 			sess.completeInventory(p.History)
 		}
 	}
-	return history
+	return hist
 }
 
 // completeInventory adds to the inventory of a history the kinds of its nodes, and the routers, services and clients.
-func (sess *Session) completeInventory(history *cluster.History) {
-	inv := history.Inventory
-	for _, node := range history.View().Nodes {
+func (sess *Session) completeInventory(hist *history.History) {
+	inv := hist.Inventory
+	for _, node := range hist.View().Nodes {
 		inv.AddNode(inventory.KindOf(node.Kind), node.Name, node.ID)
 		address := rules.ValueFunc(func(name string) string { return map[string]string{"at": node.Address}[name] })
 		if host := address.First("at.host"); host != "" && node.ID != "" {

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
 	"zlog/parser"
 )
 
@@ -85,11 +85,11 @@ func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 }
 
 // unobservedCaveats reports the periods that were given up to stay within the memory budget.
-func (sess *Session) unobservedCaveats(history *cluster.History) []diagnosis.Unassessed {
+func (sess *Session) unobservedCaveats(set *nodes.Set) []diagnosis.Unassessed {
 	var until time.Time
 	logs := map[string]bool{}
 	for _, l := range sess.History.Record.Logs() {
-		end := l.UnobservedUntil.Add(-history.OffsetOf(l.Source, l.Stream))
+		end := l.UnobservedUntil.Add(-set.OffsetOf(l.Source, l.Stream))
 		if l.Truncated && !sess.following && !end.Before(sess.from) {
 			until = event.Later(until, end)
 			logs[sourceLabel(filepath.Base(l.Source))] = true

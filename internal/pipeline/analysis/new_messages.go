@@ -12,7 +12,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -64,15 +64,15 @@ func (a *Analyzer) addNewMessages(ctx context.Context, sources []*parser.Source,
 		})
 		return
 	}
-	types := a.surveyMessages(ctx, sources, o.History, until)
+	types := a.surveyMessages(ctx, sources, o.History.Set, until)
 	for _, d := range incidents {
-		d.NewMessages = newAround(types, d.From.Time, o.History)
+		d.NewMessages = newAround(types, d.From.Time, o.History.Set)
 	}
 }
 
 // surveyMessages returns the types of message up to a time, in order of their first lines.
 func (a *Analyzer) surveyMessages(
-	ctx context.Context, sources []*parser.Source, history *cluster.History, until time.Time,
+	ctx context.Context, sources []*parser.Source, logs *nodes.Set, until time.Time,
 ) []*messageType {
 	types := map[string]*messageType{}
 	var stream streams.Key
@@ -81,7 +81,7 @@ func (a *Analyzer) surveyMessages(
 		src.Read(ctx, parser.Options{Limits: a.Limits, ReuseBuffers: true}, func(e *event.Event) {
 			if e.Source != stream.Source || e.Stream != stream.Stream {
 				stream = streams.Key{Source: e.Source, Stream: strings.Clone(e.Stream)}
-				offset = history.OffsetOf(e.Source, e.Stream)
+				offset = logs.OffsetOf(e.Source, e.Stream)
 			}
 			at := e.Time.Add(-offset)
 			inRange := !e.Time.IsZero() && !at.After(until)
@@ -101,7 +101,7 @@ func (a *Analyzer) surveyMessages(
 			}
 			when := diagnosis.Time{Time: e.Time}
 			types[strings.Clone(key)] = &messageType{at: at, last: last, level: e.Level, Evidence: diagnosis.Evidence{
-				Source: e.Source, Line: e.Line, Node: history.NodeOf(e.Source, e.Stream), Time: when, Last: when,
+				Source: e.Source, Line: e.Line, Node: logs.NodeOf(e.Source, e.Stream), Time: when, Last: when,
 				Text: strings.Clone(e.Text), Count: 1,
 			}}
 		})
@@ -130,10 +130,10 @@ func MessageType(e *event.Event) string {
 var values = regexp.MustCompile(`\[[^\]]*\]|\([^) ]*\)|=[^\s\[(]+`)
 
 // newAround returns the types that are new at an onset. The routine lines of a restart count as one.
-func newAround(types []*messageType, onset time.Time, history *cluster.History) (lines []diagnosis.Evidence) {
+func newAround(types []*messageType, onset time.Time, logs *nodes.Set) (lines []diagnosis.Evidence) {
 	starting := map[string]bool{}
 	hasBaseline := map[string]bool{}
-	for _, n := range history.Nodes {
+	for _, n := range logs.Nodes {
 		hasBaseline[n.Name] = onset.Sub(n.First) > newBefore+minBaseline
 	}
 	for _, t := range types {
@@ -141,10 +141,10 @@ func newAround(types []*messageType, onset time.Time, history *cluster.History) 
 		if !nearOnset || len(lines) == maxNewMessages || !hasBaseline[t.Node] {
 			continue
 		}
-		if t.isIncidental(onset, history) {
+		if t.isIncidental(onset, logs) {
 			continue
 		}
-		if t.isPartOfRestart(history) {
+		if t.isPartOfRestart(logs) {
 			if starting[t.Node] {
 				continue
 			}
@@ -157,26 +157,26 @@ func newAround(types []*messageType, onset time.Time, history *cluster.History) 
 
 // isIncidental reports whether a message is a lone error well before the onset, or the passing reaction to another
 // node's restart.
-func (t *messageType) isIncidental(onset time.Time, history *cluster.History) bool {
+func (t *messageType) isIncidental(onset time.Time, logs *nodes.Set) bool {
 	const reconnecting = 10 * time.Second
 	isError := t.level >= event.LevelWarning
 	if isError && t.last.Sub(t.at) > event.Simultaneous {
 		return false
 	}
-	restartsThen := func(n *cluster.Node) bool {
-		stop := history.LastShutdown(n.Name, t.at.Add(event.Simultaneous))
-		start := history.NextStart(n.Name, t.at.Add(-reconnecting))
+	restartsThen := func(n *nodes.Node) bool {
+		stop := logs.LastShutdown(n.Name, t.at.Add(event.Simultaneous))
+		start := logs.NextStart(n.Name, t.at.Add(-reconnecting))
 		stops := stop != nil && t.at.Sub(stop.At) < event.Simultaneous
 		starts := !start.IsZero() && start.Sub(t.at) < event.Simultaneous
 		isReaction := stops || starts && !isError
 		return n.Name != t.Node && isReaction
 	}
-	return isError && onset.Sub(t.at) > event.Nearby || slices.ContainsFunc(history.Nodes, restartsThen)
+	return isError && onset.Sub(t.at) > event.Nearby || slices.ContainsFunc(logs.Nodes, restartsThen)
 }
 
-func (t *messageType) isPartOfRestart(history *cluster.History) bool {
-	start := history.NextStart(t.Node, t.at.Add(-event.Nearby))
-	stop := history.LastShutdown(t.Node, t.at.Add(1))
+func (t *messageType) isPartOfRestart(logs *nodes.Set) bool {
+	start := logs.NextStart(t.Node, t.at.Add(-event.Nearby))
+	stop := logs.LastShutdown(t.Node, t.at.Add(1))
 	starts := !start.IsZero() && start.Sub(t.at) < event.Simultaneous && t.level < event.LevelWarning
 	return starts || stop != nil && t.at.Sub(stop.At) < event.Simultaneous
 }

@@ -37,8 +37,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	var missingLogs []diagnosis.Unassessed
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
 	sections.Go(func() {
-		res.Wanted = history.WantedInputs()
-		missingLogs = history.MissingLogLimitations()
+		res.Wanted = history.Coverage.WantedInputs()
+		missingLogs = history.Coverage.MissingLogLimitations()
 	})
 	decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
@@ -106,8 +106,8 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 		stored = a.Store.Limits(res.Sources)
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
-		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.InputCaveats(),
-		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History),
+		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.Coverage.InputCaveats(),
+		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History.Set),
 		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
 	sess.reportSkipped(out)
 }

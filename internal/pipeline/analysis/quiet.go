@@ -5,15 +5,15 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/history"
 )
 
 // findQuietNodes returns the nodes whose logs have only warnings and errors, as packaged tunnelers before 1.6.0 write
 // them. A missing success proves nothing there.
-func (sess *Session) findQuietNodes(history *cluster.History) map[string]bool {
+func (sess *Session) findQuietNodes(hist *history.History) map[string]bool {
 	quiet := map[string]bool{}
-	for _, p := range history.Plan.Pieces {
-		node := history.NodeOf(p.Source, p.ID)
+	for _, p := range hist.Plan.Pieces {
+		node := hist.NodeOf(p.Source, p.ID)
 		if soFar, seen := quiet[node]; p.Records > 0 {
 			quiet[node] = (soFar || !seen) && sess.warnings[p.Key] >= p.Records
 		}
@@ -24,10 +24,10 @@ func (sess *Session) findQuietNodes(history *cluster.History) map[string]bool {
 
 // observedUntil returns a function that tells until when the log of a node would show a failure. A quiet log has no
 // lines while all is well, so it is taken to end with the logs that were collected with it.
-func (sess *Session) observedUntil(history *cluster.History) func(node string) time.Time {
-	from, to := history.Period()
+func (sess *Session) observedUntil(hist *history.History) func(node string) time.Time {
+	from, to := hist.Period()
 	return func(node string) time.Time {
-		end := history.EndOf(node)
+		end := hist.EndOf(node)
 		if sess.quiet[node] && end.After(from) && to.Sub(from) > time.Hour {
 			return event.Later(end, to)
 		}

@@ -5,8 +5,9 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/history"
+	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -15,21 +16,21 @@ import (
 // buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
 // scope holds what belongs to none or concerns several.
 func (sess *Session) buildScopes(
-	history *cluster.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
+	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
-	parts := history.Parts()
-	sess.quiet = sess.findQuietNodes(history)
-	dials := sess.network.Facts(dial.NodeResolver{Node: history.NodeOf, End: sess.observedUntil(history)},
+	parts := hist.Parts()
+	sess.quiet = sess.findQuietNodes(hist)
+	dials := sess.network.Facts(dial.NodeResolver{Node: hist.NodeOf, End: sess.observedUntil(hist)},
 		sess.analyzer.Service)
 	if len(parts) == 1 {
-		whole = sess.newScope(history, all, history.View(), dials)
+		whole = sess.newScope(hist, all, hist.View(), dials)
 		scopes = []*finding.Scope{whole}
 	} else {
-		whole = sess.newScope(history, all, history.View(), nil)
+		whole = sess.newScope(hist, all, hist.View(), nil)
 		for _, p := range parts {
 			var own []*event.Match
 			dials = slices.DeleteFunc(dials, func(f *event.Match) bool {
-				here := slices.ContainsFunc(p.Nodes, func(n *cluster.Node) bool { return n.Name == f.Node })
+				here := slices.ContainsFunc(p.Nodes, func(n *nodes.Node) bool { return n.Name == f.Node })
 				if here {
 					own = append(own, f)
 				}
@@ -40,9 +41,9 @@ func (sess *Session) buildScopes(
 			s.ClusterID = p.ID
 			scopes = append(scopes, s)
 		}
-		rest := sess.newScope(history, all, cluster.View{Facts: history.CrossClusterFacts(), Nodes: whole.Nodes}, dials)
+		rest := sess.newScope(hist, all, history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}, dials)
 		rest.History = nil
-		rest.Blind = history.MixedSources()
+		rest.Blind = hist.Coverage.MixedSources()
 		scopes = append(scopes, rest)
 	}
 	for _, g := range unknown {
@@ -56,7 +57,7 @@ func (sess *Session) buildScopes(
 }
 
 func (sess *Session) newScope(
-	h *cluster.History, sources []diagnosis.Source, v cluster.View, dials []*event.Match,
+	h *history.History, sources []diagnosis.Source, v history.View, dials []*event.Match,
 ) *finding.Scope {
 	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
@@ -65,10 +66,10 @@ func (sess *Session) newScope(
 	return &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
-			Missing: h.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
+			Missing: h.Coverage.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
 		}),
 		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
 		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted,
-		Blind: append(h.MixedSources(), h.UnreachableMembers()...),
+		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
 }

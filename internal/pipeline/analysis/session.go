@@ -11,8 +11,8 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/intake"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -24,7 +24,7 @@ const LocalRulesFile = "zlog.rules.yaml"
 
 // Session is an analysis in progress. It accepts events one at a time and can produce a diagnosis at any point.
 type Session struct {
-	History  *cluster.Builder
+	History  *intake.Collector
 	Options  parser.Options     // the options to read sources with
 	AddEvent func(*event.Event) // matches an event against the rules and records the matches
 
@@ -80,7 +80,7 @@ func (a *Analyzer) newSession(s settled) *Session {
 func (a *Analyzer) newSingleSession(s settled) *Session {
 	r := &Session{
 		analyzer: a,
-		History:  cluster.NewBuilder(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
+		History:  intake.NewCollector(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
 		unknown:  rules.NewUnknowns(),
 		warnings: map[streams.Key]int{},
 		commands: map[string][]parser.Command{},

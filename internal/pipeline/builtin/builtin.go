@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"zlog/internal/input/evidence"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/history"
 	"zlog/rules"
 )
 
@@ -23,7 +23,7 @@ import (
 const CompiledFile = "pack/compiled"
 
 // Facts lists the derived facts that a diagnosis can refer to.
-var Facts = slices.Concat(cluster.Facts, dial.Facts, evidence.CheckNames)
+var Facts = slices.Concat(history.Facts, dial.Facts, evidence.CheckNames)
 
 // Load returns the built-in rules in fsys, extended and overridden by the user's files.
 func Load(fsys fs.FS, user []rules.File) (*rules.Set, error) {

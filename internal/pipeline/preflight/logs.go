@@ -9,6 +9,8 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
 	"zlog/internal/model/views"
 )
 
@@ -24,7 +26,7 @@ func (logs logChecker) check(candidate string) (joiner string, checks []diagnosi
 		return "", nil
 	}
 	members := slices.DeleteFunc(slices.Clone(logs.Nodes),
-		func(n *cluster.Node) bool { return n == j || !n.IsController() })
+		func(n *nodes.Node) bool { return n == j || !n.IsController() })
 	return j.Name, []diagnosis.Check{
 		logs.checkUninitialized(j, members), checkIDs(j, members), logs.checkClusterIDs(j, members),
 		checkVersions(j, members),
@@ -45,12 +47,12 @@ func (logs logChecker) controllers() []string {
 }
 
 // joiningNode returns the named node, or for "" the first uninitialized controller that is waiting to be added.
-func (logs logChecker) joiningNode(name string) *cluster.Node {
+func (logs logChecker) joiningNode(name string) *nodes.Node {
 	if name != "" {
 		return logs.Node(name)
 	}
 	for _, n := range logs.Nodes {
-		if n.IsWaitingToJoin() && dataOriginOf(n).own == nil {
+		if cluster.IsWaitingToJoin(n) && dataOriginOf(n).own == nil {
 			return n
 		}
 	}
@@ -64,7 +66,7 @@ type dataOrigin struct {
 	joined *event.Match // it received its data from a leader
 }
 
-func dataOriginOf(n *cluster.Node) dataOrigin {
+func dataOriginOf(n *nodes.Node) dataOrigin {
 	var h dataOrigin
 	for _, m := range n.Matches {
 		switch m.Effect {
@@ -75,7 +77,7 @@ func dataOriginOf(n *cluster.Node) dataOrigin {
 		case effect.Blank:
 			h = dataOrigin{blank: m}
 		case effect.Configured:
-			if len(cluster.ParseServers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
+			if len(raftlog.ParseServers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
 				h.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
@@ -90,7 +92,7 @@ func dataOriginOf(n *cluster.Node) dataOrigin {
 
 // leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
 // applied.
-func (logs logChecker) leaderHasDataOf(n *cluster.Node, members []*cluster.Node) bool {
+func (logs logChecker) leaderHasDataOf(n *nodes.Node, members []*nodes.Node) bool {
 	own := dataOriginOf(n).own
 	had, known := n.LastIndex(n.Last)
 	hasOwnData := own != nil && own.Effect != effect.Configured
@@ -109,7 +111,7 @@ func (logs logChecker) leaderHasDataOf(n *cluster.Node, members []*cluster.Node)
 
 // recipeForExistingData returns the ID of the recipe for j, a joining controller that already has data: reset j if the
 // leader has all of that data, and otherwise keep the data.
-func (logs logChecker) recipeForExistingData(j *cluster.Node, members []*cluster.Node) string {
+func (logs logChecker) recipeForExistingData(j *nodes.Node, members []*nodes.Node) string {
 	if logs.leaderHasDataOf(j, members) {
 		return "preflight-reset-member"
 	}
@@ -124,7 +126,7 @@ func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
 	return c
 }
 
-func (logs logChecker) checkUninitialized(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+func (logs logChecker) checkUninitialized(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckUninitialized
 	switch h := dataOriginOf(j); {
 	case h.own != nil:
@@ -138,7 +140,7 @@ func (logs logChecker) checkUninitialized(j *cluster.Node, members []*cluster.No
 	return c.Unknown("preflight-list-joiner", "The log from %s does not show whether it is uninitialized.", j.Name)
 }
 
-func checkIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+func checkIDs(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckUniqueID
 	if j.ID == "" {
 		return c.Unknown("preflight-provide-files", "The log from %s does not show its ID.", j.Name)
@@ -152,7 +154,7 @@ func checkIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
 	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), j.FirstStartup())
 }
 
-func (logs logChecker) checkClusterIDs(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+func (logs logChecker) checkClusterIDs(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckClusterID
 	for _, m := range logs.Matches {
 		if m.Effect == effect.RefusedCluster {
@@ -170,16 +172,16 @@ func (logs logChecker) checkClusterIDs(j *cluster.Node, members []*cluster.Node)
 				j.Name, j.ClusterID, m.Name, m.ClusterID), j.FirstStartup())
 		}
 	}
-	if slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.ClusterID == j.ClusterID }) {
+	if slices.ContainsFunc(members, func(m *nodes.Node) bool { return m.ClusterID == j.ClusterID }) {
 		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), j.FirstStartup())
 	}
 	return cite(c.Unknown("", "%s has the cluster ID %s, and the members' logs do not show theirs.",
 		j.Name, j.ClusterID), j.FirstStartup())
 }
 
-func checkVersions(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+func checkVersions(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckVersion
-	known := slices.DeleteFunc(slices.Clone(members), func(m *cluster.Node) bool { return m.Version == "" })
+	known := slices.DeleteFunc(slices.Clone(members), func(m *nodes.Node) bool { return m.Version == "" })
 	if j.Version == "" || len(known) == 0 {
 		return c.Unknown("preflight-compare-versions", "The logs do not show the versions of both %s and a member.",
 			j.Name)
@@ -198,7 +200,7 @@ func checkVersions(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
 	return cite(c.OK("All controllers run %s.", j.Version), j.FirstStartup())
 }
 
-func (logs logChecker) checkAddress(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckReachable
 	for _, m := range logs.Matches {
 		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
@@ -222,7 +224,7 @@ func (logs logChecker) checkAddress(j *cluster.Node, members []*cluster.Node) di
 }
 
 // laterConnection returns a later connection to j from the node whose dial failed.
-func (logs logChecker) laterConnection(failed *event.Match, j *cluster.Node) *event.Match {
+func (logs logChecker) laterConnection(failed *event.Match, j *nodes.Node) *event.Match {
 	for _, m := range logs.Matches {
 		connectedLater := m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At)
 		if connectedLater && m.Capture("peer") == j.ID {
@@ -232,7 +234,7 @@ func (logs logChecker) laterConnection(failed *event.Match, j *cluster.Node) *ev
 	return nil
 }
 
-func (logs logChecker) checkCertificates(j *cluster.Node) diagnosis.Check {
+func (logs logChecker) checkCertificates(j *nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckCertificates
 	for _, m := range logs.Matches {
 		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
@@ -249,12 +251,12 @@ func (logs logChecker) checkCertificates(j *cluster.Node) diagnosis.Check {
 		j.Name)
 }
 
-func (logs logChecker) checkHealth(members []*cluster.Node) diagnosis.Check {
+func (logs logChecker) checkHealth(members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckClusterHealth
 	var leader string
 	var problems []string
 	for _, state := range logs.StatesAt(logs.End().Add(-time.Millisecond)) {
-		if !slices.ContainsFunc(members, func(m *cluster.Node) bool { return m.Name == state.Node }) {
+		if !slices.ContainsFunc(members, func(m *nodes.Node) bool { return m.Name == state.Node }) {
 			continue
 		}
 		switch state.Role {
@@ -266,7 +268,7 @@ func (logs logChecker) checkHealth(members []*cluster.Node) diagnosis.Check {
 			problems = append(problems, state.Node+" is down")
 		}
 	}
-	for _, u := range logs.UnreachableMembers() {
+	for _, u := range logs.Coverage.UnreachableMembers() {
 		problems = append(problems, u.Reason)
 	}
 	switch {
@@ -276,21 +278,21 @@ func (logs logChecker) checkHealth(members []*cluster.Node) diagnosis.Check {
 		return c.Problem("preflight-diagnose", "The cluster is not healthy: %s.", textutil.And(problems))
 	case leader != "":
 		return c.OK("The cluster has a leader, %s.", leader)
-	case !slices.ContainsFunc(members, func(m *cluster.Node) bool { return !m.IsWaitingToJoin() }):
+	case !slices.ContainsFunc(members, func(m *nodes.Node) bool { return !cluster.IsWaitingToJoin(m) }):
 		return c.Problem("preflight-initialize-one", "There is no cluster to join: every controller is uninitialized.")
 	case !slices.ContainsFunc(members,
-		func(m *cluster.Node) bool { return m.IsWaitingToJoin() || m.State != "stopped" }):
+		func(m *nodes.Node) bool { return cluster.IsWaitingToJoin(m) || m.State != "stopped" }):
 		return c.Unknown("preflight-list-members", "Every member's log ends with its shutdown.")
 	}
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
 }
 
-func (logs logChecker) checkLogsComplete(j *cluster.Node, members []*cluster.Node) diagnosis.Check {
+func (logs logChecker) checkLogsComplete(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckLogs
 	if len(members) == 0 {
 		return c.Unknown("", "Only the log from %s was provided.", j.Name)
 	}
-	if missing := logs.NeededLogs(append([]*cluster.Node{j}, members...)); len(missing) > 0 {
+	if missing := logs.Coverage.NeededLogs(append([]*nodes.Node{j}, members...)); len(missing) > 0 {
 		return c.Unknown("", "Missing: %s.", textutil.And(missing))
 	}
 	return cite(c.OK("The logs from all controllers were provided."), j.FirstStartup())

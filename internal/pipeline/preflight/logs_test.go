@@ -3,9 +3,7 @@ package preflight
 import (
 	"testing"
 
-	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
-	"zlog/internal/model/cluster/clustertest"
+	"zlog/internal/model/history/historytest"
 	"zlog/internal/model/views"
 )
 
@@ -84,7 +82,5 @@ func TestBootstraps(t *testing.T) {
 }
 
 func buildHistory(lines ...string) logChecker {
-	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
-	clustertest.Add(b.Add, lines...)
-	return logChecker{views.New(b.Build(), nil)}
+	return logChecker{views.New(historytest.Build(lines...), nil)}
 }

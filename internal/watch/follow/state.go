@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"zlog/internal/input/fileio"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/intake"
 	"zlog/parser"
 )
 
@@ -23,7 +23,7 @@ const (
 type state struct {
 	Schema  string          `json:"schema"`
 	Sources []*position     `json:"sources"`
-	History json.RawMessage `json:"story"` // an encoded cluster.Saved, which unlike the value is a snapshot
+	History json.RawMessage `json:"story"` // an encoded intake.Saved, which unlike the value is a snapshot
 	Ledger  *Ledger         `json:"ledger"`
 
 	// The events that Ledger has produced but that have not been delivered.
@@ -85,7 +85,7 @@ func (s *Session) restore() error {
 	if s.cfg.Store != nil { // the store still has the lines, so they are read again
 		return nil
 	}
-	var history cluster.Saved
+	var history intake.Saved
 	if err := json.Unmarshal(st.History, &history); err != nil && st.History != nil {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
@@ -98,7 +98,7 @@ func (s *Session) restore() error {
 }
 
 // addYears migrates the times of the journals that an earlier version saved as dates in 1970.
-func addYears(sources []*position, streams []cluster.SavedStream, calendar *parser.Calendar) {
+func addYears(sources []*position, streams []intake.SavedStream, calendar *parser.Calendar) {
 	for _, p := range sources {
 		if p == nil || p.Summary.Wrapper != "journald-short" && p.Summary.Wrapper != "syslog-3164" {
 			continue
@@ -134,7 +134,7 @@ func (s *Session) save() {
 		return
 	}
 	st := state{Schema: stateSchema, Ledger: s.ledger, Sources: []*position{}}
-	history := cluster.Saved{Streams: []cluster.SavedStream{}}
+	history := intake.Saved{Streams: []intake.SavedStream{}}
 	if s.cfg.Store == nil {
 		history, st.Sources = s.reading.History.Save(), s.sources.positions()
 	}

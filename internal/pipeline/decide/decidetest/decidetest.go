@@ -14,9 +14,8 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
-	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
-	"zlog/internal/model/cluster/clustertest"
+	"zlog/internal/model/history"
+	"zlog/internal/model/history/historytest"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -86,11 +85,9 @@ func NewScope(set *rules.Set, log string) *finding.Scope {
 	return &finding.Scope{Logs: solve.NewLogs(set, in)}
 }
 
-// NewHistory returns the history of lines in the notation of clustertest.Add.
-func NewHistory(lines ...string) *cluster.History {
-	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
-	clustertest.Add(b.Add, lines...)
-	return b.Build()
+// NewHistory returns the history of lines in the notation of historytest.Add.
+func NewHistory(lines ...string) *history.History {
+	return historytest.Build(lines...)
 }
 
 // LoadRules loads a pack in which capitalized words stand for the keys that most rules have in common.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -97,7 +97,7 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 }
 
 // markClustered records which nodes have logged Raft messages.
-func (a *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
+func (a *stepAdapter) markClustered(set *rules.Set, history *history.History) {
 	for _, m := range history.Matches {
 		if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
 			sig := set.Signature(m.Signature)
@@ -107,7 +107,7 @@ func (a *stepAdapter) markClustered(set *rules.Set, history *cluster.History) {
 	}
 }
 
-func (a *stepAdapter) detectFromWrappers(history *cluster.History) {
+func (a *stepAdapter) detectFromWrappers(history *history.History) {
 	for _, p := range history.Plan.Pieces {
 		node := history.NodeOf(p.Source, p.ID)
 		if _, known := a.installations[node]; node != "" && (p.Kind != "" || !known) {
@@ -123,7 +123,7 @@ const maxDetectionLines = 200
 // maxEvidenceRead is how many lines of each finding are searched before those.
 const maxEvidenceRead = 20
 
-func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *cluster.History) {
+func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *history.History) {
 	read := map[string]int{}
 	look := func(node, text string) {
 		read[node]++

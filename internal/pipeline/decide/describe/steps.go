@@ -7,14 +7,14 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/history"
 	"zlog/rules"
 )
 
 // dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
 // procedure if a member was reset and that resolved the finding. It reports the latter. causeWasReset is that result
 // for the finding's cause.
-func dropCompletedSteps(d *diagnosis.Diagnosis, h *cluster.History, causeWasReset bool) bool {
+func dropCompletedSteps(d *diagnosis.Diagnosis, h *history.History, causeWasReset bool) bool {
 	resets := causeWasReset || slices.ContainsFunc(d.Remediation, func(step diagnosis.Step) bool {
 		return step.Impact == diagnosis.ImpactReset
 	})
@@ -29,7 +29,7 @@ func dropCompletedSteps(d *diagnosis.Diagnosis, h *cluster.History, causeWasRese
 }
 
 // warnOfQuorumRisk adds to each step that stops, removes or resets a member what that means for quorum.
-func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *cluster.History) {
+func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *history.History) {
 	for i, warning := range h.QuorumRisks(d.Remediation, d.Nodes) {
 		if warning != "" {
 			d.Remediation[i].Danger = appendSentence(d.Remediation[i].Danger, warning)

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/history"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -21,7 +21,7 @@ type Scope struct {
 	*solve.Logs
 	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
 	ClusterID string
-	History   *cluster.History
+	History   *history.History
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup

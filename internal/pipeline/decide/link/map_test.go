@@ -9,8 +9,9 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
-	"zlog/internal/model/cluster/clustertest"
+	"zlog/internal/model/history"
+	"zlog/internal/model/history/historytest"
+	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -128,13 +129,13 @@ func TestMap_Roles(t *testing.T) {
 
 func TestMap_Cluster(t *testing.T) {
 	// c1 and c2 stay connected, and c3 stops in the first minute. The history has a date of its own.
-	b := cluster.NewBuilder(record.New(nil, record.BatchBudget))
+	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	for _, node := range []string{"c1", "c2", "c3"} {
-		clustertest.Add(b.Add, fmt.Sprintf("%s 0 started id=%[1]s", node), node+" 1 storage-opened", node+" 1 became-follower")
+		historytest.Add(b.Add, fmt.Sprintf("%s 0 started id=%[1]s", node), node+" 1 storage-opened", node+" 1 became-follower")
 	}
-	clustertest.Add(b.Add, "c1 2 peer-connected peer=c2 address=tls:b:1", "c2 2 peer-connected peer=c1 address=tls:a:1",
+	historytest.Add(b.Add, "c1 2 peer-connected peer=c2 address=tls:b:1", "c2 2 peer-connected peer=c1 address=tls:a:1",
 		"c3 30 stopping", "c1 900 became-follower", "c2 900 became-follower")
-	history := b.Build()
+	history := history.Build(b)
 	check(t, func(s *scenario) any {
 		g := s.incident()
 		s.History, g.start, g.last = history, history.Begin(), history.End()

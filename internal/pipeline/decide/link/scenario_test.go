@@ -15,10 +15,11 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
+	"zlog/internal/model/history"
+	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -287,14 +288,14 @@ func (s *scenario) log(node string, at time.Time, what effect.Effect, captures .
 func (s *scenario) buildScope() {
 	slices.SortStableFunc(s.lines, event.ByTime)
 	store := record.New(nil, record.BatchBudget)
-	builder := cluster.NewBuilder(store)
+	builder := intake.NewCollector(store)
 	for i, m := range s.lines {
 		m.Line, m.Seq = i+1, i+1
 		distinct := *m
 		distinct.Signature = fmt.Sprint("line-", i) // so that the store folds no repeats
 		builder.Add(&distinct)
 	}
-	s.History, s.Dials = builder.Build(), dial.Trace(store)
+	s.History, s.Dials = history.Build(builder), dial.Trace(store)
 	in, spans := solve.Input{Matches: s.lines, End: s.History.EndOf}, map[string]health.Spans{}
 	for _, n := range s.History.Nodes {
 		n.Connections = health.Replay(s.connections[n.Name], nil)

@@ -1,0 +1,229 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
+)
+
+// Membership is a Raft configuration that a node logged at some time.
+type Membership struct {
+	At      time.Time
+	Node    string
+	Servers []raftlog.Server
+	Match   *event.Match
+}
+
+// collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
+// controllers log in 2.0 and later.
+func (raft *Raft) collectMemberships() {
+	for _, capture := range []string{"servers", "list"} {
+		for _, m := range raft.set.Significant {
+			if sv := raftlog.ParseServers(m.Capture(capture)); len(sv) > 0 {
+				raft.addMemberships(Membership{m.At, m.Node, sv, m})
+			}
+		}
+		if len(raft.Memberships) > 0 {
+			raft.usesMemberLists = capture == "list"
+			return
+		}
+	}
+}
+
+// addMemberships appends memberships, and indexes their servers.
+func (raft *Raft) addMemberships(all ...Membership) {
+	raft.Memberships = append(raft.Memberships, all...)
+	for _, m := range all {
+		for _, sv := range m.Servers {
+			raft.set.Inventory.AddMember(sv.ID, sv.Address)
+		}
+	}
+}
+
+// indexMemberships sets each node's configIDs to the configurations that it logged or appears in. A configuration that
+// one node logs repeatedly has a single ID.
+func (raft *Raft) indexMemberships() {
+	type list struct{ node, servers string }
+	known := map[list]bool{}
+	for _, m := range raft.Memberships {
+		l := list{m.Node, m.Match.Capture("servers") + m.Match.Capture("list")}
+		if known[l] {
+			continue
+		}
+		known[l] = true
+		number := m.Match.Seq
+		addTo := func(n *nodes.Node) {
+			state := raft.members[n]
+			if state != nil && (len(state.configIDs) == 0 || state.configIDs[len(state.configIDs)-1] != number) {
+				state.configIDs = append(state.configIDs, number)
+			}
+		}
+		addTo(raft.set.Node(m.Node))
+		for _, sv := range m.Servers {
+			for _, n := range raft.set.WithID(sv.ID) {
+				addTo(n)
+			}
+		}
+	}
+	for _, state := range raft.members {
+		slices.Sort(state.configIDs)
+	}
+}
+
+// InDifferentClusters reports whether two nodes are known to be in separate clusters: each has a cluster ID or appears
+// in a Raft configuration, and no configuration contains both.
+func (raft *Raft) InDifferentClusters(a, b *nodes.Node) bool {
+	hasKnownCluster := func(n *nodes.Node) bool { return n.ClusterID != "" || len(raft.members[n].configIDs) > 0 }
+	containsB := func(id int) bool {
+		_, found := slices.BinarySearch(raft.members[b].configIDs, id)
+		return found
+	}
+	return hasKnownCluster(a) && hasKnownCluster(b) && !slices.ContainsFunc(raft.members[a].configIDs, containsB)
+}
+
+// HaveInteracted reports whether two nodes share a cluster ID, or one logged the other as a peer, member or leader.
+// Otherwise they may belong to unrelated clusters, whose entries are expected to differ.
+func (raft *Raft) HaveInteracted(a, b *nodes.Node) bool {
+	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
+		return true
+	}
+	names := func(n, o *nodes.Node) bool {
+		for _, m := range n.Matches {
+			for _, k := range []string{"peer", "member", "leader"} {
+				if v := m.Capture(k); v != "" && v == o.ID {
+					return true
+				}
+			}
+			if v := m.Capture("address"); v != "" && v == o.Address {
+				return true
+			}
+			for _, sv := range raftlog.ParseServers(m.Capture("servers")) {
+				if sv.ID == o.ID || sv.Address != "" && sv.Address == o.Address {
+					return true
+				}
+			}
+		}
+		return false
+	}
+	return names(a, b) || names(b, a)
+}
+
+// listedMembers returns the members listed in m.
+func (raft *Raft) listedMembers(m *event.Match) []raftlog.Server {
+	if raft.usesMemberLists {
+		return raftlog.ParseServers(m.Capture("list"))
+	}
+	return raftlog.ParseServers(m.Capture("servers"))
+}
+
+// votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
+// none had been logged by then, it uses the first later one.
+func (raft *Raft) votersAt(node string, at time.Time) []raftlog.Server {
+	var own, others, later []raftlog.Server
+	for _, m := range raft.Memberships {
+		switch {
+		case m.At.After(at.Add(time.Second)):
+			if later == nil {
+				later = m.Servers
+			}
+		case m.Node == node:
+			own = m.Servers
+		default:
+			others = m.Servers
+		}
+	}
+	out := own
+	if len(others) > len(out) {
+		out = others
+	}
+	if out == nil {
+		out = later
+	}
+	return votersAmong(out)
+}
+
+func votersAmong(servers []raftlog.Server) []raftlog.Server {
+	return slices.DeleteFunc(slices.Clone(servers), func(sv raftlog.Server) bool { return !sv.Voter })
+}
+
+// memberIDAt returns the ID of the member with one of the addresses in any configuration, or "".
+func (raft *Raft) memberIDAt(addresses ...string) string {
+	for _, m := range raft.Memberships {
+		for _, sv := range m.Servers {
+			if sv.Address != "" && slices.Contains(addresses, sv.Address) {
+				return sv.ID
+			}
+		}
+	}
+	return ""
+}
+
+// MissingMember is a controller that other logs mention but whose own log was not provided.
+type MissingMember struct{ ID, Address, Why string }
+
+// MissingMembers returns the members, peers and leaders whose logs were not provided. It returns nil for a history that
+// combines several clusters, because each of them has its own list.
+func (raft *Raft) MissingMembers() []MissingMember {
+	const maxListed = 16
+	var out []MissingMember
+	if raft.merged {
+		return nil
+	}
+	seen := map[string]bool{}
+	add := func(id, address, why string) {
+		if id != "" && !seen[id] && len(seen) < 1000 {
+			seen[id] = true
+			if raft.set.FindNode(id, address) == nil && len(out) < maxListed {
+				out = append(out, MissingMember{id, address, why})
+			}
+		}
+	}
+	for _, m := range raft.Memberships {
+		for _, sv := range m.Servers {
+			add(sv.ID, sv.Address, "this controller is a cluster member")
+		}
+	}
+	for _, m := range raft.set.Significant {
+		switch m.Effect {
+		case effect.PeerConnected:
+			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected to this controller")
+		case effect.BecameFollower:
+			add(m.Capture("leader"), "", m.Node+" followed this controller as leader")
+		}
+	}
+	return out
+}
+
+// IsWaitingToJoin reports whether the node's last process was still waiting to be added when it exited or its log
+// ended.
+func IsWaitingToJoin(n *nodes.Node) bool {
+	waits := false
+	member := false
+	for _, m := range n.Significant {
+		switch {
+		case m.Effect == effect.Started:
+			waits = false
+			member = false
+		case m.Effect == effect.Waiting:
+			waits = !member
+		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
+			m.Effect == effect.Replicating, raftlog.FollowsLeader(m),
+			m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
+			waits = false
+			member = true
+		}
+	}
+	if last := n.LastLifetime(); waits && last != nil {
+		for _, st := range n.Streams {
+			if l := len(st.Applied); l > 0 && st.Applied[l-1].Index > maxBootstrapIndex &&
+				!st.Applied[l-1].At().Add(-n.Offset).Before(last.From) {
+				return false
+			}
+		}
+	}
+	return waits
+}

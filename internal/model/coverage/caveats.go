@@ -1,0 +1,113 @@
+package coverage
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/clock"
+	"zlog/internal/model/nodes"
+)
+
+// backwardClockJumpCaveats reports logs whose timestamps go backward without a restart. Either the clock was set back
+// or two logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
+//
+//	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
+func (c *Report) backwardClockJumpCaveats() []diagnosis.Unassessed {
+	var out []diagnosis.Unassessed
+	for _, n := range c.set.Nodes {
+		if before, after := n.FindBackwardJump(); after != nil {
+			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
+				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
+				"been concatenated", n.Name, event.TimeOfDay(before.Last), event.TimeOfDay(after.Time), after.Line)
+			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason,
+				Need: describeNeededClockLogs(n)})
+		}
+	}
+	return out
+}
+
+func describeNeededClockLogs(n *nodes.Node) string {
+	return "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
+}
+
+// forwardClockJumpCaveats reports the nodes whose timestamps jump forward without a restart.
+func (c *Report) forwardClockJumpCaveats() []diagnosis.Unassessed {
+	var out []diagnosis.Unassessed
+	for _, n := range c.set.Nodes {
+		if n.Jump.By > 0 {
+			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
+				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
+				n.Name, textutil.ParsableDuration(n.Jump.By), n.Jump.Line)
+			out = append(out, diagnosis.Unassessed{ID: limitForwardJump, Reason: reason,
+				Need: describeNeededClockLogs(n)})
+		}
+	}
+	return out
+}
+
+// InputCaveats reports what the form of the input leaves open about who wrote a line, and when.
+func (c *Report) InputCaveats() []diagnosis.Unassessed {
+	var out []diagnosis.Unassessed
+	unnamed := 0
+	for _, n := range c.set.Nodes {
+		if n.Streams[0].Log().Part > 0 && n.ID == "" && n.Alias == "" {
+			unnamed++
+		}
+	}
+	if unnamed > 0 {
+		out = append(out, diagnosis.Unassessed{
+			ID: diagnosis.LinesUnattributed, Need: "the logs as separate files",
+			Reason: "the input is a concatenation in which " + textutil.Count(unnamed, "log names", "logs name") +
+				" no node; pass the files instead",
+		})
+	}
+	return append(out, c.timeZoneCaveats()...)
+}
+
+// timeZoneCaveats reports the logs that state no zone and share no event with another, if there is a sign of local
+// time: another log turned out to be in it, or both ends of a log lie the same hours away from those of the longest.
+func (c *Report) timeZoneCaveats() []diagnosis.Unassessed {
+	dated := slices.DeleteFunc(slices.Clone(c.set.Nodes), func(n *nodes.Node) bool { return !clock.HasDate(n.First) })
+	if len(dated) < 2 || len(c.parts) > 0 {
+		return nil
+	}
+	longest := slices.MaxFunc(dated,
+		func(a, b *nodes.Node) int { return cmp.Compare(a.Last.Sub(a.First), b.Last.Sub(b.First)) })
+	var unsettled []string
+	suspect := false
+	for _, n := range dated {
+		start, end := n.First.Sub(longest.First), n.Last.Sub(longest.Last)
+		displaced := end.Abs() > 3*clock.ZoneStep && end.Abs() <= clock.MaxZone &&
+			(start-end).Abs() < min(clock.ZoneStep, n.Last.Sub(n.First)/4)
+		mayBeLocalTime := displaced && !(n.IsZoned() && longest.IsZoned())
+		suspect = suspect || clock.IsTimeZone(n.Offset) || mayBeLocalTime
+		if !n.IsZoned() && !n.IsMeasured() {
+			unsettled = append(unsettled, n.Name)
+		}
+	}
+	if !suspect || len(unsettled) == 0 {
+		return nil
+	}
+	return []diagnosis.Unassessed{{
+		ID: diagnosis.ZoneUnknown, Need: "the time zone of the hosts, given with --zone",
+		Reason: "the logs seem to be in different time zones, so times may be wrong; use --zone to set the zone of " +
+			textutil.AndAtMost(unsettled, 2, "others"),
+	}}
+}
+
+// MixedSources reports the sources in which lines from several nodes are interleaved.
+func (c *Report) MixedSources() []diagnosis.Unassessed {
+	var out []diagnosis.Unassessed
+	for _, source := range slices.Sorted(maps.Keys(c.Interleaved)) {
+		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,
+			Reason: source + " mixes lines from " + listNames(c.Interleaved[source]) +
+				" and does not show which node wrote each line",
+			Need: "a separate log from each node, or a node name prefix on every line"})
+	}
+	return out
+}

@@ -1,0 +1,362 @@
+// Package coverage finds what the logs do not show: gaps, members without a log, and times that cannot be trusted.
+package coverage
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
+)
+
+// A Report tells what is missing from the logs of a set of nodes.
+type Report struct {
+	Interleaved map[string][]string // see intake.Logs; nil for one of several clusters
+
+	set   *nodes.Set
+	raft  *cluster.Raft
+	parts []*Report // set if the logs are from several clusters
+}
+
+// FindGaps sets the gaps of the nodes of one cluster, and returns the report on them.
+func FindGaps(set *nodes.Set, raft *cluster.Raft) *Report {
+	c := &Report{set: set, raft: raft}
+	c.findGaps()
+	return c
+}
+
+// Merge combines the reports on several clusters. set and raft cover all of them.
+func Merge(set *nodes.Set, raft *cluster.Raft, parts []*Report) *Report {
+	return &Report{set: set, raft: raft, parts: parts}
+}
+
+// IDs of the limits of the input. They appear in Result.NotAssessable along with diagnosis IDs.
+const (
+	limitLogMissing    = diagnosis.LogMissing        // a member's log was not provided
+	limitStartsLate    = "log-begins-late"           // a log starts after the others, with the process already running
+	limitNoStartup     = "log-begins-midway"         // no log includes a complete startup
+	limitHole          = "log-has-a-hole"            // lines are missing from the middle of a log
+	limitEndsEarly     = "log-ends-early"            // a log ends before the others, without a shutdown
+	limitEndsInStartup = "log-ends-at-start"         // a log ends during startup
+	limitNoRaftLog     = "log-without-raft"          // a controller's log has no Raft messages
+	limitEmpty         = "log-is-empty"              // a log has no lines
+	limitBackwardJump  = "log-goes-back-in-time"     // timestamps go backward without a restart
+	limitForwardJump   = "log-jumps-ahead-in-time"   // timestamps jump forward relative to other logs
+	limitUnreachable   = diagnosis.MemberUnreachable // a member stays unreachable, and its own log does not show why
+)
+
+// maxListed limits the nodes or empty sources that a message lists.
+const maxListed = 16
+
+// WantedInputs returns the input that would improve the diagnosis: the logs of missing members, the missing parts of
+// incomplete logs, and separate Raft log files.
+func (c *Report) WantedInputs() []diagnosis.Wanted {
+	out := []diagnosis.Wanted{}
+	for _, p := range c.parts {
+		out = append(out, p.WantedInputs()...)
+	}
+	for _, a := range c.raft.MissingMembers() {
+		out = append(out, diagnosis.Wanted{Node: a.ID, What: describeMemberLog(a, c.set.Begin()), Why: a.Why})
+	}
+	for _, src := range c.emptySources() {
+		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
+	}
+	if len(c.parts) > 0 {
+		return out
+	}
+	for _, n := range c.set.Nodes {
+		for _, g := range c.reportableGaps(n) {
+			out = append(out, diagnosis.Wanted{What: describeLogForGap(g), Why: describeGap(g, "the log")})
+		}
+	}
+	if names := c.controllersWithoutRaftLog(); len(names) > 0 {
+		out = append(out, diagnosis.Wanted{
+			What: raftLogRequest(names),
+			Why: "Raft messages are missing. They go to a separate file if one is configured; " +
+				"otherwise 2.1.0-pre2 discards them",
+		})
+	}
+	if names := c.controllersWithoutStartup(); len(names) > 0 {
+		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a complete startup"})
+	}
+	return out
+}
+
+// MissingLogLimitations returns what cannot be assessed because lines are missing: one entry for all logs that were not
+// provided, and one for each gap.
+func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
+	var out []diagnosis.Unassessed
+	for _, p := range c.parts {
+		out = append(out, p.MissingLogLimitations()...)
+	}
+	var names, needs []string
+	for _, a := range c.raft.MissingMembers() {
+		names = append(names, a.ID)
+		needs = append(needs, describeMemberLog(a, c.set.Begin()))
+	}
+	switch {
+	case len(names) == 1:
+		out = append(out, diagnosis.Unassessed{
+			ID:     limitLogMissing,
+			Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed",
+			Need:   needs[0],
+		})
+	case len(names) > 1:
+		out = append(out, diagnosis.Unassessed{
+			ID: limitLogMissing,
+			Reason: "the logs from " + textutil.And(names) + " were not provided, " +
+				"so problems on those controllers may be missed",
+			Need: strings.Join(needs, "; "),
+		})
+	}
+	for _, src := range c.emptySources() {
+		out = append(out, diagnosis.Unassessed{
+			ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src,
+		})
+	}
+	if len(c.parts) > 0 {
+		return out
+	}
+	out = append(append(out, c.backwardClockJumpCaveats()...), c.forwardClockJumpCaveats()...)
+	ids := map[nodes.GapKind]string{
+		nodes.GapLate:  limitStartsLate,
+		nodes.GapHole:  limitHole,
+		nodes.GapEarly: limitEndsEarly,
+		nodes.GapStart: limitEndsInStartup,
+	}
+	for _, n := range c.set.Nodes {
+		for _, g := range c.reportableGaps(n) {
+			out = append(out, diagnosis.Unassessed{
+				ID: ids[g.Kind], Reason: describeGap(g, "the log from "+n.Name), Need: describeLogForGap(g),
+			})
+		}
+	}
+	if names := c.controllersWithoutRaftLog(); len(names) > 0 {
+		out = append(out, diagnosis.Unassessed{
+			ID: limitNoRaftLog,
+			Reason: "there are no Raft messages from " + listNames(names) +
+				", so elections and membership changes may be missed",
+			Need: raftLogRequest(names),
+		})
+	}
+	if names := c.controllersWithoutStartup(); len(names) > 0 {
+		out = append(out, diagnosis.Unassessed{
+			ID:     limitNoStartup,
+			Reason: "no log includes a complete startup, so earlier problems may be missed",
+			Need:   startupLogRequest(names),
+		})
+	}
+	return out
+}
+
+// controllersWithoutRaftLog returns the names of the controllers whose logs have no Raft messages.
+func (c *Report) controllersWithoutRaftLog() []string {
+	var names []string
+	for _, n := range c.set.Nodes {
+		if n.IsController() && n.LacksRaftLog() {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// raftLogRequest describes the separate Raft log files of the named controllers.
+func raftLogRequest(names []string) string {
+	return "the file with the Raft messages from " + listNames(names) +
+		" (raft.logFile or cluster.logFile in the configuration)"
+}
+
+// listNames joins up to maxListed names for use in a sentence.
+func listNames(names []string) string { return textutil.And(names[:min(len(names), maxListed)]) }
+
+// startupLogRequest describes the logs of the named controllers since their last startup.
+func startupLogRequest(names []string) string {
+	if len(names) == 1 {
+		return "the log from " + names[0] + " since its last startup"
+	}
+	return "the logs from " + listNames(names) + " since their last startup"
+}
+
+// controllersWithoutStartup returns the names of the active controllers if no log includes a complete startup, and nil
+// otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
+func (c *Report) controllersWithoutStartup() []string {
+	var names []string
+	for _, n := range c.set.Nodes {
+		if n.IsController() || len(n.Lifetimes) > 0 && !startsMidProcess(n) {
+			return nil
+		}
+		if n.IsActiveController() {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// UnreachableMembers reports the members that stay unreachable until the end of the logs, and whose own logs are
+// missing or end too early to show why.
+func (c *Report) UnreachableMembers() []diagnosis.Unassessed {
+	var out []diagnosis.Unassessed
+	if len(c.parts) > 0 {
+		for _, p := range c.parts {
+			out = append(out, p.UnreachableMembers()...)
+		}
+		return out
+	}
+	for _, o := range c.raft.UnexplainedOutages() {
+		out = append(out, diagnosis.Unassessed{
+			ID: limitUnreachable,
+			Reason: fmt.Sprintf("%s could not reach %s%s from %s until the end of the logs",
+				o.Node.Name, o.ID, o.DescribeCause(), formatTime(o.From)),
+			Need: describeLogOf(o.ID, o.Address) + ", starting shortly before " + formatTime(o.From),
+		})
+	}
+	return out
+}
+
+func describeMemberLog(m cluster.MissingMember, begin time.Time) string {
+	return describeLogOf(m.ID, m.Address) + " since " + formatTime(begin)
+}
+
+// describeLogOf names the log of a controller. address may be empty.
+func describeLogOf(id, address string) string {
+	if address == "" {
+		return "the log from " + id
+	}
+	return "the log from " + id + " (" + address + ")"
+}
+
+// emptySources returns the names of up to maxListed sources that have no lines.
+func (c *Report) emptySources() []string {
+	var out []string
+	for _, src := range c.set.Sources {
+		empty := src.Lines == 0 && src.Stored == 0 && src.Error == ""
+		if empty && len(out) < maxListed {
+			name := src.Name
+			if name == "-" {
+				name = "standard input"
+			}
+			out = append(out, name)
+		}
+	}
+	return out
+}
+
+// reportableGaps returns the gaps in a node's log. Consecutive holes (gaps in the middle of the log) are merged into
+// one.
+func (c *Report) reportableGaps(n *nodes.Node) []nodes.Gap {
+	var out []nodes.Gap
+	for _, g := range n.Gaps {
+		if g.Kind == nodes.GapStart && c.hasStuckStart(n) { // the outcome of that startup is known
+			continue
+		}
+		if isQuietEnd(g) {
+			continue
+		}
+		if k := len(out) - 1; k >= 0 && g.Kind == nodes.GapHole && out[k].Kind == nodes.GapHole {
+			out[k].To = g.To
+			out[k].MissingEntries += g.MissingEntries
+			out[k].ExtraHoles++
+			continue
+		}
+		out = append(out, g)
+	}
+	return out
+}
+
+// isQuietEnd reports whether a gap at one end of a log needs no explanation. Logs that were exported one after the
+// other, or are often silent for as long, do not start and end at the same moment.
+func isQuietEnd(g nodes.Gap) bool {
+	length := g.To.Sub(g.From)
+	n := g.Node
+	atEitherEnd := g.Kind == nodes.GapLate || g.Kind == nodes.GapEarly
+	if !atEitherEnd || length > event.Related && detectionClause(g) != "" {
+		return false
+	}
+	return 100*length < n.Last.Sub(n.First) || slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
+		return m.Silence > max(event.Settled, length/2)
+	})
+}
+
+func (c *Report) hasStuckStart(n *nodes.Node) bool {
+	return slices.ContainsFunc(c.set.Facts, func(f *event.Match) bool {
+		return f.Signature == "fact:start-stuck" && f.Node == n.Name
+	})
+}
+
+// describeGap returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
+func describeGap(g nodes.Gap, subject string) string {
+	length := textutil.ParsableDuration(g.To.Sub(g.From))
+	from := formatTime(g.From)
+	to := formatTime(g.To)
+	switch {
+	case g.Kind == nodes.GapLate:
+		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
+	case g.Kind == nodes.GapStart && g.Node.ConnectedSinceLastStart():
+		return fmt.Sprintf("%s ends shortly after a start, at %s", subject, from)
+	case g.Kind == nodes.GapStart:
+		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
+	case g.Kind == nodes.GapEarly:
+		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length,
+			detectionClause(g))
+	case g.ExtraHoles > 0:
+		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.ExtraHoles+1, from, to, detectionClause(g))
+	}
+	return fmt.Sprintf("%s has a gap of %s starting at %s%s", subject, length, from, detectionClause(g))
+}
+
+// detectionClause returns a colon and a clause that explains how the gap was detected, or "".
+func detectionClause(g nodes.Gap) string {
+	switch {
+	case g.MissingEntries >= raftlog.MinMissingEntries:
+		return fmt.Sprintf(": %d Raft entries that other nodes applied are missing", g.MissingEntries)
+	case g.Kind != nodes.GapHole || g.ExtraHoles > 0:
+		return ""
+	case g.PeerEvidence != nil && g.PeerEvidence.Effect == effect.PeerConnected:
+		return ": " + g.PeerEvidence.Node + " connected to the node during that time"
+	case g.PeerEvidence != nil:
+		return ": " + g.PeerEvidence.Node + " got connection refused during that time"
+	case g.OwnEvidence != "":
+		return ": " + g.OwnEvidence
+	}
+	return ": the other nodes never lost contact, so the process was still running"
+}
+
+// describeLogForGap describes the part of the log that would fill the gap.
+func describeLogForGap(g nodes.Gap) string {
+	switch g.Kind {
+	case nodes.GapLate:
+		return "the log from " + g.Node.Name + " before " + formatTime(g.To)
+	case nodes.GapHole:
+		return "the log from " + g.Node.Name + " between " + formatTime(g.From) + " and " + formatTime(g.To)
+	}
+	return "the log from " + g.Node.Name + " after " + formatTime(g.From)
+}
+
+// formatTime formats t in UTC, or as a number of seconds if it comes from a log without dates.
+func formatTime(t time.Time) string {
+	if t.Unix() < int64(365*24*time.Hour/time.Second) {
+		return fmt.Sprintf("second %d (relative time)", t.Unix())
+	}
+	return t.UTC().Format("2006-01-02 15:04:05")
+}
+
+// NeededLogs describes the logs of members that were not provided, and the gaps in those of some nodes.
+func (c *Report) NeededLogs(nodes []*nodes.Node) []string {
+	var missing []string
+	for _, a := range c.raft.MissingMembers() {
+		missing = append(missing, describeMemberLog(a, c.set.Begin()))
+	}
+	for _, n := range nodes {
+		for _, g := range c.reportableGaps(n) {
+			missing = append(missing, describeLogForGap(g))
+		}
+	}
+	return missing
+}

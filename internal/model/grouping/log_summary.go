@@ -1,0 +1,206 @@
+package grouping
+
+import (
+	"path"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/intake"
+	"zlog/internal/model/raftlog"
+)
+
+// logSummary summarizes one writer's log, including its rotated files, for grouping logs by cluster.
+type logSummary struct {
+	intake.Writer
+	dir           string
+	first         time.Time
+	last          time.Time
+	ids           []string        // the writer's own IDs
+	addresses     []string        // the writer's own addresses
+	clusters      []string        // the writer's own cluster IDs
+	rejected      []string        // IDs of the clusters whose members it rejected
+	bootstraps    []string        // times at which it bootstrapped a cluster
+	keys          []string        // the controllers, addresses and clusters that it mentions, prefixed by type
+	keySet        map[string]bool // the set of keys
+	members       []string        // "id at address" of other controllers
+	hasMemberList bool            // it has a member list
+	hasStartup    bool            // it shows a controller starting
+	isMainLog     bool            // it is a controller's main log, not a separate Raft log
+	startedEmpty  bool            // its storage was empty when first opened
+	waitedToJoin  bool            // it waited to be added to a cluster
+	hadLeader     bool            // it followed a leader
+	index         uint64          // the last Raft index that it applied
+}
+
+// summarizeLogs groups streams by writer and location, and summarizes each group.
+func summarizeLogs(parts []*intake.Stream) []*logSummary {
+	type place struct {
+		log streams.Log
+		id  string
+	}
+	by := map[place]*logSummary{}
+	known := map[string][]raftlog.Server{}
+	ids := intake.WriterIDs(parts)
+	var out []*logSummary
+	for _, st := range parts {
+		p := place{st.Log(), ids[st]}
+		l := by[p]
+		if l == nil {
+			l = &logSummary{dir: path.Dir(st.Path()), keySet: map[string]bool{}}
+			by[p] = l
+			out = append(out, l)
+		}
+		l.addSelf(ids[st], "")
+		l.addStream(st, known)
+	}
+	for _, l := range out {
+		for _, at := range l.bootstraps {
+			l.addKey("bootstrap ", strings.Join(l.ids, " ")+" "+at)
+		}
+	}
+	return out
+}
+
+// addStream adds a stream to the summary. known caches parsed member lists, which controllers log repeatedly.
+func (l *logSummary) addStream(st *intake.Stream, known map[string][]raftlog.Server) {
+	l.Streams = append(l.Streams, st)
+	if !st.First.IsZero() && (l.first.IsZero() || st.First.Before(l.first)) {
+		l.first = st.First
+	}
+	l.last = event.Later(l.last, st.Last)
+	for _, m := range st.Matches {
+		switch m.Effect {
+		case effect.Started, effect.Named, effect.Waiting:
+			l.addSelf(m.Capture("id"), m.Capture("address"))
+			l.hasStartup = true
+			l.waitedToJoin = l.waitedToJoin || m.Effect == effect.Waiting
+		case effect.PeerConnected, effect.PeerDisconnected:
+			l.isMainLog = true
+		case effect.Starting, effect.StartFailed, effect.Panicked:
+			l.hasStartup = true
+		case effect.Blank:
+			l.startedEmpty = l.startedEmpty || !l.hasMemberList && l.index == 0
+		case effect.ClusterID:
+			textutil.AppendUnique(&l.clusters, m.Capture("cluster"))
+		case effect.RefusedCluster:
+			textutil.AppendUnique(&l.clusters, m.Capture("ours"))
+			textutil.AppendUnique(&l.rejected, m.Capture("theirs"))
+		case effect.Founded:
+			l.bootstraps = append(l.bootstraps, m.Time.UTC().Format(time.RFC3339Nano))
+		}
+		l.hadLeader = l.hadLeader || raftlog.FollowsLeader(m)
+		l.addSelf("", m.Capture("self"))
+		l.addPeers(m)
+		l.addKey("address ", m.Capture("endpoint")) // the controller that a router dials
+		l.addMemberLists(m, known)
+	}
+	if n := len(st.Applied); n > 0 {
+		l.isMainLog = true
+		l.index = max(l.index, st.Applied[n-1].Index)
+	}
+	for _, c := range l.rejected {
+		l.addKey("cluster ", c)
+	}
+	if len(l.members) == 0 {
+		for _, c := range l.clusters {
+			l.addKey("cluster ", c)
+		}
+	}
+}
+
+// addPeers records the other controllers that m names.
+func (l *logSummary) addPeers(m *event.Match) {
+	namesPeer := raftlog.NamesPeer(m) || m.Effect == effect.RefusedCluster
+	namesLeader := m.Effect == effect.LostLeader || m.Effect == effect.BecameFollower
+	if namesPeer || namesLeader || m.Effect == effect.MembersChanged {
+		for _, k := range []string{"peer", "leader", "member"} {
+			if id := m.Capture(k); !strings.Contains(id, ":") {
+				l.addKey("controller ", id)
+			}
+		}
+		if id, at := m.Capture("peer")+m.Capture("member"), m.Capture("address"); id != "" && at != "" {
+			l.addKey("address ", at)
+			textutil.AppendUnique(&l.members, id+" at "+at)
+		}
+	}
+}
+
+// addMemberLists records the members that m lists. known caches parsed lists.
+func (l *logSummary) addMemberLists(m *event.Match, known map[string][]raftlog.Server) {
+	for _, k := range []string{"servers", "list"} {
+		text := m.Capture(k)
+		if text == "" {
+			continue
+		}
+		sv, ok := known[text]
+		if !ok {
+			sv = raftlog.ParseServers(text)
+			known[text] = sv
+		}
+		for _, s := range sv {
+			l.hasMemberList = true
+			l.addKey("controller ", s.ID)
+			l.addKey("address ", s.Address)
+			textutil.AppendUnique(&l.members, s.ID+" at "+s.Address)
+		}
+	}
+}
+
+// addSelf records the writer's own ID and address, either of which may be empty.
+func (l *logSummary) addSelf(id, address string) {
+	textutil.AppendUnique(&l.ids, id)
+	textutil.AppendUnique(&l.addresses, address)
+	l.addKey("controller ", id)
+	l.addKey("address ", address)
+}
+
+func (l *logSummary) addKey(kind, what string) {
+	if name := kind + what; what != "" && !l.keySet[name] {
+		l.keySet[name] = true
+		l.keys = append(l.keys, name)
+	}
+}
+
+// isDifferentController reports whether two logs from different directories have the same ID but different writers.
+// That is so if they share neither an address nor a peer (with a common peer, the controller may have moved), or if the
+// later one started empty and was never contacted.
+func (l *logSummary) isDifferentController(o *logSummary) bool {
+	if l.dir == o.dir || !textutil.Intersect(l.ids, o.ids) {
+		return false
+	}
+	otherAddress := len(l.addresses) > 0 && len(o.addresses) > 0 && !textutil.Intersect(l.addresses, o.addresses)
+	unrelated := otherAddress && !textutil.Intersect(l.members, o.members)
+	return unrelated || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
+}
+
+// showsMembership reports whether the writer was in a cluster. A connection alone is not enough for a controller that
+// is waiting to join, since a member may have dialed it.
+func (l *logSummary) showsMembership() bool {
+	joined := !l.waitedToJoin || l.hadLeader || l.index > 0
+	return l.hasMemberList || len(l.members) > 0 && joined
+}
+
+func (l *logSummary) startsEmptyAfter(o *logSummary) bool {
+	stayedEmpty := l.startedEmpty && len(l.members) == 0
+	return stayedEmpty && o.hasMemberList && o.last.Before(l.first)
+}
+
+// minConcurrentOverlap is how long two logs must overlap to count as concurrent. Clocks differ, and rotated files may
+// overlap slightly.
+const minConcurrentOverlap = 10 * time.Second
+
+// isConcurrentWith reports whether two processes wrote the logs at the same time. A separate Raft log does not count as
+// another process.
+func (l *logSummary) isConcurrentWith(o *logSummary) bool {
+	return l.isMainLog && o.isMainLog &&
+		event.Earlier(l.last, o.last).Sub(event.Later(l.first, o.first)) > minConcurrentOverlap
+}
+
+// indexRegressesIn reports whether o starts after l ends but has a shorter Raft log.
+func (l *logSummary) indexRegressesIn(o *logSummary) bool {
+	return l.last.Before(o.first) && l.index > o.index && o.index > 0
+}

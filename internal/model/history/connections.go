@@ -1,0 +1,129 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
+)
+
+// AttachConnections replays the events that eventsOf returns for each log, and returns the spans by node. It must be
+// called before the history is used.
+func (hist *History) AttachConnections(
+	eventsOf func(source, stream string) []connection.Event,
+) map[string]health.Spans {
+	byNode := map[string]health.Spans{}
+	for _, n := range hist.Nodes {
+		var events []connection.Event
+		for _, p := range n.Pieces() {
+			if logged := eventsOf(p.Source, p.ID); events == nil {
+				events = logged
+			} else {
+				events = append(events, logged...)
+			}
+		}
+		for i := range events {
+			e := &events[i]
+			e.Time = e.Time.Add(-n.Offset)
+			if e.Kind == connection.FromRouter {
+				e.Kind = diagnosis.ControlChannel
+			} else if e.Kind == diagnosis.ControlChannel && len(hist.parts) == 0 {
+				e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
+			}
+		}
+		slices.SortStableFunc(events, func(a, b connection.Event) int { return a.Time.Compare(b.Time) })
+		events = slices.DeleteFunc(resolveUnnamedControllers(events), func(e connection.Event) bool {
+			return closesAtShutdown(n, e)
+		})
+		byNode[n.Name] = health.Replay(events, exits(n))
+	}
+	health.AddWitnesses(byNode)
+	for _, n := range hist.Nodes {
+		n.Connections = slices.DeleteFunc(slices.Clone(byNode[n.Name]), func(s *health.Span) bool {
+			return s.Kind == connection.ReportedLink || s.Peer == "" && s.Channel != ""
+		})
+	}
+	return byNode
+}
+
+// closesAtShutdown reports whether e is a loss that follows the line with which its process began to exit.
+func closesAtShutdown(n *nodes.Node, e connection.Event) bool {
+	run := n.LifetimeAt(e.Time)
+	exiting := run != nil && run.End != nil && !e.Time.Before(run.End.At)
+	return e.State != connection.Up && exiting
+}
+
+func exits(n *nodes.Node) (all []health.Exit) {
+	for i, run := range n.Lifetimes {
+		if i+1 < len(n.Lifetimes) {
+			all = append(all, health.Exit{At: run.To, Next: n.Lifetimes[i+1].From})
+		} else if run.End != nil {
+			all = append(all, health.Exit{At: run.To, Next: run.To})
+		}
+	}
+	return all
+}
+
+// resolveUnnamedControllers resolves control channel events that do not name the controller, as some versions log them.
+// With one controller they refer to that one. With several they are dropped, and if one of them is a disconnect, so are
+// all other control channel events, since any of the channels may be the one that is down.
+func resolveUnnamedControllers(events []connection.Event) []connection.Event {
+	only := ""
+	several := false
+	unnamedDown := false
+	for _, e := range events {
+		switch {
+		case e.Kind != diagnosis.ControlChannel:
+		case e.Peer == "":
+			unnamedDown = unnamedDown || e.State == connection.Down
+		default:
+			several = several || only != "" && only != e.Peer
+			only = e.Peer
+		}
+	}
+	if several {
+		return slices.DeleteFunc(events, func(e connection.Event) bool {
+			ambiguous := e.Peer == "" && e.State != connection.Failed
+			return e.Kind == diagnosis.ControlChannel && (ambiguous || unnamedDown)
+		})
+	}
+	for i := range events {
+		if events[i].Kind == diagnosis.ControlChannel && events[i].State != connection.Failed {
+			events[i].Peer = only
+		}
+	}
+	return events
+}
+
+// NextConnect returns when two nodes were next connected after a time, according to either of them, or the zero time.
+// hist may be nil.
+func (hist *History) NextConnect(a, b string, after time.Time) (at time.Time) {
+	if hist == nil {
+		return at
+	}
+	for node, peer := range map[*nodes.Node]string{hist.Node(a): b, hist.Node(b): a} {
+		if node == nil {
+			continue
+		}
+		if next := node.Connections.NextUp(peer, after); !next.IsZero() {
+			at = event.Earlier(cmp.Or(at, next), next)
+		}
+	}
+	return at
+}
+
+// StayedConnected reports whether a node's log shows a connection to a peer that was up within a period and until its
+// end. hist may be nil.
+func (hist *History) StayedConnected(node, peer string, from, to time.Time) bool {
+	if hist == nil || hist.Node(node) == nil || hist.EndOf(node).Before(from) {
+		return false
+	}
+	return slices.ContainsFunc(hist.Node(node).Connections, func(c *health.Span) bool {
+		return c.Peer == peer && c.State == connection.Up && c.Covers(to)
+	})
+}

@@ -1,0 +1,169 @@
+// Package intake collects the matches and the applied Raft entries of each stream while logs are read. It is the only
+// part of the history that changes as lines arrive, and the only one that is saved in a state file.
+package intake
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/record"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/raftlog"
+)
+
+// Collector collects the matches of one analysis. The zero value is not usable; see NewCollector.
+type Collector struct {
+	Record *record.Store
+
+	streams      map[streams.Key]*Stream
+	order        []*Stream
+	last         *Stream // cache of the most recently used stream
+	sources      []diagnosis.Source
+	growing      bool             // the sources are being followed, so more lines may arrive
+	commandIDs   map[string]int32 // command type ID by type name, with and without package qualifiers
+	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
+	applied      *appliedCounts   // shared with forks
+
+	from, to time.Time // set by SetTimeRange
+	offsets  map[streams.Key]time.Duration
+}
+
+// appliedCounts holds the number of applied Raft entries kept for each source.
+type appliedCounts struct {
+	mu       sync.Mutex
+	bySource map[string]int
+}
+
+// HasMaxApplied reports whether source has reached MaxApplied, so that readers can stop looking for applied entries. It
+// is safe to call concurrently with Add. A stale false result is harmless, because Add drops the excess.
+func (c *Collector) HasMaxApplied(source string) bool {
+	c.applied.mu.Lock()
+	defer c.applied.mu.Unlock()
+	return c.applied.bySource[source] >= MaxApplied
+}
+
+// addAppliedCount adds n, which may be negative, to the number of applied entries kept for source.
+func (c *Collector) addAppliedCount(source string, n int) {
+	c.applied.mu.Lock()
+	defer c.applied.mu.Unlock()
+	c.applied.bySource[source] += n
+}
+
+// MaxApplied is the number of applied Raft entries kept per source. Later entries are dropped.
+const MaxApplied = 20_000
+
+// NewCollector returns a Collector that adds to an empty store.
+func NewCollector(store *record.Store) *Collector {
+	return &Collector{
+		Record: store, streams: map[streams.Key]*Stream{}, commandIDs: map[string]int32{"": 0},
+		commandNames: []string{""}, applied: &appliedCounts{bySource: map[string]int{}},
+	}
+}
+
+// Add records the matches of one line, none of which is traced. It may reorder them. The lines of one stream must be
+// added in order.
+func (c *Collector) Add(line ...*event.Match) {
+	s := c.stream(line[0].Source, line[0].Stream)
+	kept := line[:0]
+	for _, m := range line {
+		if m.Effect == effect.Applied && c.HasMaxApplied(m.Source) {
+			continue // as if the prefilter had skipped the line
+		}
+		if !m.Time.IsZero() {
+			s.First, s.Last = cmp.Or(s.First, m.Time), m.Time
+		}
+		if m.Effect == effect.Applied {
+			c.addAppliedCount(m.Source, 1)
+			s.addApplied(raftlog.ParseIndex(m.Capture("index")), m.Line, m.Time, c.internCommand(m.Capture("type")))
+		}
+		if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
+			s.failed[raftlog.ParseIndex(m.Capture("index"))] = true
+		}
+		if m.Effect != effect.Applied || m.Silence > 0 {
+			kept = append(kept, m)
+		}
+	}
+	if len(kept) > 0 {
+		c.Record.Add(kept...)
+	}
+}
+
+// AddSource records the summary of a source that has been read completely.
+func (c *Collector) AddSource(src diagnosis.Source) {
+	if n := len(c.sources); n == cap(c.sources) {
+		c.sources = slices.Grow(c.sources, n+1) // double the capacity, since Source values are expensive to copy
+	}
+	c.sources = append(c.sources, src)
+}
+
+func (c *Collector) stream(source, name string) *Stream {
+	k := streams.Key{Source: source, Stream: name}
+	if c.last != nil && c.last.Key == k {
+		return c.last
+	}
+	s := c.streams[k]
+	if s == nil {
+		s = &Stream{Key: k, failed: map[uint64]bool{}}
+		c.streams[k] = s
+		c.order = append(c.order, s)
+	}
+	c.last = s
+	return s
+}
+
+// SetTimeRange makes the timeline start at from, and records that no matches after to are added. Earlier matches are,
+// because they determine the state at that time. A zero time means no bound. offsets holds the clock offsets by which
+// the caller has applied the range.
+func (c *Collector) SetTimeRange(from, to time.Time, offsets map[streams.Key]time.Duration) {
+	c.from = from
+	c.to = to
+	c.offsets = offsets
+}
+
+// endOf returns the end of the time range on the clock of a stream, or the zero time.
+func (c *Collector) endOf(key streams.Key) time.Time {
+	if c.to.IsZero() {
+		return c.to
+	}
+	return c.to.Add(c.offsets[key])
+}
+
+// internCommand returns the ID of a Raft command type. Types that differ only in their packages share an ID.
+func (c *Collector) internCommand(kind string) int32 {
+	if k, ok := c.commandIDs[kind]; ok || len(c.commandIDs) > 20_000 {
+		return k // 0, meaning unknown, if the table is full
+	}
+	bare := stripPackages(kind)
+	k, ok := c.commandIDs[bare]
+	if !ok {
+		k = int32(len(c.commandNames))
+		c.commandNames = append(c.commandNames, bare)
+		c.commandIDs[bare] = k
+	}
+	c.commandIDs[strings.Clone(kind)] = k
+	return k
+}
+
+// stripPackages removes package qualifiers from a Go type name, because packages move between OpenZiti versions. For
+// example, "*command.Update[*host/module/v2/model.Controller]" becomes "Update[Controller]".
+func stripPackages(kind string) string {
+	var b strings.Builder
+	from := 0
+	for i := 0; i < len(kind); i++ {
+		switch kind[i] {
+		case '/', '.', '*':
+			from = i + 1
+		case '[', ']', ',':
+			b.WriteString(kind[from : i+1])
+			from = i + 1
+		}
+	}
+	b.WriteString(kind[from:])
+	return b.String()
+}

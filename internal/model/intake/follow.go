@@ -1,0 +1,128 @@
+package intake
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/record"
+	"zlog/internal/input/streams"
+)
+
+// SetSources replaces all source summaries; growing reports whether more lines may arrive. Streams are reordered to
+// match srcs, as if the sources had been read in sequence, because the order of arrival is arbitrary.
+func (c *Collector) SetSources(srcs []diagnosis.Source, growing bool) {
+	c.sources = srcs
+	c.growing = growing
+	rank := make(map[string]int, len(srcs))
+	for i := range srcs {
+		rank[srcs[i].Name] = i + 1
+	}
+	c.Record.SortBySource(rank)
+	slices.SortStableFunc(c.order, func(x, y *Stream) int { return rank[x.Key.Source] - rank[y.Key.Source] })
+}
+
+// Rename renames a source after log rotation. It returns false if the new name is already in use.
+func (c *Collector) Rename(from, to string) bool {
+	for k := range c.streams {
+		if k.Source == to {
+			return false
+		}
+	}
+	if !c.Record.Rename(from, to) {
+		return false
+	}
+	for _, s := range c.order {
+		if s.Key.Source != from {
+			continue
+		}
+		delete(c.streams, s.Key)
+		c.addAppliedCount(to, c.applied.bySource[from])
+		c.addAppliedCount(from, -c.applied.bySource[from])
+		s.Key.Source = to
+		c.streams[s.Key] = s
+	}
+	return true
+}
+
+// Trim bounds memory when logs are followed for weeks. It keeps the lines for which hold returns true.
+func (c *Collector) Trim(hold func(source string, line int) bool) {
+	const maxApplied = 4_000
+	c.Record.Hold = hold
+	c.Record.Shrink(record.LiveBudget)
+	for _, s := range c.order {
+		if n := len(s.Applied); n > 2*maxApplied {
+			s.Applied = slices.Clone(s.Applied[n-maxApplied:])
+			c.addAppliedCount(s.Key.Source, maxApplied-n)
+		}
+	}
+}
+
+// Saved is the serializable form of a Collector.
+type Saved struct {
+	Streams []SavedStream `json:"streams"`
+}
+
+// SavedStream is the serializable form of one stream.
+type SavedStream struct {
+	Source string `json:"source"`
+	Name   string `json:"name"`
+	record.Saved
+	OnlyTraced bool         `json:"only_traced,omitempty"` // all of its lines are about dials
+	Applied    []SavedApply `json:"applied"`
+	Failed     []uint64     `json:"failed"` // Raft indexes that failed to apply, in ascending order
+	First      time.Time    `json:"first"`
+	Last       time.Time    `json:"last"`
+}
+
+// SavedApply is the serializable form of an applied Raft entry.
+type SavedApply struct {
+	Index uint64    `json:"i"`
+	Kind  string    `json:"k"`
+	At    time.Time `json:"t"`
+	Line  int       `json:"l"`
+}
+
+// Save returns the Collector's current contents. It includes only the last few hundred applied entries of each stream.
+func (c *Collector) Save() Saved {
+	out := Saved{Streams: []SavedStream{}}
+	for _, s := range c.order {
+		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
+		v.Saved = c.Record.Log(s.Key).Save()
+		for _, a := range s.Applied[max(0, len(s.Applied)-400):] {
+			v.Applied = append(v.Applied, SavedApply{a.Index, c.commandNames[a.Kind], a.At(), a.Line})
+		}
+		v.Failed = slices.Sorted(maps.Keys(s.failed))
+		out.Streams = append(out.Streams, v)
+	}
+	for _, l := range c.Record.Logs() {
+		if c.streams[l.Key] == nil {
+			v := SavedStream{Source: l.Source, Name: l.Stream, Saved: l.Save(), OnlyTraced: true}
+			out.Streams = append(out.Streams, v)
+		}
+	}
+	return out
+}
+
+// Restore loads saved contents into an empty Collector.
+func (c *Collector) Restore(v Saved) error {
+	for _, sv := range v.Streams {
+		if err := c.Record.Restore(streams.Key{Source: sv.Source, Stream: sv.Name}, sv.Saved); err != nil {
+			return err
+		}
+		if sv.OnlyTraced {
+			continue
+		}
+		s := c.stream(sv.Source, sv.Name)
+		s.First, s.Last = sv.First, sv.Last
+		for _, a := range sv.Applied {
+			s.addApplied(a.Index, a.Line, a.At, c.internCommand(a.Kind))
+		}
+		c.addAppliedCount(sv.Source, len(sv.Applied))
+		for _, i := range sv.Failed {
+			s.failed[i] = true
+		}
+	}
+	return nil
+}

@@ -1,0 +1,127 @@
+package intake
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// concurrentStartWindow is how close two startups must be to count as concurrent. No process exits that quickly without
+// logging it.
+const concurrentStartWindow = 10 * time.Second
+
+// interleavedIDs returns the IDs of the nodes in a stream if their lines are interleaved without attribution, and nil
+// otherwise. Concatenated logs are not interleaved: each new ID follows a backward jump in time or the previous
+// process's exit.
+func (s *Stream) interleavedIDs() []string {
+	var ids []string
+	var last *event.Match // the previous startup
+	ended := false
+	mixed := false
+	for i, m := range s.Matches {
+		switch m.Effect {
+		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
+			ended = true
+		}
+		ended = ended || i > 0 && m.Time.Before(s.Matches[i-1].Time.Add(-2*time.Second))
+		id := m.Capture("id")
+		if m.Effect != effect.Started || id == "" {
+			continue
+		}
+		otherStillRuns := last != nil && !ended && last.Capture("id") != id
+		if otherStillRuns && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
+			mixed = true
+		}
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+		last = m
+		ended = false
+	}
+	if !mixed {
+		return nil
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// withoutEffects returns a copy of the stream whose matches have no effects, for lines that cannot be attributed to a
+// node.
+func (s *Stream) withoutEffects() *Stream {
+	out := &Stream{Key: s.Key, Pieces: s.Pieces,
+		First: s.First, Last: s.Last, Continues: s.Continues, failed: map[uint64]bool{}}
+	for _, m := range s.Matches {
+		plain := *m
+		plain.Effect = ""
+		out.Matches = append(out.Matches, &plain)
+	}
+	return out
+}
+
+// splitByID splits a stream wherever a process with a different ID starts. It does not modify st, which may still grow.
+func splitByID(st *Stream) []*Stream {
+	out := []*Stream{st}
+	id := ""
+	from := 0
+	all := st.Matches
+	for i, m := range all {
+		if m.Effect != effect.Started {
+			continue
+		}
+		got := m.Capture("id")
+		if got == "" || got == id {
+			continue
+		}
+		if id != "" {
+			// A process logs a few lines before the one with its ID. If time jumps backward shortly before that line,
+			// the new log starts at the jump.
+			cut := i
+			for j := i; j > from && i-j < 8; j-- {
+				if all[j].Time.Before(all[j-1].Time.Add(-2 * time.Second)) {
+					cut = j
+					break
+				}
+			}
+			last := out[len(out)-1]
+			if last == st {
+				part := *st
+				last = &part
+				out[0] = &part
+			}
+			next := &Stream{Key: st.Key, Pieces: st.Pieces, failed: st.failed, Continues: st.Continues}
+			next.Matches = all[cut:]
+			last.Matches = all[from:cut]
+			line := next.Matches[0].Line
+			for k, a := range last.Applied {
+				if a.Line >= line {
+					next.Applied = last.Applied[k:]
+					last.Applied = last.Applied[:k]
+					break
+				}
+			}
+			last.First, last.Last = timeRange(last.Matches)
+			last.Continues = false
+			last.Stub = false
+			next.First, next.Last = timeRange(next.Matches)
+			out = append(out, next)
+			from = cut
+		}
+		id = got
+	}
+	return out
+}
+
+func timeRange(ms []*event.Match) (first, last time.Time) {
+	for _, m := range ms {
+		if m.Time.IsZero() {
+			continue
+		}
+		if first.IsZero() {
+			first = m.Time
+		}
+		last = m.Last
+	}
+	return first, last
+}

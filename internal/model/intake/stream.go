@@ -1,0 +1,119 @@
+package intake
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"sort"
+	"strings"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
+)
+
+// Stream holds the matches that one process wrote to one source, in log order.
+type Stream struct {
+	Key        streams.Key
+	Pieces     []*streams.Piece // its own and those that resume it; set by Arrange
+	Matches    []*event.Match   // likewise
+	Applied    []Entry
+	failed     map[uint64]bool // Raft indexes that failed to apply
+	Supervisor bool            // the source has no OpenZiti records, only supervisor output such as systemd's
+	Continues  bool            // the source has lines after the time range
+	Stub       bool            // the source ends exactly at the startup line with the ID of the process
+	First      time.Time
+	Last       time.Time
+}
+
+// Entry records that a node applied a Raft log entry. There is one for every write to the data model, so it is
+// small and has no pointers for the garbage collector to scan.
+type Entry struct {
+	Index uint64
+	Line  int
+	sec   int64 // Unix time
+	nsec  int32
+	Kind  int32 // command type ID; see Logs.Commands
+}
+
+// At returns when the entry was applied by the node's own clock, or the zero time if that is unknown.
+func (a Entry) At() time.Time { return time.Unix(a.sec, int64(a.nsec)).UTC() }
+
+// addApplied appends an applied entry, doubling the slice's capacity up to MaxApplied.
+func (s *Stream) addApplied(index uint64, line int, at time.Time, kind int32) {
+	if n := len(s.Applied); n == cap(s.Applied) && n < MaxApplied {
+		s.Applied = slices.Grow(s.Applied, max(16, min(n, MaxApplied-n)))
+	}
+	s.Applied = append(s.Applied, Entry{index, line, at.Unix(), int32(at.Nanosecond()), kind})
+}
+
+// Log returns the log that the stream is part of.
+func (s *Stream) Log() streams.Log { return s.Pieces[0].Log }
+
+// Path returns the file name of the stream's log, with forward slashes.
+func (s *Stream) Path() string { return strings.ReplaceAll(s.Log().File, `\`, "/") }
+
+// IsCompanion reports whether another program than the tunneler of its device wrote s.
+func (s *Stream) IsCompanion() bool { return s.Pieces[0].Device.Role == diagnosis.CompanionLog }
+
+// StatedID returns the ID that a stream's writer logs for itself, or "".
+func (s *Stream) StatedID() string {
+	for _, m := range s.Matches {
+		if m.Effect == effect.Started || m.Effect == effect.Named {
+			if id := m.Capture("id"); id != "" {
+				return id
+			}
+		}
+	}
+	return ""
+}
+
+// endsAtStartup reports whether the stream's source ends exactly at the startup line with the process's ID.
+func (s *Stream) endsAtStartup() bool {
+	if len(s.Matches) == 0 || len(s.Applied) > 0 {
+		return false
+	}
+	last := s.Matches[len(s.Matches)-1]
+	return last.Effect == effect.Started && last.Last.Equal(s.Pieces[len(s.Pieces)-1].Last)
+}
+
+// SortStreams sorts streams by their first timestamp. Streams without one come last, and then companions.
+func SortStreams(streams []*Stream) {
+	sort.SliceStable(streams, func(i, j int) bool {
+		if streams[i].IsCompanion() != streams[j].IsCompanion() {
+			return streams[j].IsCompanion()
+		}
+		a, b := streams[i].First, streams[j].First
+		return !a.IsZero() && (b.IsZero() || a.Before(b))
+	})
+}
+
+// TrimFileSuffixes removes the rotation suffix and the extension from a file name.
+func TrimFileSuffixes(file string) string {
+	file = streams.RotationStem(file)
+	return strings.TrimSuffix(file, path.Ext(file))
+}
+
+// minSilence is the shortest pause that the parser reports; see event.Event.Silence.
+const minSilence = 3 * time.Second
+
+// ContinueFrom gives the first lines of a stream what they would have had from the line before, which is in another
+// piece: its time if they have none, and the silence since.
+func (s *Stream) ContinueFrom(last time.Time) {
+	line := 0
+	for _, m := range s.Matches {
+		if m.Time.IsZero() {
+			m.Time = last
+			m.Last = last
+			m.Untimed = !last.IsZero()
+			continue
+		}
+		line = cmp.Or(line, m.Line)
+		if m.Line != line || !m.Time.Equal(s.First) || s.First.Sub(last) < minSilence {
+			return
+		}
+		m.Silence = s.First.Sub(last)
+	}
+}

@@ -1,0 +1,302 @@
+package nodes
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/clock"
+	"zlog/internal/model/intake"
+	"zlog/internal/model/raftlog"
+)
+
+// A Network is what the lines about dials and connections add to a history.
+type Network interface {
+	// Join makes one log of the consecutive pieces that a process wrote.
+	Join(pieces []streams.Key)
+	// LogName returns the router or identity name of the process that wrote a stream, or "" if it is unknown.
+	LogName(source, stream string) string
+	clock.Dials
+}
+
+// Identify returns the nodes that wrote the streams of one cluster, with their names and clocks. offsets
+// applies to the logs whose clocks cannot be compared. network may be nil.
+func Identify(parts []*intake.Stream, offsets map[streams.Key]time.Duration, network Network) []*Node {
+	nodes := groupIntoNodes(parts, network)
+	selectWitnesses(nodes)
+	logs, witnesses := clockLogs(nodes, func(_, _ *Node) bool { return true })
+	clock.Align(logs, witnesses, network)
+	rename(nodes, network)
+	for _, n := range nodes {
+		n.baseName = n.Name
+		if !n.IsMeasured() { // the evidence may lie after the time range
+			n.Offset = cmp.Or(n.Offset, offsets[n.Streams[0].Pieces[0].Key])
+		}
+	}
+	return nodes
+}
+
+// groupIntoNodes groups streams into nodes. Streams belong to one node if their names differ only in a rotation suffix,
+// or if they have the same ID and do not overlap in time.
+func groupIntoNodes(parts []*intake.Stream, network Network) []*Node {
+	groups := map[string][]*intake.Stream{}
+	ids := intake.WriterIDs(parts)
+	named := map[string]string{} // group key of the log that states each ID
+	for _, st := range parts {
+		if id := ids[st]; id != "" && st.Log().Host == "" && named[id] == "" {
+			named[id] = fileKey(st) + id
+		}
+	}
+	var names []string
+	common := ambiguousStreamNames(parts, ids)
+	for _, st := range parts {
+		k := st.Log().Host
+		if k != "" && ids[st] == "" && named[k] != "" { // an event stream, named after the controller that wrote it
+			ids[st] = k
+			k = named[k]
+		}
+		if device := st.Log().Device; device != "" {
+			k = "device\x00" + device
+		} else if d := deployment(st); d != "" {
+			k = groupKeyFor(groups, "pods\x00"+d, st, ids)
+		} else if k == "" {
+			k = fileKey(st) + ids[st]
+		} else if common[k] {
+			k = groupKeyFor(groups, k+fileKey(st)+st.Log().Process, st, ids)
+		} else if k == st.Log().Host {
+			k = groupKeyFor(groups, k+"\x00"+st.Log().Process, st, ids)
+		}
+		if groups[k] == nil {
+			names = append(names, k)
+		}
+		groups[k] = append(groups[k], st)
+	}
+	var out []*Node
+	for _, k := range names {
+		sts := groups[k]
+		intake.SortStreams(sts)
+		n := &Node{}
+		n.Streams = sts
+		for _, st := range sts {
+			n.ID = cmp.Or(n.ID, ids[st])
+			textutil.AppendUnique(&n.Sources, st.Key.Source)
+		}
+		out = append(out, n)
+	}
+	out = attachSupervisorLogs(mergeNodesByID(out))
+	inferIDs(out)
+	assignNames(out)
+	for _, n := range out {
+		n.joinPieces(network)
+	}
+	return out
+}
+
+// fileKey identifies the log of a stream that names no host.
+func fileKey(s *intake.Stream) string {
+	return "\x00" + s.Log().File + "\x00" + strconv.Itoa(s.Log().Part) + "\x00"
+}
+
+// ambiguousStreamNames returns the stream names that different nodes use in different logs. Such a name does not
+// identify a log's writer.
+func ambiguousStreamNames(parts []*intake.Stream, ids map[*intake.Stream]string) map[string]bool {
+	first := map[string]*intake.Stream{}
+	out := map[string]bool{}
+	for _, st := range parts {
+		name := st.Log().Host
+		if name == "" || ids[st] == "" {
+			continue
+		}
+		if o := first[name]; o == nil {
+			first[name] = st
+		} else if ids[o] != ids[st] && o.Log().File != st.Log().File {
+			out[name] = true
+		}
+	}
+	return out
+}
+
+// groupKeyFor returns the group key for a stream that a log collector named. Hosts and containers can share a name,
+// such as "localhost", so two streams go into different groups if their IDs differ or they overlap in time.
+func groupKeyFor(
+	groups map[string][]*intake.Stream, name string, st *intake.Stream, ids map[*intake.Stream]string,
+) string {
+	fits := func(o *intake.Stream) bool {
+		if o.Key == st.Key {
+			return true
+		}
+		idsDiffer := ids[o] != ids[st] && ids[o] != "" && ids[st] != ""
+		if idsDiffer {
+			return false
+		}
+		concurrent := o.Log() != st.Log() && o.Last.After(st.First) && st.Last.After(o.First)
+		return !concurrent || deployment(st) != "" && isPodReplacement(st, o)
+	}
+	for n, k := 0, name; ; k = name + "\x00" + strconv.Itoa(n) {
+		n++
+		if !slices.ContainsFunc(groups[k], func(o *intake.Stream) bool { return !fits(o) }) {
+			return k
+		}
+	}
+}
+
+// mergeNodesByID merges nodes that have the same ID and do not overlap in time, since they are parts of one log. The
+// exception is a log that ends at its startup line while the other shows a process that got further. Regardless of the
+// clocks, that may be a second process waiting for the first one's database lock, unless it started soon after the
+// other log broke off.
+func mergeNodesByID(in []*Node) []*Node {
+	var out []*Node
+	by := map[string][]*Node{}
+next:
+	for _, n := range in {
+		for _, o := range by[n.ID] {
+			if n.Streams[0].Log().Host != o.Streams[0].Log().Host || haveDifferentAddresses(n, o) {
+				continue
+			}
+			consecutive := disjointInTime(n, o) && !mayAwaitDBLockHeldBy(n, o) &&
+				!mayAwaitDBLockHeldBy(o, n)
+			if consecutive || !logsOwnID(n) || !logsOwnID(o) {
+				o.Streams = append(o.Streams, n.Streams...)
+				intake.SortStreams(o.Streams)
+				o.Sources = append(o.Sources, n.Sources...)
+				continue next
+			}
+		}
+		out = append(out, n)
+		if n.ID != "" {
+			by[n.ID] = append(by[n.ID], n)
+		}
+	}
+	return out
+}
+
+// haveDifferentAddresses reports whether both nodes log addresses of their own and have none in common.
+func haveDifferentAddresses(a, b *Node) bool {
+	x, y := a.OwnAddresses(), b.OwnAddresses()
+	return len(x) > 0 && len(y) > 0 && !textutil.Intersect(x, y)
+}
+
+// OwnAddresses returns the addresses that a node logs for itself.
+func (n *Node) OwnAddresses() []string {
+	var out []string
+	for m := range n.Lines() {
+		if m.Effect == effect.Started || m.Effect == effect.Named || m.Effect == effect.Waiting {
+			textutil.AppendUnique(&out, m.Capture("address"))
+		}
+	}
+	return out
+}
+
+// maxRestartDelay is the longest that a supervisor takes to restart a process.
+const maxRestartDelay = 5 * time.Minute
+
+// mayAwaitDBLockHeldBy reports whether a may be a second process waiting for b's database lock: a's log ends at a
+// startup line, b had opened its storage, and a does not look like a supervisor's
+// restart of b.
+func mayAwaitDBLockHeldBy(a, b *Node) bool {
+	if !a.EndsAtStartup() {
+		return false
+	}
+	opened := false
+	stopped := false
+	var last time.Time
+	for _, st := range b.Streams {
+		last = event.Later(last, st.Last)
+		for _, m := range st.Matches {
+			opened = opened || raftlog.OpensStorage(m.Effect)
+			stops := m.Effect == effect.Stopping || m.Effect == effect.Stopped
+			stopped = stops || stopped && m.Effect != effect.Started
+		}
+	}
+	gap := a.Streams[0].First.Sub(last)
+	looksLikeRestart := !stopped && gap >= 0 && gap <= maxRestartDelay
+	return opened && !looksLikeRestart
+}
+
+// EndsAtStartup reports whether the node has one log, which ends at a startup line.
+func (n *Node) EndsAtStartup() bool {
+	return n.Streams[len(n.Streams)-1].Stub && len(n.StreamsByLog()) == 1
+}
+
+// logsOwnID reports whether one of the node's streams states its ID. A concurrent stream that does not is a second log
+// of the same process.
+func logsOwnID(n *Node) bool {
+	return slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return st.StatedID() != "" })
+}
+
+func disjointInTime(a, b *Node) bool {
+	for _, x := range a.Streams {
+		for _, y := range b.Streams {
+			if !x.Last.Before(y.First) && !y.Last.Before(x.First) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// resolveIdentities sets each node's addresses, version and cluster ID from its own log and those of its peers. The
+// values apply to the whole log, including earlier lines.
+func (s *Set) resolveIdentities() {
+	s.adoptNamesAsIDs()
+	for _, n := range s.Nodes {
+		for _, m := range n.Significant {
+			switch m.Effect {
+			case effect.Started:
+				n.Version = cmp.Or(m.Capture("version"), n.Version)
+				s.addNodeAddress(n, m.Capture("address"))
+			case effect.Named, effect.Waiting:
+				s.addNodeAddress(n, m.Capture("address"))
+			case effect.ClusterID:
+				n.ClusterID = m.Capture("cluster")
+			}
+		}
+	}
+	for _, m := range s.Significant {
+		if m.Effect == effect.PeerConnected && m.Capture("peer") != "" {
+			if n := s.FindNode(m.Capture("peer"), ""); n != nil && n.Name != m.Node {
+				s.addNodeAddress(n, m.Capture("address"))
+			}
+		}
+		for _, sv := range raftlog.ParseServers(m.Capture("servers")) {
+			if n := s.FindNode(sv.ID, ""); n != nil {
+				s.addNodeAddress(n, sv.Address)
+			}
+		}
+	}
+	for _, n := range s.Nodes {
+		if len(n.Addresses) > 0 {
+			n.Address = n.Addresses[0]
+		}
+	}
+}
+
+// joinPieces makes the consecutive streams of a node read as one log.
+func (n *Node) joinPieces(network Network) {
+	var keys []streams.Key
+	var previous *intake.Stream
+	for _, st := range n.Streams {
+		if previous != nil && previous.Log() == st.Log() {
+			st.ContinueFrom(previous.Last)
+		}
+		isAuxiliary := st.Supervisor || st.IsCompanion()
+		if isAuxiliary || previous != nil && !precedes(previous, st) {
+			continue
+		}
+		for _, p := range st.Pieces {
+			keys = append(keys, p.Key)
+		}
+		previous = st
+	}
+	if network != nil && len(keys) > 1 {
+		network.Join(keys)
+	}
+}
+
+// precedes reports whether s ends before o begins.
+func precedes(s, o *intake.Stream) bool { return s.Last.Sub(o.First) <= streams.Jitter }

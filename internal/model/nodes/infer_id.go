@@ -1,0 +1,210 @@
+package nodes
+
+import (
+	"slices"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/raftlog"
+)
+
+// In a long-running cluster, most logs do not identify their writer: the startup line has been rotated away, and the
+// file has the same name on every host. The ID can be inferred from the peers that a log mentions, because a controller
+// never lists itself as a peer.
+//
+//	host1/ziti.log    lost ctrl2, lost ctrl3          so it is ctrl1's
+//	host2/ziti.log    connected to ctrl1, to ctrl3    so it is ctrl2's
+//	host3/ziti.log    started as ctrl3
+
+// leaderOnlyEffects are the effects that only a leader logs.
+var leaderOnlyEffects = effect.SetOf(
+	effect.BecameLeader, effect.MembersChanged, effect.Replicating, effect.ContactMissed,
+)
+
+// idClues holds the evidence in one node's log from which its ID is inferred.
+type idClues struct {
+	peers       map[string]bool // IDs that cannot be the node's own
+	members     map[string]bool // IDs in member lists
+	wasLeader   bool            // the node logged something that only a leader does
+	elections   []*event.Match  // lines in which it became leader
+	follows     []*event.Match  // lines in which it followed a named leader
+	connections []*event.Match  // peer connects and disconnects
+}
+
+// inferIDs assigns IDs to nodes whose logs do not state one. A candidate is an ID that some log mentions, that no node
+// has, and that the node does not log as a peer. inferIDs picks the candidate that others follow as soon as the node
+// becomes leader. Otherwise it picks the only candidate, if a peer's log confirms it or the node is a leader that lists
+// it. An ID that fits two nodes is assigned to neither.
+func inferIDs(ns []*Node) {
+	if len(ns) > raftlog.MaxNodesToIdentify || !slices.ContainsFunc(ns, func(n *Node) bool { return n.ID == "" }) {
+		return
+	}
+	all := map[string]bool{}
+	taken := map[string]bool{}
+	clues := make([]idClues, len(ns))
+	for i, n := range ns {
+		if n.ID != "" {
+			all[n.ID] = true
+			taken[n.ID] = true
+		}
+		clues[i] = n.collectIDClues()
+		for _, ids := range []map[string]bool{clues[i].peers, clues[i].members} {
+			for id := range ids {
+				all[id] = true
+			}
+		}
+	}
+	inferred := make([]string, len(ns))
+	claims := map[string]int{}
+	for i, n := range ns {
+		// named after its file or container; see adoptNamesAsIDs
+		if n.ID != "" || all[fileName(n)] || all[n.Streams[0].Log().Host] {
+			continue
+		}
+		var free []string
+		for id := range all {
+			if !taken[id] && !clues[i].peers[id] {
+				free = append(free, id)
+			}
+		}
+		confirmed := func(id string) bool {
+			// With more logs than IDs, some writer is never mentioned.
+			return clues[i].isOnlyNonPeerMember(id) || len(all) >= len(ns) && confirmedByPeer(ns, clues, i, id)
+		}
+		id := leaderIDFollowed(clues, i)
+		switch {
+		case id != "" && slices.Contains(free, id):
+		case len(free) == 1 && confirmed(free[0]):
+			id = free[0]
+		default:
+			continue
+		}
+		inferred[i] = id
+		claims[id]++
+	}
+	for i, id := range inferred {
+		if claims[id] == 1 {
+			ns[i].ID = id
+		}
+	}
+}
+
+// isOnlyNonPeerMember reports whether the node is a leader and id is the only one of its members that it does not log
+// as a peer.
+func (c *idClues) isOnlyNonPeerMember(id string) bool {
+	for x := range c.members {
+		if x != id && !c.peers[x] {
+			return false
+		}
+	}
+	return c.wasLeader && c.members[id] && len(c.peers) > 0
+}
+
+// leaderIDFollowed returns the ID that the other nodes follow when node i becomes leader, or "" if there is none or
+// they disagree.
+func leaderIDFollowed(clues []idClues, i int) string {
+	id := ""
+	for _, lead := range clues[i].elections {
+		for k := range clues {
+			for _, m := range clues[k].follows {
+				d := m.Time.Sub(lead.Time)
+				if k == i || d < -raftlog.SimultaneousWithin/2 || d > 2*raftlog.SimultaneousWithin {
+					continue
+				}
+				if id != "" && m.Capture("leader") != id {
+					return ""
+				}
+				id = m.Capture("leader")
+			}
+		}
+	}
+	return id
+}
+
+// confirmedByPeer reports whether another node's log confirms that ns[i] has the given ID: that node logs connects and
+// disconnects with id exactly when ns[i] logs them with that node.
+func confirmedByPeer(ns []*Node, clues []idClues, i int, id string) bool {
+	n := ns[i]
+	for k, o := range ns {
+		if k == i || !clues[k].peers[id] {
+			continue
+		}
+		theirs := clues[k].connectionsDuring(id, n)
+		for _, m := range clues[i].connections {
+			p := m.Capture("peer")
+			if o.ID != "" && p != o.ID || len(theirs) == 0 {
+				continue
+			}
+			if own := clues[i].connectionsDuring(p, o); len(own) > 1 && allMirrored(own, theirs) &&
+				allMirrored(theirs, own) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// allMirrored reports whether each of events has a simultaneous counterpart with the same effect in others.
+func allMirrored(events, others []*event.Match) bool {
+	for _, a := range events {
+		if !slices.ContainsFunc(others, func(b *event.Match) bool {
+			return a.Effect == b.Effect && a.Time.Sub(b.Time).Abs() <= raftlog.SimultaneousWithin
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// connectionsDuring returns the connects and disconnects with peer that fall within the time range of o's logs.
+func (c *idClues) connectionsDuring(peer string, o *Node) []*event.Match {
+	var out []*event.Match
+	for _, m := range c.connections {
+		for _, st := range o.Streams {
+			if m.Capture("peer") == peer && m.Time.After(st.First.Add(-raftlog.SimultaneousWithin)) &&
+				m.Time.Before(st.Last.Add(raftlog.SimultaneousWithin)) {
+				out = append(out, m)
+				break
+			}
+		}
+	}
+	return out
+}
+
+func (n *Node) collectIDClues() idClues {
+	h := idClues{peers: map[string]bool{}, members: map[string]bool{}}
+	lists := map[string]bool{}
+	for m := range n.Lines() {
+		h.wasLeader = h.wasLeader || leaderOnlyEffects[m.Effect]
+		switch {
+		case raftlog.NamesPeer(m):
+			h.addPeer(m, "peer")
+			if (m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected) &&
+				len(h.connections) < raftlog.MaxClues {
+				h.connections = append(h.connections, m)
+			}
+		case m.Effect == effect.BecameFollower:
+			if h.addPeer(m, "leader") && len(h.follows) < raftlog.MaxClues {
+				h.follows = append(h.follows, m)
+			}
+		case m.Effect == effect.BecameLeader && len(h.elections) < raftlog.MaxClues:
+			h.elections = append(h.elections, m)
+		}
+		if list := m.Capture("servers"); list != "" && !lists[list] {
+			lists[list] = true
+			for _, sv := range raftlog.ParseServers(list) {
+				h.members[sv.ID] = true
+			}
+		}
+	}
+	return h
+}
+
+// addPeer records the ID in the given capture as a peer, and reports whether there was one.
+func (c *idClues) addPeer(m *event.Match, capture string) bool {
+	id := m.Capture(capture)
+	if id != "" {
+		c.peers[id] = true
+	}
+	return id != ""
+}

@@ -1,0 +1,179 @@
+package nodes
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/intake"
+	"zlog/internal/model/raftlog"
+)
+
+// genericFileNames are too generic to serve as node names.
+var genericFileNames = []string{"log", "logs", "output", "stdout", "journal", "console", "paste"}
+
+// QualifyNames appends the name of its cluster to that of each node that has a namesake in another. names[i] is the
+// name of clusters[i]; if it is empty, the path of the node's log is used instead.
+func QualifyNames(clusters [][]*Node, names []string) {
+	byName := map[string][]*Node{}
+	for _, n := range slices.Concat(clusters...) {
+		byName[n.Name] = append(byName[n.Name], n)
+	}
+	for i, name := range names {
+		for _, n := range clusters[i] {
+			switch alike := byName[n.Name]; {
+			case len(alike) < 2:
+			case name != "":
+				n.Name += " (" + name + ")"
+			default:
+				n.Name += " (" + uniquePathSuffix(n, alike) + ")"
+			}
+		}
+	}
+}
+
+// assignNames gives each node a short, unique name, based on its ID, its stream name or its file name, in that order.
+func assignNames(ns []*Node) {
+	base := func(n *Node) string {
+		st := n.Streams[0]
+		switch {
+		case n.ID != "":
+			return n.ID
+		case deployment(st) != "" && n.Streams[len(n.Streams)-1].Log() != st.Log():
+			return deployment(st)
+		case st.Log().Host != "":
+			return st.Log().Host
+		case st.Pieces[0].Device.Name != "":
+			return st.Pieces[0].Device.Name
+		case st.Log().Part > 0:
+			return fileName(n) + "-part" + strconv.Itoa(st.Log().Part)
+		case st.Log().File == "-" && len(ns) == 1:
+			return diagnosis.ThisNode
+		case len(ns) == 1 && slices.Contains(genericFileNames, strings.ToLower(fileName(n))):
+			return diagnosis.ThisNode
+		}
+		return fileName(n)
+	}
+	same := map[string][]*Node{}
+	for _, n := range ns {
+		n.Name = base(n)
+		same[n.Name] = append(same[n.Name], n)
+	}
+	for _, namesakes := range same {
+		if len(namesakes) == 1 {
+			continue
+		}
+		for _, n := range namesakes {
+			switch log := n.Streams[0].Log(); {
+			case log.Host != "" && log.Host != n.Name:
+				n.Name += " (" + log.Host + ")"
+			case log.Process != "" && !slices.ContainsFunc(namesakes, func(o *Node) bool {
+				return o != n && o.Streams[0].Log().Process == log.Process
+			}):
+				if n.ID == "" {
+					n.Name += " (" + log.Process + ")"
+				}
+			case log.Part > 0 && n.ID != "":
+				n.Name += " (part " + strconv.Itoa(log.Part) + ")"
+			case n.ID == "" && log == streams.Log{Device: log.Device, File: log.File} && log.File != "-":
+				n.Name = intake.TrimFileSuffixes(uniquePathSuffix(n, namesakes))
+			default:
+				n.Name += " (" + uniquePathSuffix(n, namesakes) + ")"
+			}
+		}
+	}
+	uses := map[string]int{}
+	for _, n := range ns {
+		uses[n.Name]++
+		if uses[n.Name] > 1 { // they share even their file
+			n.Name += " " + strconv.Itoa(uses[n.Name])
+		}
+	}
+}
+
+// rename gives nodes their router or identity names, which are the names that OpenZiti's messages and commands use.
+// A controller keeps its ID, and a name that would not be unique is not used.
+func rename(ns []*Node, network Network) {
+	// No other log refers to a single node, but the dumps of a device do.
+	if network == nil || len(ns) == 1 && ns[0].Streams[0].Log().Device == "" {
+		return
+	}
+	names := map[*Node]string{}
+	uses := map[string]int{}
+	for _, n := range ns {
+		for _, p := range n.Pieces() {
+			names[n] = cmp.Or(names[n], network.LogName(p.Source, p.ID))
+		}
+		uses[n.Name]++
+		if names[n] != n.Name {
+			uses[names[n]]++
+		}
+	}
+	for _, n := range ns {
+		name := names[n]
+		isNewAndUnique := name != "" && name != n.Name && uses[name] == 1
+		if isNewAndUnique && n.ID == "" {
+			n.Alias = n.Name
+			n.Name = name
+		}
+	}
+}
+
+// fileName returns the base name of a node's first source, without its rotation suffix and extension.
+func fileName(n *Node) string {
+	if n.Streams[0].Log().File == "-" {
+		return "stdin"
+	}
+	file := path.Base(n.Streams[0].Path())
+	return strings.TrimSuffix(file, path.Ext(file))
+}
+
+// uniquePathSuffix returns the fewest trailing path elements that distinguish n's source from the others, such as
+// "host2/ziti.log".
+func uniquePathSuffix(n *Node, others []*Node) string {
+	own := strings.Split(n.Streams[0].Path(), "/")
+	need := 1
+	for _, o := range others {
+		theirs := strings.Split(o.Streams[0].Path(), "/")
+		same := 0
+		for same < min(len(own), len(theirs)) && own[len(own)-1-same] == theirs[len(theirs)-1-same] {
+			same++
+		}
+		if same < len(own) {
+			need = max(need, same+1)
+		}
+	}
+	return strings.Join(own[len(own)-need:], "/")
+}
+
+// adoptNamesAsIDs uses a node's name as its ID if its log states none, other logs mention a controller with that ID,
+// and no other node has it.
+func (s *Set) adoptNamesAsIDs() {
+	if !slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.ID == "" && n.Name != "" }) {
+		return
+	}
+	mentioned := map[string]bool{"": true}
+	for _, m := range s.Matches {
+		for _, c := range m.Captures {
+			switch c.Key {
+			case "peer", "leader", "member":
+				mentioned[c.Value] = true
+			case "servers":
+				for _, sv := range raftlog.ParseServers(c.Value) {
+					mentioned[sv.ID] = true
+				}
+			}
+		}
+	}
+	for _, n := range s.Nodes {
+		nameIsID := n.baseName != "" && mentioned[n.baseName]
+		if n.ID == "" && nameIsID && s.FindNode(n.baseName, "") == nil {
+			n.ID = n.baseName
+			s.Inventory.AddRaftID(n.Name, n.ID)
+		}
+	}
+}

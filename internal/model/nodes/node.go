@@ -1,0 +1,296 @@
+// Package nodes decides which controller, router or client wrote each stream, names them, and orders their lines.
+//
+//	streams ─► Identify ─► nodes ─► NewSet ─► Set
+package nodes
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/clock"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/model/intake"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
+)
+
+// Node is a controller, router or client whose log was provided.
+type Node struct {
+	clock.Log
+
+	Name      string
+	Alias     string // the name of its file or host, if Name is its router or identity name instead
+	Address   string
+	Addresses []string // every address at which it was seen, in order of appearance
+	Version   string
+	ClusterID string
+	Sources   []string
+	First     time.Time // time of its first line, on the common clock
+	Last      time.Time
+	Lifetimes []*process.Lifetime
+	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
+
+	HasController bool // if set, router startups and shutdowns are those of an embedded router
+	Matches       []*event.Match
+	Significant   []*event.Match // the matches that have an effect or a member list
+	Dropped       []*event.Match // the matches that report dropped log lines
+	Witnesses     []*Node        // the nodes that its log is compared with
+
+	// These need more than the node's own log, and are set while the history is built.
+	Gaps        []Gap        // in time order; see coverage.FindGaps
+	Connections health.Spans // see history.History.AttachConnections
+
+	baseName  string      // Name without the suffix that distinguishes clusters
+	lineTimes []time.Time // in order; cache for SilenceBounds
+}
+
+// A Gap is a period in which a node's log is, or may be, missing lines.
+//
+//	late   · · · · · ├──────────────────────┤  the log starts after the process did
+//	hole   ├──────────┤ · · · ├─────────────┤  peers saw events that the log lacks
+//	early  ├────────────────────┤ · · · · · ·  the log ends without a shutdown, while others continue
+//	start  ├──────────────────┤s · · · · · ·   the log ends during startup
+type Gap struct {
+	Kind           GapKind
+	Node           *Node
+	From, To       time.Time    // on the common clock
+	MissingEntries int          // number of Raft entries that the log lacks; 0 if unknown
+	ExtraHoles     int          // number of further holes merged into this one
+	OwnEvidence    string       // evidence from the node's own log, or ""
+	PeerEvidence   *event.Match // a peer's line about the node that its log does not reflect, or nil
+}
+
+// GapKind describes which part of a node's log is missing.
+type GapKind string
+
+// Gap kinds: the log starts late, has a hole in the middle, ends early, or ends during a startup.
+const (
+	GapLate  GapKind = "late"
+	GapHole  GapKind = "hole"
+	GapEarly GapKind = "early"
+	GapStart GapKind = "start"
+)
+
+// HasHole reports whether the node's log has a hole between from and to.
+func (n *Node) HasHole(from, to time.Time) bool {
+	return slices.ContainsFunc(n.Gaps, func(g Gap) bool {
+		return g.Kind == GapHole && g.From.Before(to) && g.To.After(from)
+	})
+}
+
+// Kind returns the type of process that wrote a node's log, from the log format or, failing that, from its events.
+func (n *Node) Kind() diagnosis.Kind {
+	// Each of these embeds the next, of which alone a short piece may have lines.
+	for _, kind := range []diagnosis.Kind{
+		diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler, diagnosis.Client, diagnosis.UnknownKind,
+	} {
+		if slices.ContainsFunc(n.Pieces(), func(p *streams.Piece) bool { return p.Kind == kind }) {
+			return kind
+		}
+	}
+	if n.IsController() || n.IsActiveController() {
+		return diagnosis.Controller
+	}
+	return diagnosis.UnknownKind
+}
+
+// IsController reports whether the log of n shows a controller starting.
+func (n *Node) IsController() bool {
+	return slices.ContainsFunc(n.Lifetimes, func(r *process.Lifetime) bool {
+		return r.Start != nil || r.Blank != nil
+	})
+}
+
+// IsActiveController reports whether the node's log shows a controller that completed its startup.
+func (n *Node) IsActiveController() bool {
+	return slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return len(st.Applied) > 0 }) ||
+		slices.ContainsFunc(n.Significant, func(m *event.Match) bool {
+			return raftlog.ShowsStartupComplete(m) || raftlog.ShowsNoLeader(m) || m.Effect == effect.BecameFollower
+		})
+}
+
+// LacksRaftLog reports whether a controller opened its Raft storage but its log has no Raft messages.
+func (n *Node) LacksRaftLog() bool {
+	opened := false
+	for _, m := range n.Significant {
+		switch m.Effect {
+		case effect.StorageOpened:
+			opened = true
+		case effect.Configured, effect.Blank, effect.BecameFollower, effect.BecameLeader, effect.BecameCandidate,
+			effect.LostLeader, effect.StartFailed, effect.Panicked:
+			return false
+		}
+	}
+	return opened && n.Last.Sub(n.First) > process.MaxStorageOpenDelay
+}
+
+// ContinuesAfterRange reports whether the node's log only seems to end, because of the requested time range.
+func (n *Node) ContinuesAfterRange() bool {
+	return slices.ContainsFunc(n.Streams, func(s *intake.Stream) bool { return s.Continues })
+}
+
+// ConnectedSinceLastStart reports whether the node's last process established a connection.
+func (n *Node) ConnectedSinceLastStart() bool {
+	return slices.ContainsFunc(n.Connections, func(c *health.Span) bool {
+		return c.State == connection.Up && !c.Time.Before(n.LastLifetime().From)
+	})
+}
+
+// AppliedIndexAt returns the highest Raft index that the node had applied by a time, or 0.
+func (n *Node) AppliedIndexAt(at time.Time) (index uint64) {
+	for when, a := range n.Applied() {
+		if !when.After(at) {
+			index = max(index, a.Index)
+		}
+	}
+	return index
+}
+
+// LastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
+// to rely on that.
+func (n *Node) LastIndex(at time.Time) (last uint64, known bool) {
+	if slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return len(st.Applied) >= intake.MaxApplied }) {
+		return 0, false
+	}
+	last = n.AppliedIndexAt(at)
+	return last, last > 0
+}
+
+// SilenceBounds returns the times of the node's last line before from and its first line after to. Both are zero if it
+// has lines in between.
+func (n *Node) SilenceBounds(from, to time.Time) (before, after time.Time) {
+	if n.lineTimes == nil {
+		for _, m := range n.Matches {
+			n.lineTimes = append(n.lineTimes, m.At)
+		}
+		for when := range n.Applied() {
+			n.lineTimes = append(n.lineTimes, when)
+		}
+		slices.SortFunc(n.lineTimes, time.Time.Compare)
+	}
+	i := sort.Search(len(n.lineTimes), func(i int) bool { return n.lineTimes[i].After(from) })
+	if i > 0 {
+		before = n.lineTimes[i-1]
+	}
+	if i < len(n.lineTimes) {
+		after = n.lineTimes[i]
+		if after.Before(to) {
+			return time.Time{}, time.Time{}
+		}
+	}
+	return before, after
+}
+
+// finalState returns a node's state at the end of its log.
+func (n *Node) finalState() string {
+	state := "unknown"
+	for _, m := range n.Significant {
+		switch m.Effect {
+		case effect.Started:
+			state = "running"
+		case effect.Launched, effect.RouterStarting:
+			if !n.HasController {
+				state = "running"
+			}
+		case effect.Waiting:
+			if state != "leader" && state != "follower" {
+				state = "waiting"
+			}
+		case effect.BecameLeader:
+			state = "leader"
+		case effect.BecameCandidate:
+			state = "candidate"
+		case effect.BecameFollower:
+			state = "follower"
+		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
+			state = "stopped"
+		}
+	}
+	return state
+}
+
+// collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines
+// can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
+func (n *Node) collectMatches() {
+	var latest time.Time
+	all := 0
+	for _, st := range n.Streams {
+		all += len(st.Matches)
+	}
+	n.Matches = make([]*event.Match, 0, all)
+	overlapping := false // the process writes two logs, such as a separate Raft log
+	for _, st := range n.Streams {
+		overlapping = overlapping || st.First.Before(latest)
+		latest = event.Later(latest, st.Last)
+		for _, m := range st.Matches {
+			m.Node = n.Name
+			m.At = m.Time.Add(-n.Offset)
+			m.LastAt = m.Last.Add(-n.Offset)
+			if m.Effect == effect.LinesDropped {
+				n.Dropped = append(n.Dropped, m)
+			}
+			n.Matches = append(n.Matches, m)
+			for i := len(n.Matches) - 1; i > 0; i-- {
+				early := n.Matches[i-1].At.Sub(n.Matches[i].At)
+				if early <= 0 || early > 2*time.Second {
+					break
+				}
+				n.Matches[i-1], n.Matches[i] = n.Matches[i], n.Matches[i-1]
+			}
+			breakLastMatchTieByText(n.Matches)
+		}
+		if f := st.First.Add(-n.Offset); !st.First.IsZero() && (n.First.IsZero() || f.Before(n.First)) {
+			n.First = f
+		}
+		if l := st.Last.Add(-n.Offset); !st.Last.IsZero() && l.After(n.Last) {
+			n.Last = l
+		}
+	}
+	if overlapping {
+		slices.SortStableFunc(n.Matches, event.ByTime)
+	}
+	n.Significant = filterSignificant(n.Matches)
+}
+
+// breakLastMatchTieByText moves the last match into text order among those with the same signature, source and time.
+// Log stores do not preserve the order of simultaneous lines, and the choice of evidence must not depend on it. Lines
+// with different signatures keep their order, as do lines with whole-second timestamps.
+func breakLastMatchTieByText(ms []*event.Match) {
+	at := len(ms) - 1
+	if ms[at].Time.Nanosecond() == 0 {
+		return
+	}
+	for i := at - 1; i >= 0 && ms[i].At.Equal(ms[at].At); i-- {
+		a, b := ms[i], ms[at]
+		if a.Signature != b.Signature || a.Source != b.Source {
+			continue
+		}
+		if a.Text <= b.Text {
+			return
+		}
+		if a.Seq < b.Seq { // already swapped if a history was built before
+			a.Seq, b.Seq = b.Seq, a.Seq
+			a.Silence, b.Silence = b.Silence, a.Silence // the silence precedes the first of them
+		}
+		ms[i], ms[at] = b, a
+		at = i
+	}
+}
+
+// filterSignificant returns the matches that have an effect or a member list. Most have neither, and skipping them
+// speeds up every later pass.
+func filterSignificant(all []*event.Match) []*event.Match {
+	out := make([]*event.Match, 0, len(all)/2)
+	for _, m := range all {
+		if m.Effect != "" || m.Capture("servers") != "" || m.Capture("list") != "" {
+			out = append(out, m)
+		}
+	}
+	return out
+}

@@ -1,0 +1,44 @@
+package nodes
+
+import (
+	"path"
+	"regexp"
+	"strings"
+	"time"
+
+	"zlog/internal/model/intake"
+)
+
+// podName matches the name of a pod in a Kubernetes deployment: the deployment name, a template hash and a random
+// suffix, the last two without vowels. A replacement pod has a new name but is the same node.
+//
+//	ziti-router-6c9f7d5b8-4xk2p
+var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
+
+// deployment returns the deployment of the pod that the stream or its file is named after, or "".
+func deployment(s *intake.Stream) string {
+	name := s.Log().Host
+	if name == "" {
+		name = path.Base(s.Path())
+		name = strings.TrimSuffix(name, path.Ext(name))
+	}
+	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
+		return ""
+	}
+	if found := podName.FindStringSubmatch(name); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// maxPodOverlap is how long a new pod may run alongside the one that it replaces.
+const maxPodOverlap = 5 * time.Minute
+
+// isPodReplacement reports whether one of two pods replaced the other: it started at about the time the other stopped.
+func isPodReplacement(s, o *intake.Stream) bool {
+	if s.First.After(o.First) {
+		s, o = o, s
+	}
+	overlap := s.Last.Sub(o.First)
+	return overlap <= maxPodOverlap && 10*overlap <= min(s.Last.Sub(s.First), o.Last.Sub(o.First))
+}

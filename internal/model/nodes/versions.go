@@ -1,0 +1,104 @@
+package nodes
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
+// is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.
+func (s *Set) addVersionFacts() {
+	reported := map[string]bool{}
+	var known []*Node // usually few, even among thousands of log fragments
+	for _, n := range s.Nodes {
+		if n.Version != "" {
+			known = append(known, n)
+		}
+	}
+	for i, a := range known {
+		for _, b := range known[i+1:] {
+			for _, x := range a.Lifetimes {
+				for _, y := range b.Lifetimes {
+					versionsDiffer := x.Version != "" && y.Version != "" && x.Version != y.Version
+					if !versionsDiffer || reported[a.Name+"\x00"+b.Name] {
+						continue
+					}
+					if x.To.Before(y.From) || y.To.Before(x.From) {
+						continue
+					}
+					reported[a.Name+"\x00"+b.Name] = true
+					over := "no"
+					switch {
+					case a.Version == b.Version:
+						over = "yes"
+					case s.hasHoleAfterLastStartup(a) || s.hasHoleAfterLastStartup(b):
+						over = "unknown"
+					}
+					captures := Fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
+					s.AddFact("versions-differ", b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
+				}
+			}
+		}
+	}
+}
+
+// hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
+// which could hide a restart.
+func (s *Set) hasHoleAfterLastStartup(n *Node) bool {
+	last := n.LastLifetime()
+	return last != nil && n.HasHole(last.From, s.End())
+}
+
+// ControllerVersions returns the last known version of each controller by name, including those without a log. It is
+// "" if unknown. A controller that enters read-only mode logs its own version and that of its peer.
+func (s *Set) ControllerVersions() map[string]string {
+	versions := map[string]string{}
+	asOf := map[string]time.Time{}
+	note := func(name, version string, at time.Time) {
+		if name != "" && version != "" && !at.Before(asOf[name]) {
+			versions[name] = version
+			asOf[name] = at
+		}
+	}
+	for _, n := range s.Nodes {
+		if _, known := versions[n.Name]; !known && (n.IsController() || n.IsActiveController()) {
+			versions[n.Name] = ""
+		}
+		for _, m := range n.Matches {
+			if m.Effect == effect.Started {
+				note(n.Name, m.Capture("version"), m.At)
+			} else if m.Effect == effect.ReadOnly {
+				note(n.Name, m.Capture("local"), m.LastAt)
+				peer := m.Capture("peer")
+				note(cmp.Or(s.Inventory.ControllerName(peer), peer), m.Capture("version"), m.LastAt)
+			}
+		}
+	}
+	return versions
+}
+
+// LastVersion returns the OpenZiti version in a controller's last startup line or, failing that, the last one that the
+// node logged elsewhere, or "".
+func (n *Node) LastVersion() string {
+	if n.Version != "" {
+		return n.Version
+	}
+	for _, m := range slices.Backward(n.Matches) {
+		if v := m.Capture("release"); v != "" {
+			return v
+		}
+		if v := m.Capture("local"); v != "" && m.Effect == effect.ReadOnly {
+			return v
+		}
+	}
+	for _, p := range slices.Backward(n.Pieces()) {
+		if p.Version != "" {
+			return p.Version
+		}
+	}
+	return ""
+}

@@ -1,0 +1,187 @@
+// Package process divides the log of one node into the lifetimes of its processes, and tells how each exited.
+package process
+
+import (
+	"cmp"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// Lifetime is the period from one start of a node's process to its exit.
+type Lifetime struct {
+	Start   *event.Match // the startup line with its ID; nil if the log does not include it
+	From    time.Time
+	To      time.Time // time of its last line
+	Exit    ExitKind
+	End     *event.Match // the line that shows how it exited, or nil
+	Version string
+	Blank   *event.Match // the line that shows it started without Raft state, or nil
+	Failed  bool         // it failed during startup
+
+	FirstLine       *event.Match // its very first line, if the log includes that
+	LastStartupLine *event.Match // its last startup line
+	lastSnapshot    *event.Match // the last snapshot that it installed or restored
+}
+
+// ExitKind describes how a process exited.
+type ExitKind string
+
+// Exit kinds. ExitLogEnd means that the log ends while the process may still be running. ExitInGap means that the lines
+// about the exit are missing from the middle of the log.
+const (
+	ExitClean    ExitKind = "clean"
+	ExitPanic    ExitKind = "panic"
+	ExitAborted  ExitKind = "aborted"
+	ExitSnapshot ExitKind = "snapshot"
+	ExitSilent   ExitKind = "none"
+	ExitLogEnd   ExitKind = "log-end"
+	ExitInGap    ExitKind = "unseen"
+)
+
+// MaxStorageOpenDelay is how long a process may take to open its storage before it counts as stuck. It normally takes
+// well under a second.
+const MaxStorageOpenDelay = 8 * time.Second
+
+// AssumeStartedAfter is how long a process must run to count as fully started if no line shows it.
+const AssumeStartedAfter = time.Minute
+
+// maxSnapshotExitDelay is how soon after installing or restoring a snapshot an exit is attributed to it. Version 1.1
+// exits immediately and silently, later versions log it and wait five seconds, and 2.1.0-pre2 exits before flushing its
+// last lines.
+const maxSnapshotExitDelay = 15 * time.Second
+
+// maxStartupPause is the longest time between two startup lines of one process, such as those for two identities.
+const maxStartupPause = 10 * time.Second
+
+// Split divides the ordered matches of a node into process lifetimes. If hasController is set, router startups and
+// shutdowns are those of an embedded router.
+func Split(matches []*event.Match, hasController bool) []*Lifetime {
+	var all []*Lifetime
+	var run *Lifetime
+	for _, m := range matches {
+		startup := effect.IsStartup(m.Effect) && (!startsRouterOrClient(m) || !hasController)
+		if run == nil || startup && run.isSupersededBy(m) {
+			if run != nil {
+				run.endBefore(m)
+			}
+			run = &Lifetime{From: m.At}
+			if m.Effect == effect.Starting || startup && startsRouterOrClient(m) {
+				run.FirstLine = m
+			}
+			all = append(all, run)
+		}
+		if m.Effect != effect.ServiceStarted || run.Exit == "" { // that line is about the next process
+			run.To = m.LastAt
+		}
+		if startup {
+			run.LastStartupLine = m
+		}
+		if m.Effect != effect.RouterStopping || !hasController {
+			run.noteStartupOrExit(m)
+		}
+	}
+	if run != nil {
+		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
+	}
+	return all
+}
+
+// IsFailedStart reports whether the process has no event other than its failure to start.
+func (l *Lifetime) IsFailedStart() bool { return l.Failed && l.Start == nil }
+
+// EndsAfterSnapshot reports whether the last line of the process follows a snapshot closely enough to explain an exit.
+func (l *Lifetime) EndsAfterSnapshot() bool {
+	return l.lastSnapshot != nil && l.To.Sub(l.lastSnapshot.At) < maxSnapshotExitDelay
+}
+
+// isSupersededBy reports whether the startup line m belongs to a new process. One process logs several startup lines,
+// ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely, and
+// come only once it can no longer fail to start.
+func (l *Lifetime) isSupersededBy(m *event.Match) bool {
+	pastStartup := l.Start != nil || l.Exit != ""
+	return (pastStartup || l.startsOverAt(m)) && !l.isDuplicateStartup(m)
+}
+
+// startsOverAt reports whether m begins a new sequence of startup lines instead of continuing that of l.
+func (l *Lifetime) startsOverAt(m *event.Match) bool {
+	if m.Effect == effect.Launched {
+		return true
+	}
+	last := l.LastStartupLine
+	if last == nil || last.Effect != effect.RouterStarting {
+		return false
+	}
+	sameMessage := last.Signature == m.Signature && last.Wording == m.Wording
+	return m.Effect == effect.StartFailed || sameMessage && m.At.Sub(last.LastAt) > maxStartupPause
+}
+
+// endBefore completes the lifetime, given the first line of the next process.
+func (l *Lifetime) endBefore(next *event.Match) {
+	if l.Exit == "" {
+		l.Exit = ExitSilent
+		if l.EndsAfterSnapshot() {
+			l.Exit = ExitSnapshot
+			l.End = l.lastSnapshot
+		}
+	}
+	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
+		l.To = event.Later(l.To, next.At.Add(-next.Silence))
+	} else if l.Exit == ExitSilent && (startsRouterOrClient(next) || startsRouterOrClient(l.LastStartupLine)) {
+		l.To = next.At // few of its lines match anything
+	}
+}
+
+// startsRouterOrClient reports whether m, which may be nil, is a startup line of a process other than a controller.
+func startsRouterOrClient(m *event.Match) bool {
+	return m != nil && (m.Effect == effect.Launched || m.Effect == effect.RouterStarting)
+}
+
+// noteStartupOrExit updates the lifetime with what one of its lines shows about its startup or exit.
+func (l *Lifetime) noteStartupOrExit(m *event.Match) {
+	switch m.Effect {
+	case effect.Started:
+		l.Start = m
+		l.Version = m.Capture("version")
+		if l.Blank == nil {
+			l.From = m.At
+		}
+	case effect.StartFailed:
+		l.Failed = true
+		l.Exit = ExitPanic
+		l.End = m
+	case effect.Blank:
+		l.Blank = m
+	case effect.Stopping, effect.Stopped:
+		if l.Exit == "" || l.Exit == ExitSnapshot {
+			l.Exit = ExitClean
+			l.End = m
+		}
+	case effect.RouterStopping:
+		if l.Exit == "" {
+			l.Exit = ExitClean
+			l.End = m
+		}
+	case effect.Panicked:
+		l.Exit = ExitPanic
+		l.End = m
+	case effect.Aborted:
+		l.Exit = ExitAborted
+		l.End = m
+	case effect.SnapshotReceived, effect.SnapshotApplied:
+		l.lastSnapshot = m
+	case effect.RestartDue:
+		l.Exit = ExitSnapshot
+		l.End = m
+	}
+}
+
+// isDuplicateStartup reports whether m repeats the process's last startup line with the same text and millisecond, as
+// happens when a log shipper delivers a line twice. Timestamps in whole seconds are too coarse for this.
+func (l *Lifetime) isDuplicateStartup(m *event.Match) bool {
+	f := l.LastStartupLine
+	sameText := f != nil && f.Signature == m.Signature && f.Text == m.Text
+	preciseTime := m.Time.Nanosecond() != 0 && !m.Untimed
+	return sameText && preciseTime && f.At.Equal(m.At)
+}
