@@ -134,13 +134,10 @@ func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
 
 // removedBetween reports whether n was removed from the cluster between two times.
 func (raft *Raft) removedBetween(n *nodes.Node, from, to time.Time) bool {
-	for _, m := range raft.set.Significant {
-		removesNode := isRemoval(m) && n.ID != "" && m.Capture("member") == n.ID
-		if removesNode && m.At.After(from) && m.At.Before(to) {
-			return true
-		}
-	}
-	return false
+	return n.ID != "" && slices.ContainsFunc(raft.set.Significant, func(m *event.Match) bool {
+		removesNode := isRemoval(m) && m.Capture("member") == n.ID
+		return removesNode && m.At.After(from) && m.At.Before(to)
+	})
 }
 
 // RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this

@@ -81,10 +81,9 @@ func (raft *Raft) inferVoters(c LeaderlessPeriod) []raftlog.Server {
 		at := m.Capture("address")
 		id = cmp.Or(id, idOf[at], at)
 		found[id] = raftlog.Server{ID: id, Address: cmp.Or(found[id].Address, at), Voter: true}
-		if n := raft.set.Node(m.Node); n != nil {
-			self := cmp.Or(n.ID, n.Name)
-			found[self] = raftlog.Server{ID: self, Address: cmp.Or(found[self].Address, n.Address), Voter: true}
-		}
+		n := raft.set.Node(m.Node)
+		self := cmp.Or(n.ID, n.Name)
+		found[self] = raftlog.Server{ID: self, Address: cmp.Or(found[self].Address, n.Address), Voter: true}
 	}
 	var out []raftlog.Server
 	for _, id := range textutil.SortedKeys(found) {

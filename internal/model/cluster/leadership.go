@@ -114,9 +114,7 @@ func (raft *Raft) findTenures() {
 func (raft *Raft) endTenuresAtLogEnd(open map[string]*Tenure) {
 	for _, r := range open {
 		r.EndReason = "log-end"
-		if n := raft.set.Node(r.Node); n != nil {
-			r.To = n.Last
-		}
+		r.To = raft.set.EndOf(r.Node)
 	}
 }
 

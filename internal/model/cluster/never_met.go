@@ -87,9 +87,6 @@ func mayBeIntendedMember(n *nodes.Node, o *nodes.Set) bool {
 
 // collectionDir returns the directory of a node's logs, or its parent if the directory is named after the node.
 func collectionDir(n *nodes.Node) string {
-	if len(n.Sources) == 0 {
-		return ""
-	}
 	dir := path.Dir(strings.ReplaceAll(n.Sources[0], `\`, "/"))
 	if path.Base(dir) == n.ID {
 		return path.Dir(dir)

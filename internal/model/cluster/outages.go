@@ -64,11 +64,8 @@ func (raft *Raft) addLinkFacts() {
 			}
 		}
 		why := "other"
-		switch {
-		case o.refused > 0:
-			why = "refused"
-		case o.timeouts > 0:
-			why = "timeout"
+		if o.refused+o.timeouts > 0 {
+			why = o.Cause()
 		}
 		captures := nodes.Fields("peer", o.ID, "address", addr, "for", textutil.ParsableDuration(o.To.Sub(o.From)),
 			"why", why, "peer-state", peer, "scope", scope)

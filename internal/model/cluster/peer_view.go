@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/event"
@@ -79,15 +80,10 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 // exitedSilentlyAround reports whether the node also exited silently at about the given time, too soon to notice other
 // exits. A power failure stops all hosts at once.
 func exitedSilentlyAround(n *nodes.Node, at time.Time) bool {
-	for _, r := range n.Lifetimes {
-		if r.Exit != process.ExitSilent || r.From.After(at) {
-			continue
-		}
-		if r.To.After(at.Add(-MaxDetectionTime)) && r.To.Before(at.Add(time.Second)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.Lifetimes, func(r *process.Lifetime) bool {
+		endsThen := r.To.After(at.Add(-MaxDetectionTime)) && r.To.Before(at.Add(time.Second))
+		return r.Exit == process.ExitSilent && !r.From.After(at) && endsThen
+	})
 }
 
 // wasConnected reports whether o's log shows it connected to n at a time.

@@ -13,41 +13,28 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// backwardClockJumpCaveats reports logs whose timestamps go backward without a restart. Either the clock was set back
-// or two logs were concatenated, and neither the order of events nor the length of a silence is reliable there.
+// clockJumpCaveats reports logs whose timestamps jump without a restart. Either the clock was changed or two logs were
+// concatenated, and neither the order of events nor the length of a silence is reliable there.
 //
 //	19:02:11  19:02:40  19:01:12  19:01:30     no restart in between
-func (c *Report) backwardClockJumpCaveats() []diagnosis.Unassessed {
-	var out []diagnosis.Unassessed
+func (c *Report) clockJumpCaveats() []diagnosis.Unassessed {
+	var backward, forward []diagnosis.Unassessed
 	for _, n := range c.set.Nodes {
+		need := "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
 		if before, after := n.FindBackwardJump(); after != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
 				"been concatenated", n.Name, event.TimeOfDay(before.Last), event.TimeOfDay(after.Time), after.Line)
-			out = append(out, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason,
-				Need: describeNeededClockLogs(n)})
+			backward = append(backward, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason, Need: need})
 		}
-	}
-	return out
-}
-
-func describeNeededClockLogs(n *nodes.Node) string {
-	return "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
-}
-
-// forwardClockJumpCaveats reports the nodes whose timestamps jump forward without a restart.
-func (c *Report) forwardClockJumpCaveats() []diagnosis.Unassessed {
-	var out []diagnosis.Unassessed
-	for _, n := range c.set.Nodes {
 		if n.Jump.By > 0 {
 			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
 				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
 				n.Name, textutil.ParsableDuration(n.Jump.By), n.Jump.Line)
-			out = append(out, diagnosis.Unassessed{ID: limitForwardJump, Reason: reason,
-				Need: describeNeededClockLogs(n)})
+			forward = append(forward, diagnosis.Unassessed{ID: limitForwardJump, Reason: reason, Need: need})
 		}
 	}
-	return out
+	return append(backward, forward...)
 }
 
 // InputCaveats reports what the form of the input leaves open about who wrote a line, and when.

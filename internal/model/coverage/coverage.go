@@ -39,18 +39,20 @@ func Merge(set *nodes.Set, raft *cluster.Raft, parts []*Report) *Report {
 
 // IDs of the limits of the input. They appear in Result.NotAssessable along with diagnosis IDs.
 const (
-	limitLogMissing    = diagnosis.LogMissing        // a member's log was not provided
-	limitStartsLate    = "log-begins-late"           // a log starts after the others, with the process already running
-	limitNoStartup     = "log-begins-midway"         // no log includes a complete startup
-	limitHole          = "log-has-a-hole"            // lines are missing from the middle of a log
-	limitEndsEarly     = "log-ends-early"            // a log ends before the others, without a shutdown
-	limitEndsInStartup = "log-ends-at-start"         // a log ends during startup
-	limitNoRaftLog     = "log-without-raft"          // a controller's log has no Raft messages
-	limitEmpty         = "log-is-empty"              // a log has no lines
-	limitBackwardJump  = "log-goes-back-in-time"     // timestamps go backward without a restart
-	limitForwardJump   = "log-jumps-ahead-in-time"   // timestamps jump forward relative to other logs
-	limitUnreachable   = diagnosis.MemberUnreachable // a member stays unreachable, and its own log does not show why
+	limitNoStartup    = "log-begins-midway"       // no log includes a complete startup
+	limitNoRaftLog    = "log-without-raft"        // a controller's log has no Raft messages
+	limitEmpty        = "log-is-empty"            // a log has no lines
+	limitBackwardJump = "log-goes-back-in-time"   // timestamps go backward without a restart
+	limitForwardJump  = "log-jumps-ahead-in-time" // timestamps jump forward relative to other logs
 )
+
+// gapLimits holds the ID of the limit for each kind of gap.
+var gapLimits = map[nodes.GapKind]string{
+	nodes.GapLate:  "log-begins-late",
+	nodes.GapHole:  "log-has-a-hole",
+	nodes.GapEarly: "log-ends-early",
+	nodes.GapStart: "log-ends-at-start",
+}
 
 // maxListed limits the nodes or empty sources that a message lists.
 const maxListed = 16
@@ -68,23 +70,8 @@ func (c *Report) WantedInputs() []diagnosis.Wanted {
 	for _, src := range c.emptySources() {
 		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
 	}
-	if len(c.parts) > 0 {
-		return out
-	}
-	for _, n := range c.set.Nodes {
-		for _, g := range c.reportableGaps(n) {
-			out = append(out, diagnosis.Wanted{What: describeLogForGap(g), Why: describeGap(g, "the log")})
-		}
-	}
-	if names := c.controllersWithoutRaftLog(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{
-			What: raftLogRequest(names),
-			Why: "Raft messages are missing. They go to a separate file if one is configured; " +
-				"otherwise 2.1.0-pre2 discards them",
-		})
-	}
-	if names := c.controllersWithoutStartup(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: startupLogRequest(names), Why: "no log includes a complete startup"})
+	for _, l := range c.missingLines() {
+		out = append(out, diagnosis.Wanted{What: l.need, Why: l.why})
 	}
 	return out
 }
@@ -104,13 +91,13 @@ func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
 	switch {
 	case len(names) == 1:
 		out = append(out, diagnosis.Unassessed{
-			ID:     limitLogMissing,
+			ID:     diagnosis.LogMissing,
 			Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed",
 			Need:   needs[0],
 		})
 	case len(names) > 1:
 		out = append(out, diagnosis.Unassessed{
-			ID: limitLogMissing,
+			ID: diagnosis.LogMissing,
 			Reason: "the logs from " + textutil.And(names) + " were not provided, " +
 				"so problems on those controllers may be missed",
 			Need: strings.Join(needs, "; "),
@@ -121,36 +108,48 @@ func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
 			ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src,
 		})
 	}
+	if len(c.parts) == 0 {
+		out = append(out, c.clockJumpCaveats()...)
+	}
+	for _, l := range c.missingLines() {
+		out = append(out, diagnosis.Unassessed{ID: l.id, Reason: l.reason, Need: l.need})
+	}
+	return out
+}
+
+// An omission is a part of a provided log that is missing. why follows the request in need, and reason stands alone.
+type omission struct{ id, need, why, reason string }
+
+// missingLines returns what the provided logs lack. With several clusters, each part has its own list.
+func (c *Report) missingLines() []omission {
 	if len(c.parts) > 0 {
-		return out
+		return nil
 	}
-	out = append(append(out, c.backwardClockJumpCaveats()...), c.forwardClockJumpCaveats()...)
-	ids := map[nodes.GapKind]string{
-		nodes.GapLate:  limitStartsLate,
-		nodes.GapHole:  limitHole,
-		nodes.GapEarly: limitEndsEarly,
-		nodes.GapStart: limitEndsInStartup,
-	}
+	var out []omission
 	for _, n := range c.set.Nodes {
 		for _, g := range c.reportableGaps(n) {
-			out = append(out, diagnosis.Unassessed{
-				ID: ids[g.Kind], Reason: describeGap(g, "the log from "+n.Name), Need: describeLogForGap(g),
+			out = append(out, omission{
+				id: gapLimits[g.Kind], need: describeLogForGap(g),
+				why: describeGap(g, "the log"), reason: describeGap(g, "the log from "+n.Name),
 			})
 		}
 	}
 	if names := c.controllersWithoutRaftLog(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{
-			ID: limitNoRaftLog,
-			Reason: "there are no Raft messages from " + listNames(names) +
+		out = append(out, omission{
+			id: limitNoRaftLog,
+			need: "the file with the Raft messages from " + listNames(names) +
+				" (raft.logFile or cluster.logFile in the configuration)",
+			why: "Raft messages are missing. They go to a separate file if one is configured; " +
+				"otherwise 2.1.0-pre2 discards them",
+			reason: "there are no Raft messages from " + listNames(names) +
 				", so elections and membership changes may be missed",
-			Need: raftLogRequest(names),
 		})
 	}
 	if names := c.controllersWithoutStartup(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{
-			ID:     limitNoStartup,
-			Reason: "no log includes a complete startup, so earlier problems may be missed",
-			Need:   startupLogRequest(names),
+		out = append(out, omission{
+			id: limitNoStartup, need: startupLogRequest(names),
+			why:    "no log includes a complete startup",
+			reason: "no log includes a complete startup, so earlier problems may be missed",
 		})
 	}
 	return out
@@ -165,12 +164,6 @@ func (c *Report) controllersWithoutRaftLog() []string {
 		}
 	}
 	return names
-}
-
-// raftLogRequest describes the separate Raft log files of the named controllers.
-func raftLogRequest(names []string) string {
-	return "the file with the Raft messages from " + listNames(names) +
-		" (raft.logFile or cluster.logFile in the configuration)"
 }
 
 // listNames joins up to maxListed names for use in a sentence.
@@ -211,7 +204,7 @@ func (c *Report) UnreachableMembers() []diagnosis.Unassessed {
 	}
 	for _, o := range c.raft.UnexplainedOutages() {
 		out = append(out, diagnosis.Unassessed{
-			ID: limitUnreachable,
+			ID: diagnosis.MemberUnreachable,
 			Reason: fmt.Sprintf("%s could not reach %s%s from %s until the end of the logs",
 				o.Node.Name, o.ID, o.DescribeCause(), formatTime(o.From)),
 			Need: describeLogOf(o.ID, o.Address) + ", starting shortly before " + formatTime(o.From),

@@ -15,6 +15,7 @@
 package grouping
 
 import (
+	"cmp"
 	"iter"
 	"path"
 	"time"
@@ -154,9 +155,7 @@ func (p *clusterPlacement) clusterFor(g *logGroup) int {
 	distinct := c > 0 && p.logs[c].isDistinctFrom(g)
 	switch {
 	case ticket != "" && (controller || c < 0), controller && (c < 0 || distinct):
-		if ticket == "" {
-			ticket = g.logs[0].dir
-		}
+		ticket = cmp.Or(ticket, g.logs[0].dir)
 		if p.created[ticket] == 0 {
 			p.created[ticket] = p.newCluster()
 		}

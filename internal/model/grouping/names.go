@@ -1,6 +1,7 @@
 package grouping
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"regexp"
@@ -108,11 +109,7 @@ func commonDir(streams []*intake.Stream) []string {
 func nameByControllers(streams []*intake.Stream) string {
 	var ids []string
 	for _, st := range streams {
-		id := st.StatedID()
-		if id == "" {
-			id = intake.TrimFileSuffixes(path.Base(st.Path()))
-		}
-		textutil.AppendUnique(&ids, id)
+		textutil.AppendUnique(&ids, cmp.Or(st.StatedID(), intake.TrimFileSuffixes(path.Base(st.Path()))))
 	}
 	slices.Sort(ids)
 	if limit := 3; len(ids) > limit {

@@ -146,11 +146,9 @@ func (g *logGroup) joinByConnections(s unionFind) {
 // firstConnections returns up to MaxClues peer connections from the start of the log.
 func (l *logSummary) firstConnections() []*event.Match {
 	var out []*event.Match
-	for _, st := range l.Streams {
-		for _, m := range st.Matches {
-			if m.Effect == effect.PeerConnected && m.Capture("peer") != "" && len(out) < raftlog.MaxClues {
-				out = append(out, m)
-			}
+	for m := range l.Lines() {
+		if m.Effect == effect.PeerConnected && m.Capture("peer") != "" && len(out) < raftlog.MaxClues {
+			out = append(out, m)
 		}
 	}
 	return out

@@ -162,41 +162,35 @@ type View struct {
 // View returns the matches, facts and nodes for rule evaluation.
 func (hist *History) View() View {
 	v := View{Matches: hist.Matches, Facts: hist.Facts, Nodes: make([]diagnosis.Node, 0, len(hist.Nodes))}
-	if len(hist.parts) > 0 {
-		for _, p := range hist.parts {
-			for _, n := range p.View().Nodes {
-				n.Cluster = p.Name
-				v.Nodes = append(v.Nodes, n)
+	for _, p := range hist.Parts() {
+		for _, n := range p.Nodes {
+			clock := "no other node to compare with"
+			if len(p.Nodes) > 1 {
+				clock = n.DescribeClock()
 			}
-		}
-		return v
-	}
-	for _, n := range hist.Nodes {
-		clock := "no other node to compare with"
-		if len(hist.Nodes) > 1 {
-			clock = n.DescribeClock()
-		}
-		starts := 0
-		for _, r := range n.Lifetimes {
-			if r.Failed {
-				starts += r.End.Count
-			} else if r.Start != nil || !n.HasController && r.FirstLine != nil {
-				starts++
+			starts := 0
+			for _, r := range n.Lifetimes {
+				if r.Failed {
+					starts += r.End.Count
+				} else if r.Start != nil || !n.HasController && r.FirstLine != nil {
+					starts++
+				}
 			}
+			v.Nodes = append(v.Nodes, diagnosis.Node{
+				Name:          n.Name,
+				ID:            n.ID,
+				Address:       n.Address,
+				Version:       n.LastVersion(),
+				ClusterID:     n.ClusterID,
+				Starts:        starts,
+				LastState:     n.State,
+				ClockOffsetMS: n.Offset.Milliseconds(),
+				Kind:          n.Kind(),
+				Clock:         clock,
+				Sources:       n.Sources,
+				Cluster:       p.Name,
+			})
 		}
-		v.Nodes = append(v.Nodes, diagnosis.Node{
-			Name:          n.Name,
-			ID:            n.ID,
-			Address:       n.Address,
-			Version:       n.LastVersion(),
-			ClusterID:     n.ClusterID,
-			Starts:        starts,
-			LastState:     n.State,
-			ClockOffsetMS: n.Offset.Milliseconds(),
-			Kind:          n.Kind(),
-			Clock:         clock,
-			Sources:       n.Sources,
-		})
 	}
 	return v
 }

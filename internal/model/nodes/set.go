@@ -295,15 +295,9 @@ func (s *Set) Texts(node string, limit int) []string {
 
 // HasConcurrentDuplicate reports whether another node with the same ID ran at the same time as n.
 func (s *Set) HasConcurrentDuplicate(n *Node) bool {
-	if n.ID == "" {
-		return false
-	}
-	for _, o := range s.WithID(n.ID) {
-		if o != n && o.First.Before(n.Last) && n.First.Before(o.Last) {
-			return true
-		}
-	}
-	return false
+	return n.ID != "" && slices.ContainsFunc(s.WithID(n.ID), func(o *Node) bool {
+		return o != n && o.First.Before(n.Last) && n.First.Before(o.Last)
+	})
 }
 
 // SignificantBetween returns the significant matches from one time to another, inclusive.

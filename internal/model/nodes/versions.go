@@ -35,7 +35,7 @@ func (s *Set) addVersionFacts() {
 					switch {
 					case a.Version == b.Version:
 						over = "yes"
-					case s.hasHoleAfterLastStartup(a) || s.hasHoleAfterLastStartup(b):
+					case a.HasHole(a.LastLifetime().From, s.End()) || b.HasHole(b.LastLifetime().From, s.End()):
 						over = "unknown"
 					}
 					captures := Fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
@@ -44,13 +44,6 @@ func (s *Set) addVersionFacts() {
 			}
 		}
 	}
-}
-
-// hasHoleAfterLastStartup reports whether lines are missing from the middle of a node's log after its last startup,
-// which could hide a restart.
-func (s *Set) hasHoleAfterLastStartup(n *Node) bool {
-	last := n.LastLifetime()
-	return last != nil && n.HasHole(last.From, s.End())
 }
 
 // ControllerVersions returns the last known version of each controller by name, including those without a log. It is

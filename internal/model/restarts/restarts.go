@@ -93,7 +93,7 @@ func (f *finder) addKilledAtEndFact(n *nodes.Node) {
 	}
 	if len(refused) > 0 && refused[len(refused)-1].LastAt.Sub(last.To) > 3*time.Second {
 		f.set.AddFact("killed", n.Name, last.To, nodes.Fields("how", "none", "away", "to the end", "id", n.ID),
-			refused[0], lastMatch(n))
+			refused[0], n.Matches[len(n.Matches)-1])
 	}
 }
 
@@ -118,7 +118,7 @@ func (f *finder) addRouterRestartFacts(n *nodes.Node) {
 	}
 	// The log may end before the new process has logged anything.
 	if last := n.LastLifetime(); last != nil && last.Exit == process.ExitClean {
-		if m := lastMatch(n); m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
+		if m := n.Matches[len(n.Matches)-1]; m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
 			away := nodes.Fields("away", textutil.ParsableDuration(m.At.Sub(last.End.At)))
 			nodes.ExtendFact(f.set.AddFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
 		}
@@ -194,13 +194,6 @@ func lastMatchBefore(n *nodes.Node, t time.Time) *event.Match {
 		last = m
 	}
 	return last
-}
-
-func lastMatch(n *nodes.Node) *event.Match {
-	if len(n.Matches) == 0 {
-		return nil
-	}
-	return n.Matches[len(n.Matches)-1]
 }
 
 // isTruncated reports whether the node's log ends before its process did, so that the exit is unknown.

@@ -25,7 +25,7 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 			twin := o != n && n.ID != ""
 			if twin && !other {
 				other = o.RanThroughout(m.At, m.At.Add(process.MaxStorageOpenDelay)) ||
-					n.EndsAtStartup() && everOpenedStorage(o)
+					n.EndsAtStartup() && showStorageOpened(o.Significant)
 			}
 		}
 		opened := !other
@@ -50,7 +50,7 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 }
 
 // logContinuesWithoutExit reports whether the log continues for more than MaxStorageOpenDelay past the startup line
-// n.matches[i], although the previous process had not logged an exit. That process must be clustered, because a
+// n.Matches[i], although the previous process had not logged an exit. That process must be clustered, because a
 // standalone controller does not log opening its storage.
 func logContinuesWithoutExit(n *nodes.Node, i int) bool {
 	m := n.Matches[i]
@@ -59,11 +59,8 @@ func logContinuesWithoutExit(n *nodes.Node, i int) bool {
 			return false
 		}
 	}
-	clustered := false
-	for _, o := range n.Matches[:i] {
-		clustered = clustered || raftlog.OpensStorage(o.Effect)
-	}
-	return clustered && n.Matches[len(n.Matches)-1].At.Sub(m.At) > process.MaxStorageOpenDelay
+	return showStorageOpened(n.Matches[:i]) &&
+		n.Matches[len(n.Matches)-1].At.Sub(m.At) > process.MaxStorageOpenDelay
 }
 
 // previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
@@ -77,7 +74,7 @@ func (f *finder) previousProcessSurvived(n *nodes.Node, start *event.Match) bool
 	return false
 }
 
-// everOpenedStorage reports whether any process of the node opened its Raft storage.
-func everOpenedStorage(n *nodes.Node) bool {
-	return slices.ContainsFunc(n.Significant, func(m *event.Match) bool { return raftlog.OpensStorage(m.Effect) })
+// showStorageOpened reports whether any of the matches shows that a process opened its Raft storage.
+func showStorageOpened(matches []*event.Match) bool {
+	return slices.ContainsFunc(matches, func(m *event.Match) bool { return raftlog.OpensStorage(m.Effect) })
 }
