@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/report"
 	"zlog/internal/report/summary"
 )
 
@@ -107,7 +106,7 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 func (c *chainBuilder) formatQuote(q *summary.EvidenceLine, lead, context string, lines int) []string {
 	text, suffix := q.Description, ""
 	if q.Source != "" {
-		text = report.Quote(q.Text, context)
+		text = summary.ParseMessage(q.Text).WithFieldsMentionedIn(context)
 		named := c.w >= minPlaceWidth && strings.Contains(c.m.formatLocation(q.Source, q.Line), q.Node)
 		if q.Node != "" && len(c.m.result.Nodes) > 1 && !named {
 			text = q.Node + ": " + text

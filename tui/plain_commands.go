@@ -6,7 +6,6 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/report"
 	"zlog/internal/report/summary"
 )
 
@@ -48,7 +47,7 @@ func (p *plainSession) printEvidence() {
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
 		p.printWrapped("%d: %s %s, %s. %s", i+1, formatTimestamp(e.Time.Time), sanitize(e.Node),
-			sanitize(report.ReadableMessage(e.Text)), p.m.formatLocation(e.Source, e.Line))
+			sanitize(summary.ReadableMessage(e.Text)), p.m.formatLocation(e.Source, e.Line))
 	}
 }
 

@@ -83,7 +83,7 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 		return nil
 	}
 	window := ""
-	if from, to := logTimeRange(r); from.Year() > 1970 {
+	if from, to := summary.LogTimeRange(r); from.Year() > 1970 {
 		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
 			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
 	}

@@ -117,11 +117,11 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 		failed := textutil.Thousands(d.IncidentFailures) + " of " +
 			textutil.Count(d.IncidentDials, "dial", "dials") + " failed"
 		if summary.HasDate(d.First) {
-			failed += " since " + t.cite.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
+			failed += " since " + t.cite.Clock.Date(d.First) + d.First.UTC().Format(" 15:04")
 		}
 		parts = append(parts, failed)
 	case d.Incident != nil:
-		parts = append(parts, t.cite.clock.When(d.Incident))
+		parts = append(parts, t.cite.Clock.When(d.Incident))
 	case d.Failed > 0:
 		dials := textutil.Count(d.Dials, "dial", "dials")
 		parts = append(parts, textutil.Thousands(d.Failed)+" of "+dials+" failed earlier")
@@ -140,17 +140,17 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	if len(lines) == 0 {
 		return
 	}
-	clock := t.cite.clock
+	clock := t.cite.Clock
 	clock.Days = false
 	for _, e := range lines {
-		clock.Days = clock.Days || t.cite.clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
+		clock.Days = clock.Days || t.cite.Clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
 	}
 	rows := make([]evidenceRow, len(lines))
 	for i := range lines {
 		rows[i] = t.evidenceRow(&lines[i], clock.At(lines[i].Time))
 		rows[i].count = 0 // the status line has the total
 		if lines[i].Label != "" {
-			rows[i].message = message{text: lines[i].Label}
+			rows[i].message = summary.Message{Text: lines[i].Label}
 		}
 	}
 	t.heading(title, "")

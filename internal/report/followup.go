@@ -96,7 +96,7 @@ func (t *textReport) followUpFinding(clock summary.Clock, mark span, label strin
 		if x.Status == diagnosis.StillPresent && !l.Last.IsZero() {
 			at = l.Last
 		}
-		lead := span{fmt.Sprintf("    %s  %s  ", textutil.Escape(t.cite.location(l.Source, l.Line)), clock.At(at)), dim}
+		lead := span{fmt.Sprintf("    %s  %s  ", textutil.Escape(t.cite.Location(l.Source, l.Line)), clock.At(at)), dim}
 		if l.Label == "" || textutil.Width(lead.text) > t.width/2 {
 			t.line(lead)
 			lead = indentBy(6)
@@ -107,7 +107,7 @@ func (t *textReport) followUpFinding(clock summary.Clock, mark span, label strin
 		if t.o.Verbose && l.Text != "" {
 			t.wrapped(indentBy(6), "> "+l.Text, dim)
 		} else if l.Text != "" {
-			t.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(ReadableMessage(l.Text)), 2*t.width), dim)
+			t.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(summary.ReadableMessage(l.Text)), 2*t.width), dim)
 		}
 	}
 	if x.Wait != "" {

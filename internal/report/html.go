@@ -31,7 +31,7 @@ var pageJS string
 var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page.html").Funcs(template.FuncMap{
 		"iso":     func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
-		"stamp":   dateTime,
+		"stamp":   summary.Timestamp,
 		"dated":   func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
 		"num":     textutil.Thousands[int],
 		"plural":  textutil.Plural,
@@ -42,7 +42,7 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 		"hops":    HopLabels,
 		"items":   summary.StepItems,
 		"format":  summary.SourceFormat,
-		"losses":  func(s *diagnosis.Source) []string { return summary.SourceLosses(s, dateTime) },
+		"losses":  func(s *diagnosis.Source) []string { return summary.SourceLosses(s, summary.Timestamp) },
 	}).ParseFS(pageTemplates, "page/*.html"))
 })
 
@@ -155,11 +155,11 @@ const maxPageMaps = 8
 // escaped by html/template, and a content security policy allows only the page's own script and style.
 func HTML(w io.Writer, p Page) error {
 	r := sanitizeResult(p.Result)
-	a, pl := summary.ForResult(r), newCitationFormatter(r)
+	a, pl := summary.ForResult(r), summary.NewCiter(r)
 	v := htmlPage{
-		R: r, A: a, TimeRange: formatLogRange(r), TimeZoneNote: timeZoneNote(r), Missing: summary.MissingData(r),
+		R: r, A: a, TimeRange: summary.LogRange(r), TimeZoneNote: summary.TimeZoneNote(r), Missing: summary.MissingData(r),
 		FindingRef: anchorOf(r, a.Finding),
-		AliasNote:  aliasNote(r), Unredacted: unredactedWarning(r),
+		AliasNote:  summary.AliasNote(r), Unredacted: summary.UnredactedWarning(r),
 		CSS: template.CSS(pageCSS), JS: template.JS(pageJS), //nolint:gosec // embedded at build time
 	}
 	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
@@ -167,13 +167,13 @@ func HTML(w io.Writer, p Page) error {
 	v.addTopSteps(a)
 	v.Class, v.Symbol = statusClassAndSymbol(a.Status)
 	if made := p.CreatedAt; made.IsZero() {
-		v.CreatedAt = dateTime(diagnosis.Time{Time: logEnd(r)})
+		v.CreatedAt = summary.Timestamp(diagnosis.Time{Time: summary.LogEnd(r)})
 	} else {
 		v.CreatedAt = made.UTC().Format(time.DateTime)
 	}
 	v.addRows(r, a)
 	interrupted := a.Status == summary.StatusHealthy && (len(r.Diagnoses) > 0 || r.Interruptions != nil)
-	if note := unseenImpact(r); interrupted && len(r.Nodes) > 1 && note != "" {
+	if note := summary.UnseenImpact(r); interrupted && len(r.Nodes) > 1 && note != "" {
 		a.Details = append(a.Details, note)
 	}
 	v.addDiagnoses(p, r, a, pl)
@@ -196,7 +196,7 @@ func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 			pageRow{row, class, mark, anchorOf(r, row.Finding), i + 1, summary.ImpactStatement(row.Finding)})
 	}
 	if a.Status == summary.StatusResolved && len(a.Rows) > 0 {
-		h.RowsImpact = unseenImpact(r)
+		h.RowsImpact = summary.UnseenImpact(r)
 	}
 }
 
@@ -229,14 +229,14 @@ func statusClassAndSymbol(m summary.Status) (class, mark string) {
 
 // anchorOf returns the anchor of d's details.
 func anchorOf(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
-	if i := slices.Index(allDiagnoses(r), d); i >= 0 {
+	if i := slices.Index(summary.AllDiagnoses(r), d); i >= 0 {
 		return fmt.Sprintf("d%d", i+1)
 	}
 	return "diagnoses"
 }
 
 // addDiagnoses fills in the main findings and the other diagnoses, each with its evidence.
-func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl *citationFormatter) {
+func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl *summary.Citer) {
 	contexts := map[string][]diagnosis.ContextLine{}
 	for _, c := range p.Contexts {
 		contexts[lineKey(sanitize(c.Source), c.Line)] = c.Lines
@@ -246,7 +246,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		pd := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
 			RoleLabel: summary.Words(d.Role), Actions: summary.Actions(r, d),
-			Details: slices.Concat(summary.Causes(d), pl.reasoning(d), summary.Background(d)),
+			Details: slices.Concat(summary.Causes(d), pl.Reasoning(d), summary.Background(d)),
 		}
 		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
 			pd.ImpactText = d.Impact.Statement
@@ -256,13 +256,13 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		}
 		evidence := slices.Clone(d.Evidence[:min(len(d.Evidence), maxPageEvidence)])
 		slices.SortStableFunc(evidence, func(a, b diagnosis.Evidence) int {
-			return pl.correctedTime(a.Node, a.Time).Compare(pl.correctedTime(b.Node, b.Time))
+			return pl.CorrectedTime(a.Node, a.Time).Compare(pl.CorrectedTime(b.Node, b.Time))
 		})
 		for j, e := range evidence {
 			pe := pageEvidence{
-				Evidence: e, Text: cmp.Or(ReadableMessage(e.Text), e.Label), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
-				At: pl.location(e.Source, e.Line), Clock: e.Qualify(pl.time(e.Time)),
-				LastRepeat: pl.clock.LastRepeat(&e),
+				Evidence: e, Text: cmp.Or(summary.ReadableMessage(e.Text), e.Label), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
+				At: pl.Location(e.Source, e.Line), Clock: e.Qualify(pl.Time(e.Time)),
+				LastRepeat: pl.Clock.LastRepeat(&e),
 			}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})
@@ -273,7 +273,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 				pd.More = append(pd.More, pe)
 			}
 		}
-		pd.EvidenceNote = truncationNote(len(d.Evidence), len(evidence), "lines of evidence")
+		pd.EvidenceNote = summary.TruncationNote(len(d.Evidence), len(evidence), "lines of evidence")
 		return pd
 	}
 	for i, d := range found[:min(len(found), maxPageDiagnoses)] {
@@ -289,54 +289,28 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
 		h.Lead = &h.Findings[0]
 		if h.RowsImpact == "" {
-			h.Lead.ImpactText = cmp.Or(h.Lead.ImpactText, limitedImpact(r, found[0]))
+			h.Lead.ImpactText = cmp.Or(h.Lead.ImpactText, summary.LimitedImpact(r, found[0]))
 		}
 	}
-	for _, d := range allDiagnoses(r) {
+	for _, d := range summary.AllDiagnoses(r) {
 		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {
 			h.Others = append(h.Others, page(d))
 		}
 	}
-	h.DiagnosesNote = truncationNote(len(allDiagnoses(r)), len(h.Findings)+len(h.Others), "findings")
-}
-
-// limitedImpact says who is known to be affected by d if the input cannot show more, or returns "".
-func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
-	unseen := unseenImpact(r)
-	switch {
-	case unseen == "" || len(d.Nodes) == 0:
-		return ""
-	case len(r.Nodes) == 1:
-		return unseen
-	}
-	return "The problem involves " + textutil.And(d.Nodes) + ". " + unseen
-}
-
-// unseenImpact says on whom the input cannot show an effect, or returns "".
-func unseenImpact(r *diagnosis.Result) string {
-	switch {
-	case len(r.Nodes) == 0 || len(r.Nodes) == 1 && r.Nodes[0].Name == diagnosis.ThisNode:
-		return ""
-	case len(r.Nodes) == 1:
-		return "The failures were logged by " + r.Nodes[0].Name + ", the only node with a log. The effect on others " +
-			"is not known."
-	case slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Kind != diagnosis.Controller }):
-		return ""
-	}
-	return "There is no log from a router or a client, so the effect on users is not known."
+	h.DiagnosesNote = summary.TruncationNote(len(summary.AllDiagnoses(r)), len(h.Findings)+len(h.Others), "findings")
 }
 
 // addAppendices fills in the sections that follow the findings.
-func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
+func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *summary.Citer) {
 	for _, m := range r.Events[:min(len(r.Events), maxPageEvents)] {
 		at := ""
 		if m.Source != "" {
-			at = pl.location(m.Source, m.Line)
+			at = pl.Location(m.Source, m.Line)
 		}
-		h.Events = append(h.Events, pageEvent{pl.time(m.Time), m.Node, summary.DescribeEvent(&m), at})
+		h.Events = append(h.Events, pageEvent{pl.Time(m.Time), m.Node, summary.DescribeEvent(&m), at})
 	}
 	for _, u := range r.Unrecognized[:min(len(r.Unrecognized), maxPageUnrecognized)] {
-		h.Unknown = append(h.Unknown, pageUnknown{u, pl.location(u.Source, u.Line), ReadableMessage(u.Text)})
+		h.Unknown = append(h.Unknown, pageUnknown{u, pl.Location(u.Source, u.Line), summary.ReadableMessage(u.Text)})
 	}
 	h.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
 	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
@@ -346,9 +320,9 @@ func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *citationFormatter) {
 		h.EventsNote = fmt.Sprintf("Showing %d of %s key events. Run zlog timeline for all events.", len(h.Events),
 			textutil.Thousands(all))
 	}
-	h.SourcesNote = truncationNote(len(r.Sources), len(h.Sources), "sources")
-	h.UnknownNote = truncationNote(len(r.Unrecognized), len(h.Unknown), "message types")
-	h.SignaturesNote = truncationNote(len(signatures), len(h.Signatures), "message types")
+	h.SourcesNote = summary.TruncationNote(len(r.Sources), len(h.Sources), "sources")
+	h.UnknownNote = summary.TruncationNote(len(r.Unrecognized), len(h.Unknown), "message types")
+	h.SignaturesNote = summary.TruncationNote(len(signatures), len(h.Signatures), "message types")
 }
 
 func lineKey(source string, line int) string { return fmt.Sprintf("%s\x00%d", source, line) }

@@ -25,18 +25,18 @@ const (
 func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Manifest) error {
 	r := sanitizeResult(p.Result)
 	a := summary.ForResult(r)
-	m := &markdownBuilder{cite: newCitationFormatter(r)}
+	m := &markdownBuilder{cite: summary.NewCiter(r)}
 	m.writeHeadline(r, a)
 	m.writeLeadTitle(a)
-	m.writeParagraphs(elideMiddleBytes(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
+	m.writeParagraphs(summary.ElideMiddleBytes(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
 	var changes, newMessages, others []string
 	if d := a.Finding; d != nil {
 		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), listImpact(d)); impact != "" {
-			m.printf("**Impact:** %s\n\n", escapeProse(elideMiddleBytes(impact, maxIssueProse)))
+			m.printf("**Impact:** %s\n\n", escapeProse(summary.ElideMiddleBytes(impact, maxIssueProse)))
 		}
 		m.writeParagraphs(failingDial(r, d).String())
 		for _, e := range d.Changes {
-			changes = append(changes, a.Clock.DescribeChange(&e, m.cite.location(e.Source, e.Line)))
+			changes = append(changes, a.Clock.DescribeChange(&e, m.cite.Location(e.Source, e.Line)))
 		}
 		if len(changes) == 0 {
 			changes = []string{"zlog linked no restart or configuration change to this incident."}
@@ -99,37 +99,37 @@ func versionGroups(nodes []diagnosis.Node) []string {
 }
 
 // issueEvidence quotes the evidence and the unrecognized errors of an answer.
-func issueEvidence(cite *citationFormatter, a *summary.Answer) []string {
+func issueEvidence(cite *summary.Citer, a *summary.Answer) []string {
 	var lines []string
 	for _, l := range a.Evidence {
 		at := l.Qualify(a.Clock.At(l.Time))
 		if l.Source != "" {
-			at = cite.location(l.Source, l.Line) + " " + at
+			at = cite.Location(l.Source, l.Line) + " " + at
 		}
-		lines = append(lines, issueQuote(at, cite.quote(&l)))
+		lines = append(lines, issueQuote(at, cite.Quote(&l)))
 	}
 	for _, u := range a.Unrecognized {
-		at := cite.location(u.Source, u.Line) + " " + a.Clock.At(u.First)
-		lines = append(lines, issueQuote(at, ReadableMessage(u.Text)+countSuffix(u.Count)))
+		at := cite.Location(u.Source, u.Line) + " " + a.Clock.At(u.First)
+		lines = append(lines, issueQuote(at, summary.ReadableMessage(u.Text)+summary.CountSuffix(u.Count)))
 	}
 	return lines
 }
 
 // issueNewMessages quotes the first few messages that began with the incident and are not among its evidence.
-func issueNewMessages(cite *citationFormatter, a *summary.Answer) []string {
+func issueNewMessages(cite *summary.Citer, a *summary.Answer) []string {
 	var lines []string
 	for _, e := range a.Finding.NewMessages {
 		isSameLine := func(l summary.EvidenceLine) bool { return l.Source == e.Source && l.Line == e.Line }
 		if len(lines) < maxNewMessages && !slices.ContainsFunc(a.Evidence, isSameLine) {
-			at := cite.location(e.Source, e.Line) + " " + a.Clock.At(e.Time)
-			lines = append(lines, issueQuote(at, ReadableMessage(e.Text)))
+			at := cite.Location(e.Source, e.Line) + " " + a.Clock.At(e.Time)
+			lines = append(lines, issueQuote(at, summary.ReadableMessage(e.Text)))
 		}
 	}
 	return lines
 }
 
 func issueQuote(at, message string) string {
-	return strings.TrimSpace(at+"  "+elideMiddleBytes(textutil.Escape(message), maxIssueQuote)) + "\n"
+	return strings.TrimSpace(at+"  "+summary.ElideMiddleBytes(textutil.Escape(message), maxIssueQuote)) + "\n"
 }
 
 // attachmentNote says which archive is attached, and what is missing from it.

@@ -45,14 +45,14 @@ type junitSuite struct {
 // input is an error. Unrecognized errors, undecided diagnoses and ignored findings are skipped tests.
 func JUnit(w io.Writer, r *diagnosis.Result) error {
 	s := &junitSuite{Name: "zlog", Cases: []junitCase{}}
-	if end := (diagnosis.Time{Time: logEnd(r)}); summary.HasDate(end) {
+	if end := (diagnosis.Time{Time: summary.LogEnd(r)}); summary.HasDate(end) {
 		s.Time = formatTime(end, "2006-01-02T15:04:05")
 	}
 	for i := range r.Sources {
 		src := &r.Sources[i]
 		c := junitCase{Class: "zlog.sources", Name: textutil.Escape(src.Name)}
 		if src.Name == "-" {
-			c.Name = stdinLabel
+			c.Name = summary.StdinLabel
 		}
 		if src.Error != "" {
 			c.Error = newJUnitNote(src.Error, "unreadable", "")

@@ -34,10 +34,10 @@ func Markdown(w io.Writer, p Page) error {
 // buildMarkdown returns all sections of the report on r, which must be sanitized.
 func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	a := summary.ForResult(r)
-	m := &markdownBuilder{cite: newCitationFormatter(r)}
+	m := &markdownBuilder{cite: summary.NewCiter(r)}
 	m.writeSummary(r, a)
 	m.endSection("the summary")
-	all := allDiagnoses(r)
+	all := summary.AllDiagnoses(r)
 	if i := slices.Index(all, a.Finding); i > 0 { // its details continue the summary
 		all = slices.Insert(slices.Delete(all, i, i+1), 0, a.Finding)
 	}
@@ -48,12 +48,12 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
-			m.writeSections(summary.Actions(r, d), summary.Causes(d), m.cite.reasoning(d), summary.Background(d))
+			m.writeSections(summary.Actions(r, d), summary.Causes(d), m.cite.Reasoning(d), summary.Background(d))
 			m.writeEvidence(d, mdMaxEvidence)
 		}
 		m.endSection(escapeMarkdown(d.Title))
 	}
-	m.writeParagraphs(truncationNote(len(all), mdMaxDiagnoses, "findings"))
+	m.writeParagraphs(summary.TruncationNote(len(all), mdMaxDiagnoses, "findings"))
 	if len(r.Nodes) > 0 {
 		m.writeCollapsed("Nodes", func() { m.writeNodes(r, a.Finding) })
 	}
@@ -65,7 +65,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 // provenanceLine returns a line with the time range, the zlog version and the redaction level.
 func provenanceLine(r *diagnosis.Result) string {
 	var out []string
-	if s := formatLogRange(r); s != "" {
+	if s := summary.LogRange(r); s != "" {
 		out = append(out, "Logs: "+s)
 	}
 	out = append(out, "zlog "+escapeMarkdown(r.Zlog.Version))
@@ -77,7 +77,7 @@ func provenanceLine(r *diagnosis.Result) string {
 
 type markdownBuilder struct {
 	b        strings.Builder
-	cite     *citationFormatter
+	cite     *summary.Citer
 	sections []mdSection
 }
 
@@ -106,7 +106,7 @@ func (m *markdownBuilder) renderWithinLimit() string {
 		if s.end < mdMaxBytes && len(missing) == 0 {
 			at = s.end
 		} else {
-			missing = append(missing, elideMiddleBytes(s.name, 120))
+			missing = append(missing, summary.ElideMiddleBytes(s.name, 120))
 		}
 	}
 	if n := len(missing); n > 6 {
@@ -134,7 +134,7 @@ func (m *markdownBuilder) writeParagraphs(texts ...string) {
 // writeHeadline writes the headline, the status and what must be read before the answer.
 func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) {
 	m.printf("## %s %s\n\n", statusEmoji[a.Status], escapeMarkdown(a.Headline))
-	if warning := unredactedWarning(r); warning != "" {
+	if warning := summary.UnredactedWarning(r); warning != "" {
 		m.printf("> **Not redacted.** %s\n\n", escapeProse(warning))
 	}
 	if a.Subtitle != "" {
@@ -168,7 +168,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	m.writeKeyEvidence(a)
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
 	m.printf("%s\n\n", provenanceLine(r))
-	m.writeParagraphs(aliasNote(r))
+	m.writeParagraphs(summary.AliasNote(r))
 	if a.Finding == nil {
 		m.writeSections(summary.StepList("Next steps", a.Steps))
 	}
@@ -183,15 +183,15 @@ func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 	for _, l := range a.Evidence {
 		at := ""
 		if l.Source != "" {
-			at = m.cite.location(l.Source, l.Line)
+			at = m.cite.Location(l.Source, l.Line)
 		}
 		m.printf("| %s | %s | %s |\n", escapeCell(at), escapeCell(l.Qualify(a.Clock.At(l.Time))),
-			escapeCell(m.cite.quote(&l)))
+			escapeCell(m.cite.Quote(&l)))
 	}
 	for _, u := range a.Unrecognized[:min(len(a.Unrecognized), mdMaxUnrecognized)] {
 		m.printf("| %s | %s | %s ×%s |\n",
-			escapeCell(m.cite.location(u.Source, u.Line)), escapeCell(a.Clock.At(u.First)),
-			escapeCell(ReadableMessage(u.Text)),
+			escapeCell(m.cite.Location(u.Source, u.Line)), escapeCell(a.Clock.At(u.First)),
+			escapeCell(summary.ReadableMessage(u.Text)),
 			textutil.Thousands(u.Count))
 	}
 	m.printf("\n")
@@ -226,7 +226,7 @@ func (m *markdownBuilder) writeNodes(r *diagnosis.Result, lead *diagnosis.Diagno
 			escapeCell(n.Name), escapeCell(state), escapeCell(n.Address), escapeCell(n.Version), n.Starts, offset)
 	}
 	m.printf("\n")
-	m.writeParagraphs(truncationNote(len(r.Nodes), len(nodes), "nodes"))
+	m.writeParagraphs(summary.TruncationNote(len(r.Nodes), len(nodes), "nodes"))
 }
 
 func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
@@ -244,7 +244,7 @@ func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
 				continue
 			}
 			nodes := textutil.AndAtMost(strings.Split(s.Node, ", "), mdMaxNames, "more")
-			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.clock.At(s.Time)), escapeCell(nodes),
+			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.Clock.At(s.Time)), escapeCell(nodes),
 				escapeCell(summary.DescribeEvent(&s)))
 		}
 		m.printf("\n")
@@ -261,12 +261,12 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	if len(d.Nodes) > 0 {
 		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
 	}
-	if when := m.cite.clock.When(d); when != "" {
+	if when := m.cite.Clock.When(d); when != "" {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
 	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.Label())
 	m.writeParagraphs(slices.Compact([]string{
-		summary.EnsurePeriod(m.cite.clock.RewriteTimestamps(d.Summary)), summary.EnsurePeriod(d.Cause),
+		summary.EnsurePeriod(m.cite.Clock.RewriteTimestamps(d.Summary)), summary.EnsurePeriod(d.Cause),
 		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String(),
 	})...)
 }
@@ -315,15 +315,15 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
 	if len(d.Evidence) > 0 {
 		m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
 			for _, e := range d.Evidence[:min(len(d.Evidence), limit)] {
-				m.printf("%s %s, %s", escapeMarkdown(e.Qualify(m.cite.time(e.Time))), escapeMarkdown(e.Node),
-					escapeMarkdown(m.cite.location(e.Source, e.Line)))
+				m.printf("%s %s, %s", escapeMarkdown(e.Qualify(m.cite.Time(e.Time))), escapeMarkdown(e.Node),
+					escapeMarkdown(m.cite.Location(e.Source, e.Line)))
 				if e.Count > 1 {
-					m.printf(" ×%s%s", textutil.Thousands(e.Count), m.cite.clock.LastRepeat(&e))
+					m.printf(" ×%s%s", textutil.Thousands(e.Count), m.cite.Clock.LastRepeat(&e))
 				}
 				m.printf("\n\n")
 				m.writeCodeBlock(clipText(e.Text), "", "text")
 			}
-			m.writeParagraphs(truncationNote(len(d.Evidence), limit, "lines of evidence"))
+			m.writeParagraphs(summary.TruncationNote(len(d.Evidence), limit, "lines of evidence"))
 		})
 	}
 }
@@ -333,10 +333,10 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 	if n := len(r.Unrecognized); n > 0 {
 		m.writeCollapsed(fmt.Sprintf("Unrecognized warnings and errors (%d)", n), func() {
 			for _, u := range r.Unrecognized[:min(n, mdMaxUnrecognized)] {
-				m.printf("%d × %s, %s\n\n", u.Count, u.Level, escapeMarkdown(m.cite.location(u.Source, u.Line)))
+				m.printf("%d × %s, %s\n\n", u.Count, u.Level, escapeMarkdown(m.cite.Location(u.Source, u.Line)))
 				m.writeCodeBlock(clipText(u.Text), "", "text")
 			}
-			m.writeParagraphs(truncationNote(n, mdMaxUnrecognized, "message types"))
+			m.writeParagraphs(summary.TruncationNote(n, mdMaxUnrecognized, "message types"))
 		})
 	}
 	if missing := summary.MissingData(r); len(missing) > 0 {
@@ -352,12 +352,12 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
 			}
 			m.printf("| %s | %s | %s | %d | %d | %s | %s |\n", escapeCell(s.Name), escapeCell(s.Node), escapeCell(form),
 				s.Lines, s.Unparsed,
-				escapeCell(dateTime(s.First)), escapeCell(dateTime(s.Last)))
+				escapeCell(summary.Timestamp(s.First)), escapeCell(summary.Timestamp(s.Last)))
 		}
 		m.printf("\n")
-		m.writeParagraphs(truncationNote(len(r.Sources), mdMaxRows, "sources"))
-		m.writeParagraphs(timeZoneNote(r))
-		if all, by := redactionSummary(r.Redaction); all != "" {
+		m.writeParagraphs(summary.TruncationNote(len(r.Sources), mdMaxRows, "sources"))
+		m.writeParagraphs(summary.TimeZoneNote(r))
+		if all, by := summary.RedactionSummary(r.Redaction); all != "" {
 			m.printf("%s\n\n", escapeMarkdown(all))
 			for _, s := range by {
 				m.printf("- %s\n", escapeMarkdown(s))

@@ -97,66 +97,10 @@ func evidenceLabel(e diagnosis.Evidence) string {
 	return firstNonEmpty(e.Label, e.Signature)
 }
 
-// logEnd returns the last time in the logs, preferring times that have a date.
-func logEnd(r *diagnosis.Result) time.Time { _, end := logTimeRange(r); return end }
-
-func logTimeRange(r *diagnosis.Result) (begin, end time.Time) {
-	dated := false
-	for i := range r.Sources {
-		dated = dated || summary.HasDate(r.Sources[i].Last)
-	}
-	for i := range r.Sources {
-		for _, t := range []diagnosis.Time{r.Sources[i].First, r.Sources[i].Last} {
-			if t.IsZero() || dated && !summary.HasDate(t) {
-				continue
-			}
-			if begin.IsZero() || t.Before(begin) {
-				begin = t.Time
-			}
-			if t.After(end) {
-				end = t.Time
-			}
-		}
-	}
-	return begin, end
-}
-
-// formatLogRange formats the time range of the logs, or returns "" if they have no timestamps.
-func formatLogRange(r *diagnosis.Result) string {
-	begin, end := logTimeRange(r)
-	if begin.IsZero() {
-		return ""
-	}
-	from, to := dateTime(diagnosis.Time{Time: begin}), dateTime(diagnosis.Time{Time: end})
-	if day, _, ok := strings.Cut(from, " "); ok {
-		to = strings.TrimPrefix(to, day+" ")
-	}
-	return from + " to " + to + " UTC"
-}
-
-// truncationNote returns a note that a list is incomplete, or "" if everything is shown.
-func truncationNote(all, shown int, what string) string {
-	if all <= shown {
-		return ""
-	}
-	return fmt.Sprintf("Showing %d of %d %s. The JSON report has all of them.", shown, all, what)
-}
-
 // omittedEventsNote returns a sentence that tells the reader to run zlog timeline to see the n events that the report
 // leaves out.
 func omittedEventsNote(n int) string {
 	return "Run zlog timeline for at least " + textutil.Count(n, "more event", "more events") + "."
-}
-
-// allDiagnoses returns r's diagnoses, followed by its inconclusive ones.
-func allDiagnoses(r *diagnosis.Result) []*diagnosis.Diagnosis {
-	var all []*diagnosis.Diagnosis
-	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
-		for i := range list {
-			all = append(all, &list[i])
-		}
-	}
-	return all
 }
 
 // mainFindings returns the diagnoses that a report features: the leading finding of each incident or, if there are

@@ -22,7 +22,7 @@ type pageKeyEvidence struct {
 const maxQuoteWidth = 160
 
 // addKeyEvidence fills in the header's evidence, linking each line to its details.
-func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
+func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *summary.Citer) {
 	to := map[string]string{}
 	for _, d := range h.Findings[:min(len(h.Findings), 1)] {
 		for _, e := range slices.Concat(d.Shown, d.More) {
@@ -33,7 +33,7 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 		l := &a.Evidence[i]
 		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: l.Qualify(a.Clock.At(l.Time)), Before: l.Description}
 		if l.Source != "" {
-			row.At, row.To = pl.location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
+			row.At, row.To = pl.Location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
 			row.Note, row.Count, row.Before = l.Note, l.Count, shortQuote(l, a.Headline+" "+a.Explanation)
 			if at := strings.LastIndex(row.Before, l.Phrase); l.Phrase != "" && at >= 0 {
 				row.Before, row.Phrase, row.After = row.Before[:at], l.Phrase, row.Before[at+len(l.Phrase):]
@@ -48,7 +48,7 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *citationFormatter) {
 
 // shortQuote returns the message of a line, with only those fields whose values appear in context.
 func shortQuote(l *summary.EvidenceLine, context string) string {
-	quote := strings.ReplaceAll(parseMessage(l.Text).withFieldsMentionedIn(context), "\n", " ")
+	quote := strings.ReplaceAll(summary.ParseMessage(l.Text).WithFieldsMentionedIn(context), "\n", " ")
 	return ShortenKeeping(quote, l.Phrase, func(s string) []string {
 		if s = dropMiddleCauses(s, maxQuoteWidth); textutil.Width(s) > 2*maxQuoteWidth {
 			s = clipMiddle(s, 2*maxQuoteWidth)

@@ -27,7 +27,7 @@ const (
 
 // pageTimelines returns the charts of the page: an overview if there are several incidents, and the story of the first.
 // Without a story, there is one chart of the whole logs.
-func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *citationFormatter) []pageTimeline {
+func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) []pageTimeline {
 	found := summary.Findings(r)
 	var all []pageTimeline
 	add := func(t pageTimeline, spec chartSpec) {
@@ -52,7 +52,7 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *citationFormatt
 	detail := pageTimeline{Steps: s.steps}
 	if len(found) > 1 || len(a.Finding.Occurrences) > 1 {
 		overview := pageTimeline{Heading: "All incidents"}
-		if note := truncationNote(len(found), maxOverviewRows, "incidents"); note != "" {
+		if note := summary.TruncationNote(len(found), maxOverviewRows, "incidents"); note != "" {
 			overview.Notes = []string{note}
 		}
 		add(overview, overviewChart(r, a, found))
@@ -67,7 +67,7 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *citationFormatt
 	detail.Notes = laneNote(r, &spec)
 	if spec.from.After(r.Timeline.From.Time) || spec.to.Before(r.Timeline.To.Time) {
 		detail.Notes = append(detail.Notes,
-			"The chart is zoomed to the incident. The logs cover "+formatLogRange(r)+".")
+			"The chart is zoomed to the incident. The logs cover "+summary.LogRange(r)+".")
 	}
 	add(detail, spec)
 	return all
@@ -155,7 +155,7 @@ func storyChart(r *diagnosis.Result, a *summary.Answer, s *story) chartSpec {
 		if e.Source != "" && !e.Time.IsZero() {
 			spec.evidence = append(spec.evidence, chartEvidence{
 				node: e.Node, ref: fmt.Sprintf("p%d", i+1), time: e.Time.Time,
-				tip: e.Qualify(a.Clock.At(e.Time)) + " " + textutil.Clip(ReadableMessage(e.Text), 160),
+				tip: e.Qualify(a.Clock.At(e.Time)) + " " + textutil.Clip(summary.ReadableMessage(e.Text), 160),
 			})
 		}
 	}

@@ -45,7 +45,7 @@ func upgradeResult() *diagnosis.Result {
 }
 
 func timelinesOf(r *diagnosis.Result) []pageTimeline {
-	return pageTimelines(r, summary.ForResult(r), newCitationFormatter(r))
+	return pageTimelines(r, summary.ForResult(r), summary.NewCiter(r))
 }
 
 func TestTimeline_TellsTheStory(t *testing.T) {

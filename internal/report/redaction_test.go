@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 func TestReports_ListRedactionCounts(t *testing.T) {
@@ -33,7 +34,7 @@ func TestReports_ListRedactionCounts(t *testing.T) {
 		}
 	}
 	r.Redaction.Mode = "off"
-	if all, by := redactionSummary(r.Redaction); all != "" || by != nil {
+	if all, by := summary.RedactionSummary(r.Redaction); all != "" || by != nil {
 		t.Errorf("got %q, %q for an unredacted report, want nothing", all, by)
 	}
 }

@@ -50,7 +50,7 @@ func (tw *termWriter) tracedReasoning(r *diagnosis.Result, id string) (found boo
 	for i := range r.Diagnoses {
 		if d := &r.Diagnoses[i]; d.Fault != "" && (d.ID == id || d.Fault == id) {
 			tw.ruleText("Reported as " + d.Fault + ": " + summary.EnsurePeriod(d.Headline))
-			tw.sections(newCitationFormatter(r).reasoning(d))
+			tw.sections(summary.NewCiter(r).Reasoning(d))
 			found = true
 		}
 	}
@@ -129,7 +129,7 @@ func (tw *termWriter) tracedMatch(m *event.Match) {
 	if m.Count > 1 {
 		where += fmt.Sprintf(" ×%d", m.Count)
 	}
-	text := ReadableMessage(m.Text)
+	text := summary.ReadableMessage(m.Text)
 	if _, isFact := m.Fact(); isFact {
 		text = m.Signature
 		for _, c := range m.Captures {
@@ -157,7 +157,7 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 		p.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
 	}
 	for _, s := range result.First {
-		p.writeLocationAndMessage(2, fmt.Sprintf("%s:%d", s.Source, s.Line), ReadableMessage(s.Text))
+		p.writeLocationAndMessage(2, fmt.Sprintf("%s:%d", s.Source, s.Line), summary.ReadableMessage(s.Text))
 	}
 	if len(result.Near) > 0 {
 		p.heading("Near misses", "")
@@ -167,7 +167,7 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 		if s.Similar > 1 {
 			where += fmt.Sprintf(" and %d similar", s.Similar-1)
 		}
-		p.writeLocationAndMessage(2, where, ReadableMessage(s.Text))
+		p.writeLocationAndMessage(2, where, summary.ReadableMessage(s.Text))
 		for _, condition := range s.Held {
 			p.wrapped(markPassed, condition, plain)
 		}

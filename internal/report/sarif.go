@@ -200,7 +200,7 @@ func formatSteps(d diagnosis.Diagnosis) string {
 // otherwise.
 func sourceURI(folder, name string) string {
 	if name == "-" {
-		return stdinLabel
+		return summary.StdinLabel
 	}
 	name = strings.ReplaceAll(folder+name, `\`, "/")
 	if len(name) > 2 && name[1] == ':' && name[2] == '/' { // C:/logs

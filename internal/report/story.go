@@ -43,7 +43,7 @@ const (
 )
 
 // newStory returns the story of the incident that d leads, or nil if d is nil or has no time within the logs.
-func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *citationFormatter) *story {
+func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *summary.Citer) *story {
 	if d == nil || !d.Alarming() {
 		return nil
 	}
@@ -71,7 +71,7 @@ func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *citationFormatt
 		s.addEvents(r, cite, phaseAfter, until, until.Add(followingEventWindow))
 	}
 	for i := range s.steps {
-		s.steps[i].Letter, s.steps[i].Clock = string(rune('A'+i)), cite.clock.At(diagnosis.Time{Time: s.steps[i].time})
+		s.steps[i].Letter, s.steps[i].Clock = string(rune('A'+i)), cite.Clock.At(diagnosis.Time{Time: s.steps[i].time})
 	}
 	return s
 }
@@ -94,7 +94,7 @@ func involvedNodes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]diagn
 
 // addEvents adds a few events of the involved nodes in [from, to). It prefers the starts and exits of processes, and
 // then the events that are closest to the start of the incident.
-func (s *story) addEvents(r *diagnosis.Result, cite *citationFormatter, phase string, from, to time.Time) {
+func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string, from, to time.Time) {
 	var events []diagnosis.Moment
 	for _, m := range r.Events {
 		involved := slices.ContainsFunc(strings.Split(m.Node, ", "), func(n string) bool { return s.roles[n] != "" })
@@ -129,7 +129,7 @@ func (s *story) addEvents(r *diagnosis.Result, cite *citationFormatter, phase st
 			step.Node = textutil.AndAtMost(nodes, maxBoxNames-1, "more")
 		}
 		if m.Source != "" {
-			step.At = cite.location(m.Source, m.Line)
+			step.At = cite.Location(m.Source, m.Line)
 		}
 		s.steps = append(s.steps, step)
 	}

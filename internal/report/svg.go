@@ -36,7 +36,7 @@ func SVG(w io.Writer, r *diagnosis.Result) error {
 		Legend         []chartBar
 	}
 	c.Title = a.Headline
-	if s := formatLogRange(r); s != "" {
+	if s := summary.LogRange(r); s != "" {
 		c.Title += " · " + s
 	}
 	l := legend{chart: c, Whole: c.H + 44 + 30, LegendY: c.H + 20}

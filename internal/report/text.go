@@ -39,7 +39,7 @@ type textReport struct {
 	termWriter
 	r    *diagnosis.Result
 	o    TextOptions
-	cite *citationFormatter
+	cite *summary.Citer
 
 	causedBy summary.CausedBy // set for verbose output
 }

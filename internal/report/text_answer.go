@@ -274,7 +274,7 @@ func (t *textReport) unknownRows(all []diagnosis.Unknown) {
 	for _, u := range all {
 		if u.Level != "warning" {
 			rows = append(rows, evidenceRow{
-				place: t.cite.location(u.Source, u.Line), time: t.cite.clock.At(u.First), message: parseMessage(u.Text),
+				place: t.cite.Location(u.Source, u.Line), time: t.cite.Clock.At(u.First), message: summary.ParseMessage(u.Text),
 				count: u.Count,
 			})
 		}

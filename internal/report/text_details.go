@@ -54,7 +54,7 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 		t.heading("Evidence", "")
 		t.allEvidence(d.Evidence)
 	}
-	t.sections(slices.Concat(t.cite.reasoning(d), summary.Causes(d), summary.Actions(t.r, d), summary.Background(d)))
+	t.sections(slices.Concat(t.cite.Reasoning(d), summary.Causes(d), summary.Actions(t.r, d), summary.Background(d)))
 	if consequences := t.collectConsequences(d, shown); len(consequences) > 0 {
 		t.heading("Consequences", "")
 		for _, c := range consequences {
@@ -112,12 +112,12 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	for _, d := range recovered {
 		cite := d.ID
 		if len(d.Evidence) > 0 {
-			cite += ", " + t.cite.location(d.Evidence[0].Source, d.Evidence[0].Line)
+			cite += ", " + t.cite.Location(d.Evidence[0].Source, d.Evidence[0].Line)
 		}
 		if d.Last.After(d.First.Time) && (len(d.Occurrences) > 1 || len(d.Nodes) > 1) {
-			cite = "at various times through " + t.cite.clock.At(d.Last) + "; " + cite
+			cite = "at various times through " + t.cite.Clock.At(d.Last) + "; " + cite
 		}
-		t.wrapped(span{"  " + t.cite.time(d.First) + "  ", dim}, summary.EnsurePeriod(d.Summary)+" ("+cite+")", plain)
+		t.wrapped(span{"  " + t.cite.Time(d.First) + "  ", dim}, summary.EnsurePeriod(d.Summary)+" ("+cite+")", plain)
 	}
 }
 
@@ -126,7 +126,7 @@ func (t *textReport) timeline() {
 	if len(t.r.Events) == 0 {
 		return
 	}
-	t.heading("Timeline", t.cite.date)
+	t.heading("Timeline", t.cite.Date)
 	nodeWidth := 0
 	for _, m := range t.r.Events {
 		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
@@ -134,9 +134,9 @@ func (t *textReport) timeline() {
 	for _, m := range t.r.Events {
 		what := summary.DescribeEvent(&m)
 		if m.Source != "" {
-			what += " (" + t.cite.location(m.Source, m.Line) + ")"
+			what += " (" + t.cite.Location(m.Source, m.Line) + ")"
 		}
-		lead := "  " + textutil.Pad(t.cite.time(m.Time), t.cite.timeWidth) + "  "
+		lead := "  " + textutil.Pad(t.cite.Time(m.Time), t.cite.TimeWidth) + "  "
 		if nodeWidth > 0 {
 			lead += textutil.Pad(textutil.Escape(m.Node), nodeWidth) + "  "
 		}
@@ -191,10 +191,10 @@ func (t *textReport) signatureLine(s *diagnosis.Signature) string {
 		out += " on " + textutil.And(s.Nodes)
 	}
 	if !s.First.IsZero() {
-		out += ", " + t.cite.time(s.First)
+		out += ", " + t.cite.Time(s.First)
 	}
 	if s.Last.After(s.First.Time) {
-		out += " to " + t.cite.time(s.Last)
+		out += " to " + t.cite.Time(s.Last)
 	}
 	return out
 }
@@ -207,17 +207,17 @@ func (t *textReport) writeUnrecognizedMessages() {
 	for _, u := range t.r.Unrecognized {
 		var where []string
 		if u.Source != "" {
-			where = append(where, t.cite.location(u.Source, u.Line))
+			where = append(where, t.cite.Location(u.Source, u.Line))
 		}
 		if !u.First.IsZero() {
-			where = append(where, t.cite.time(u.First))
+			where = append(where, t.cite.Time(u.First))
 		}
 		where = append(where, strings.Join(u.Nodes, ", "))
 		t.line(indentBy(2), span{fmt.Sprintf("%s ×%s  ", u.Level, textutil.Thousands(u.Count)), yellow},
 			span{textutil.Clip(textutil.Escape(strings.Join(where, "  ")), t.width-24), dim})
 		quote := strings.ReplaceAll(u.Template, " | ", ": ")
 		if u.Text != "" {
-			quote = textutil.Clip(textutil.Escape(ReadableMessage(u.Text)), 1000)
+			quote = textutil.Clip(textutil.Escape(summary.ReadableMessage(u.Text)), 1000)
 		}
 		t.wrapped(indentBy(4), quote, plain)
 	}

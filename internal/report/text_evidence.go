@@ -18,7 +18,7 @@ import (
 type evidenceRow struct {
 	place, time string
 	node        string // set if place does not show which node wrote the line
-	message     message
+	message     summary.Message
 	count       int
 	last        string // follows the count
 	phrase      string // words that must survive shortening
@@ -41,14 +41,14 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int, compact bool) {
 		}
 		lines = slices.Delete(lines, lightest, lightest+1)
 	}
-	clock := t.cite.clock
+	clock := t.cite.Clock
 	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) &&
 		strings.Contains(a.Subtitle, clock.Date(lines[0].Time)) {
 		clock.Days = false // the status line already shows the day
 	}
 	rows := make([]evidenceRow, len(lines))
 	for i, l := range lines {
-		rows[i] = evidenceRow{time: clock.At(l.Time), message: message{text: l.Description}}
+		rows[i] = evidenceRow{time: clock.At(l.Time), message: summary.Message{Text: l.Description}}
 		if l.Source != "" {
 			rows[i] = t.evidenceRow(&l.Evidence, clock.At(l.Time))
 		}
@@ -69,7 +69,7 @@ func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 		if a.Time.IsZero() || b.Time.IsZero() {
 			return 0
 		}
-		byTime := t.cite.correctedTime(a.Node, a.Time).Compare(t.cite.correctedTime(b.Node, b.Time))
+		byTime := t.cite.CorrectedTime(a.Node, a.Time).Compare(t.cite.CorrectedTime(b.Node, b.Time))
 		if byTime == 0 && a.Source == b.Source {
 			return cmp.Compare(a.Line, b.Line)
 		}
@@ -77,16 +77,16 @@ func (t *textReport) allEvidence(all []diagnosis.Evidence) {
 	})
 	rows := make([]evidenceRow, len(all))
 	for i := range all {
-		rows[i] = t.evidenceRow(&all[i], t.cite.time(all[i].Time))
-		rows[i].message = message{text: rows[i].message.format(1000)}
-		rows[i].last = t.cite.clock.LastRepeat(&all[i])
+		rows[i] = t.evidenceRow(&all[i], t.cite.Time(all[i].Time))
+		rows[i].message = summary.Message{Text: rows[i].message.Format(1000)}
+		rows[i].last = t.cite.Clock.LastRepeat(&all[i])
 	}
 	t.evidenceRows(rows, 30, "")
 }
 
 func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 	row := evidenceRow{
-		place: t.cite.location(e.Source, e.Line), time: e.Qualify(at), message: parseMessage(e.Text),
+		place: t.cite.Location(e.Source, e.Line), time: e.Qualify(at), message: summary.ParseMessage(e.Text),
 		count: e.Count, phrase: e.Phrase, note: e.Note,
 	}
 	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
@@ -125,7 +125,7 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 			lead = "    "
 		}
 		room := tw.width - textutil.Width(lead)
-		quote := textutil.Escape(strings.ReplaceAll(r.message.withFieldsMentionedIn(context), "\n", " "))
+		quote := textutil.Escape(strings.ReplaceAll(r.message.WithFieldsMentionedIn(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {

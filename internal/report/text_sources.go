@@ -13,13 +13,13 @@ import (
 
 // writeSourcesSection writes the section that lists every input log, with notes on how it was read.
 func (t *textReport) writeSourcesSection() {
-	t.heading("Sources", strings.TrimSpace(t.cite.commonDir+"  "+t.cite.date))
+	t.heading("Sources", strings.TrimSpace(t.cite.CommonDir+"  "+t.cite.Date))
 	t.sourceTable()
 	for i := range t.r.Sources {
 		t.sourceNotes(&t.r.Sources[i])
 	}
 	t.clockNotes()
-	if total, byKind := redactionSummary(t.r.Redaction); total != "" {
+	if total, byKind := summary.RedactionSummary(t.r.Redaction); total != "" {
 		t.wrapped(indentBy(2), total, dim)
 		for _, s := range byKind {
 			t.wrapped(indentBy(4), s, dim)
@@ -109,8 +109,8 @@ func (t *textReport) sourceRow(s *diagnosis.Source) []string {
 			version = n.Version
 		}
 	}
-	cells := []string{t.cite.source(s.Name), s.Node, version, summary.SourceFormat(s),
-		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.cite.clock.At(s.First), t.cite.clock.At(s.Last)}
+	cells := []string{t.cite.Source(s.Name), s.Node, version, summary.SourceFormat(s),
+		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.cite.Clock.At(s.First), t.cite.Clock.At(s.Last)}
 	for i := range cells {
 		if cells[i] = textutil.Escape(cells[i]); cells[i] == "" {
 			cells[i] = "-"
@@ -121,15 +121,15 @@ func (t *textReport) sourceRow(s *diagnosis.Source) []string {
 
 // sourceNotes reports a source's read error, duplicates, gaps and line counts.
 func (t *textReport) sourceNotes(s *diagnosis.Source) {
-	name := t.cite.source(s.Name)
+	name := t.cite.Source(s.Name)
 	if s.Error != "" {
-		t.wrapped(span{"  ! ", yellow}, summary.SourceError(s, t.cite.commonDir), plain)
+		t.wrapped(span{"  ! ", yellow}, summary.SourceError(s, t.cite.CommonDir), plain)
 	}
 	if s.Repeats != "" {
 		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
-			name, t.cite.source(s.Repeats)), plain)
+			name, t.cite.Source(s.Repeats)), plain)
 	}
-	for _, loss := range summary.SourceLosses(s, t.cite.time) {
+	for _, loss := range summary.SourceLosses(s, t.cite.Time) {
 		t.wrapped(span{"  ! ", yellow}, name+": "+loss, plain)
 	}
 	if s.Lines > 0 {
@@ -139,7 +139,7 @@ func (t *textReport) sourceNotes(s *diagnosis.Source) {
 
 // clockNotes says how far the timestamps can be trusted.
 func (t *textReport) clockNotes() {
-	if note := timeZoneNote(t.r); note != "" {
+	if note := summary.TimeZoneNote(t.r); note != "" {
 		t.wrapped(indentBy(2), note, dim)
 	}
 	for _, n := range t.r.Nodes {
@@ -156,17 +156,5 @@ func (t *textReport) clockNotes() {
 	}
 }
 
-// FormatBytes formats a size, such as "12.3 MB".
-func FormatBytes(n int64) string {
-	f, unit := float64(n), "B"
-	for _, u := range []string{"kB", "MB", "GB", "TB"} {
-		if f < 1000 {
-			break
-		}
-		f, unit = f/1000, u
-	}
-	if unit == "B" {
-		return fmt.Sprintf("%d B", n)
-	}
-	return fmt.Sprintf("%.1f %s", f, unit)
-}
+// FormatBytes formats a size as reports do.
+func FormatBytes(n int64) string { return summary.FormatBytes(n) }

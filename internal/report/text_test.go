@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -180,3 +181,7 @@ func TestText_ASCIIOnly(t *testing.T) {
 		}
 	}
 }
+
+var colorCode = regexp.MustCompile("\x1b\\[[0-9;]*m")
+
+func stripColor(s string) string { return colorCode.ReplaceAllString(s, "") }

@@ -13,7 +13,7 @@ import (
 // This file has the parts of --quiet and --verbose that several commands share, and those of timeline and state.
 
 func newTextReport(r *diagnosis.Result, o TextOptions) *textReport {
-	return &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: newCitationFormatter(r)}
+	return &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: summary.NewCiter(r)}
 }
 
 // quietHeadline writes a headline and its status line as one line.
@@ -43,11 +43,11 @@ func Sources(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 
 // CiteMoments returns a copy of moments in which each event of a node ends with the position of its log line.
 func CiteMoments(r *diagnosis.Result, moments []diagnosis.Moment) []diagnosis.Moment {
-	cite, cited := newCitationFormatter(r), slices.Clone(moments)
+	cite, cited := summary.NewCiter(r), slices.Clone(moments)
 	(&diagnosis.Result{Sources: r.Sources, Events: cited}).RestoreLineNumbers()
 	for i := range cited {
 		if m := &cited[i]; m.Source != "" && !m.IsIncident() {
-			m.What += " (" + cite.location(m.Source, m.Line) + ")"
+			m.What += " (" + cite.Location(m.Source, m.Line) + ")"
 		}
 	}
 	return cited
@@ -84,7 +84,7 @@ func StateDetails(w io.Writer, states []diagnosis.State, r *diagnosis.Result, o 
 		s := &states[i]
 		t.heading(textutil.Escape(s.Node), "")
 		t.property("State", s.RoleName())
-		t.property("Since", dateTime(s.Since))
+		t.property("Since", summary.Timestamp(s.Since))
 		t.property("ID", s.ID)
 		t.property("Cluster ID", s.ClusterID)
 		t.property("Address", s.Address)

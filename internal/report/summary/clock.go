@@ -285,3 +285,52 @@ func (c Clock) logSpan(r *diagnosis.Result) string {
 	}
 	return first + " to " + strings.TrimPrefix(last, c.Date(from)+" ")
 }
+
+// Timestamp formats t to the second, with its date if it has one.
+func Timestamp(t diagnosis.Time) string {
+	switch {
+	case t.IsZero():
+		return ""
+	case !HasDate(t):
+		return t.UTC().Format(time.TimeOnly)
+	}
+	return t.UTC().Format(time.DateTime)
+}
+
+// LogEnd returns the last time in the logs, preferring times that have a date.
+func LogEnd(r *diagnosis.Result) time.Time { _, end := LogTimeRange(r); return end }
+
+// LogTimeRange returns the first and last time in the logs, preferring times that have a date.
+func LogTimeRange(r *diagnosis.Result) (begin, end time.Time) {
+	dated := false
+	for i := range r.Sources {
+		dated = dated || HasDate(r.Sources[i].Last)
+	}
+	for i := range r.Sources {
+		for _, t := range []diagnosis.Time{r.Sources[i].First, r.Sources[i].Last} {
+			if t.IsZero() || dated && !HasDate(t) {
+				continue
+			}
+			if begin.IsZero() || t.Before(begin) {
+				begin = t.Time
+			}
+			if t.After(end) {
+				end = t.Time
+			}
+		}
+	}
+	return begin, end
+}
+
+// LogRange formats the time range of the logs, or returns "" if they have no timestamps.
+func LogRange(r *diagnosis.Result) string {
+	begin, end := LogTimeRange(r)
+	if begin.IsZero() {
+		return ""
+	}
+	from, to := Timestamp(diagnosis.Time{Time: begin}), Timestamp(diagnosis.Time{Time: end})
+	if day, _, ok := strings.Cut(from, " "); ok {
+		to = strings.TrimPrefix(to, day+" ")
+	}
+	return from + " to " + to + " UTC"
+}

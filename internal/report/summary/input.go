@@ -2,6 +2,7 @@ package summary
 
 import (
 	"fmt"
+	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -50,4 +51,47 @@ func DescribeEvent(m *diagnosis.Moment) string {
 		return fmt.Sprintf("%s ×%d", m.What, m.Count)
 	}
 	return m.What
+}
+
+// TimeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
+func TimeZoneNote(r *diagnosis.Result) string {
+	local, undated := false, false
+	for i := range r.Sources {
+		s := &r.Sources[i]
+		if s.First.IsZero() {
+			continue
+		}
+		undated = undated || !HasDate(s.First)
+		if s.Zoned {
+			continue
+		}
+		switch s.Wrapper { // these wrappers record the time zone
+		case "journald-json", "journald-export", "docker-json", "cri", "syslog-5424", "journald-iso":
+			continue
+		}
+		local = local || s.Format == "pfxlog-json" || s.Format == "pfxlog-text"
+	}
+	note := ""
+	if local {
+		note = "OpenZiti logs local time with a Z suffix. UTC is assumed; use --zone to override."
+	}
+	if undated {
+		note += " Timestamps without a date count from midnight or from process start."
+	}
+	return strings.TrimSpace(note)
+}
+
+// FormatBytes formats a size, such as "12.3 MB".
+func FormatBytes(n int64) string {
+	f, unit := float64(n), "B"
+	for _, u := range []string{"kB", "MB", "GB", "TB"} {
+		if f < 1000 {
+			break
+		}
+		f, unit = f/1000, u
+	}
+	if unit == "B" {
+		return fmt.Sprintf("%d B", n)
+	}
+	return fmt.Sprintf("%.1f %s", f, unit)
 }

@@ -17,3 +17,11 @@ func shortenLists(text string) string {
 		return fmt.Sprintf("%s and %d more", strings.Join(items[:kept], ", "), len(items)-kept)
 	})
 }
+
+// TruncationNote returns a note that a list is incomplete, or "" if everything is shown.
+func TruncationNote(all, shown int, what string) string {
+	if all <= shown {
+		return ""
+	}
+	return fmt.Sprintf("Showing %d of %d %s. The JSON report has all of them.", shown, all, what)
+}

@@ -161,20 +161,6 @@ func (a *Answer) withoutQuotation() string {
 	return strings.Join(strings.Fields(strings.Replace(d.Summary, d.Quotation, "", 1)), " ")
 }
 
-// ImpactStatement returns what d affects, unless that is only the services that its headline names.
-func ImpactStatement(d *diagnosis.Diagnosis) string {
-	if d.Impact == nil {
-		return ""
-	}
-	isPartial := func(t diagnosis.DialTally) bool { return t.Dials > t.Failed }
-	unnamed := func(service string) bool { return !strings.Contains(d.Headline, service) }
-	if s := d.Impact; len(s.Services) == 0 || slices.ContainsFunc(s.Services, unnamed) ||
-		strings.Contains(s.Statement, ". ") || slices.ContainsFunc(s.Dials, isPartial) {
-		return s.Statement
-	}
-	return ""
-}
-
 // consequenceNote names a consequence of d that has outlasted it.
 func consequenceNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	for _, c := range r.Diagnoses {
@@ -309,4 +295,15 @@ func describeNodes(r *diagnosis.Result) string {
 func isNamedAfterFile(n *diagnosis.Node) bool {
 	return n.ID == "" && slices.ContainsFunc(n.Sources,
 		func(source string) bool { return strings.HasPrefix(path.Base(filepath.ToSlash(source)), n.Name) })
+}
+
+// AllDiagnoses returns r's diagnoses, followed by its inconclusive ones.
+func AllDiagnoses(r *diagnosis.Result) []*diagnosis.Diagnosis {
+	var all []*diagnosis.Diagnosis
+	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
+		for i := range list {
+			all = append(all, &list[i])
+		}
+	}
+	return all
 }

@@ -1,4 +1,4 @@
-package report
+package summary
 
 import "testing"
 
@@ -12,8 +12,8 @@ func TestQuote_ShowsErrorOfMultilineAndNestedRecords(t *testing.T) {
 
 		"goroutine 7 [select]:\ngithub.com/openziti/a/b.(*C).run(0x1)\n\tb.go:3": "goroutine 7 [select]: b.(*C).run",
 	} {
-		if got := Quote(record, ""); got != want {
-			t.Errorf("Quote(%q) = %q, want %q", record, got, want)
+		if got := ParseMessage(record).WithFieldsMentionedIn(""); got != want {
+			t.Errorf("%q is quoted as %q, want %q", record, got, want)
 		}
 	}
 }

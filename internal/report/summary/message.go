@@ -1,4 +1,4 @@
-package report
+package summary
 
 import (
 	"cmp"
@@ -27,18 +27,18 @@ var boilerplateFields = map[string]bool{
 
 // ReadableMessage returns the readable part of a log record: its message, its error and its fields, short ones first.
 // If the format is not recognized, it returns the first line unchanged.
-func ReadableMessage(text string) string { return parseMessage(text).format(1 << 20) }
+func ReadableMessage(text string) string { return ParseMessage(text).Format(1 << 20) }
 
-// message is the readable part of a log record.
-type message struct {
-	text   string   // message and error
+// Message is the readable part of a log record.
+type Message struct {
+	Text   string   // message and error
 	brief  string   // text without the paragraph that follows a multi-line error; "" if there is none
 	fields []string // key=value, short ones first
 }
 
-// format returns the message with as many of its fields as fit in width cells.
-func (m message) format(width int) string {
-	out := m.text
+// Format returns the message with as many of its fields as fit in width cells.
+func (m Message) Format(width int) string {
+	out := m.Text
 	for i, f := range m.fields {
 		sep := ", "
 		if i == 0 {
@@ -58,9 +58,9 @@ func (m message) format(width int) string {
 	return out
 }
 
-// withFieldsMentionedIn returns the message with up to two fields whose values appear as words in context.
-func (m message) withFieldsMentionedIn(context string) string {
-	m.text = cmp.Or(m.brief, m.text)
+// WithFieldsMentionedIn returns the message with up to two fields whose values appear as words in context.
+func (m Message) WithFieldsMentionedIn(context string) string {
+	m.Text = cmp.Or(m.brief, m.Text)
 	words := strings.FieldsFunc(context, func(r rune) bool { return strings.ContainsRune(" ,;()`\"'", r) })
 	for i := range words {
 		words[i] = strings.TrimRight(words[i], ".:")
@@ -68,24 +68,24 @@ func (m message) withFieldsMentionedIn(context string) string {
 	var fields []string
 	for _, f := range m.fields {
 		_, value, _ := strings.Cut(f, "=")
-		if len(fields) < 2 && len(value) > 1 && slices.Contains(words, value) && !strings.Contains(m.text, value) {
+		if len(fields) < 2 && len(value) > 1 && slices.Contains(words, value) && !strings.Contains(m.Text, value) {
 			fields = append(fields, f)
 		}
 	}
 	if len(fields) == 0 {
-		return m.text
+		return m.Text
 	}
-	return m.text + " (" + strings.Join(fields, ", ") + ")"
+	return m.Text + " (" + strings.Join(fields, ", ") + ")"
 }
 
-// parseMessage extracts the message, error and fields from a log record in any supported format.
-func parseMessage(text string) message {
+// ParseMessage extracts the message, error and fields from a log record in any supported format.
+func ParseMessage(text string) Message {
 	if len(text) > maxRecordBytes {
 		text = strings.ToValidUTF8(text[:maxRecordBytes], "")
 	}
 	text = stripColor(strings.TrimSpace(text))
 	if short := cmp.Or(stackSummary(text), apiErrorText(text)); short != "" {
-		return message{text: textutil.Escape(short)}
+		return Message{Text: textutil.Escape(short)}
 	}
 	if f, _ := format.Detect(text); f != nil {
 		var ev event.Event
@@ -103,7 +103,7 @@ func parseMessage(text string) message {
 		return composeMessage(parseJSONPairs(text), text)
 	}
 	line, _, _ := strings.Cut(text, "\n")
-	return message{text: strings.TrimSpace(line)}
+	return Message{Text: strings.TrimSpace(line)}
 }
 
 // stackSummary returns a goroutine's header with its innermost frame in OpenZiti's code, or "" for any other text.
@@ -151,7 +151,7 @@ func parseJSONPairs(text string) []keyValue {
 }
 
 // composeMessage builds a message from a record's fields. If they contain no message, it uses the raw text.
-func composeMessage(pairs []keyValue, text string) message {
+func composeMessage(pairs []keyValue, text string) Message {
 	msg, err, cause := "", "", ""
 	var more, long []string
 	for _, p := range pairs {
@@ -174,7 +174,7 @@ func composeMessage(pairs []keyValue, text string) message {
 	switch {
 	case msg == "" && err == "":
 		if msg = describeCircuitEvent(pairs); msg == "" {
-			return message{text: text}
+			return Message{Text: text}
 		}
 	case msg == "":
 		msg = err
@@ -184,7 +184,7 @@ func composeMessage(pairs []keyValue, text string) message {
 	if !strings.Contains(msg, cause) && cause != "{}" && cause != "<nil>" {
 		msg += ": " + cause
 	}
-	return message{text: strings.TrimSpace(textutil.Escape(msg)), brief: briefText(msg), fields: append(more, long...)}
+	return Message{Text: strings.TrimSpace(textutil.Escape(msg)), brief: briefText(msg), fields: append(more, long...)}
 }
 
 // briefText returns the first line of an error that is followed by a paragraph, or "" for any other text. A line that
@@ -229,6 +229,18 @@ func describeCircuitEvent(pairs []keyValue) string {
 	return strings.TrimSuffix("circuit "+fields["event_type"]+": "+fields["failure_cause"], ": ")
 }
 
-// Quote returns a log record as the text report quotes it: the message, its error, and the fields whose values appear
-// in context.
-func Quote(record, context string) string { return parseMessage(record).withFieldsMentionedIn(context) }
+// ElideMiddleBytes shortens s to about n bytes by removing its middle, because a Go error ends with its cause.
+func ElideMiddleBytes(s string, n int) string {
+	if len(s) <= n {
+		return s
+	}
+	return strings.ToValidUTF8(s[:n/2]+" … "+s[len(s)-n/2:], "")
+}
+
+// CountSuffix returns " ×n", or "" for a single line.
+func CountSuffix(n int) string {
+	if n > 1 {
+		return " ×" + textutil.Thousands(n)
+	}
+	return ""
+}

@@ -1,0 +1,49 @@
+package summary
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+)
+
+// ImpactStatement returns what d affects, unless that is only the services that its headline names.
+func ImpactStatement(d *diagnosis.Diagnosis) string {
+	if d.Impact == nil {
+		return ""
+	}
+	isPartial := func(t diagnosis.DialTally) bool { return t.Dials > t.Failed }
+	unnamed := func(service string) bool { return !strings.Contains(d.Headline, service) }
+	if s := d.Impact; len(s.Services) == 0 || slices.ContainsFunc(s.Services, unnamed) ||
+		strings.Contains(s.Statement, ". ") || slices.ContainsFunc(s.Dials, isPartial) {
+		return s.Statement
+	}
+	return ""
+}
+
+// LimitedImpact says who is known to be affected by d if the input cannot show more, or returns "".
+func LimitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
+	unseen := UnseenImpact(r)
+	switch {
+	case unseen == "" || len(d.Nodes) == 0:
+		return ""
+	case len(r.Nodes) == 1:
+		return unseen
+	}
+	return "The problem involves " + textutil.And(d.Nodes) + ". " + unseen
+}
+
+// UnseenImpact says on whom the input cannot show an effect, or returns "".
+func UnseenImpact(r *diagnosis.Result) string {
+	switch {
+	case len(r.Nodes) == 0 || len(r.Nodes) == 1 && r.Nodes[0].Name == diagnosis.ThisNode:
+		return ""
+	case len(r.Nodes) == 1:
+		return "The failures were logged by " + r.Nodes[0].Name + ", the only node with a log. The effect on others " +
+			"is not known."
+	case slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Kind != diagnosis.Controller }):
+		return ""
+	}
+	return "There is no log from a router or a client, so the effect on users is not known."
+}
