@@ -209,7 +209,7 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis) {
 			add(s.Label, i, strings.TrimSpace(item.Text+" "+item.Check))
 		}
 	}
-	add("Rule", 0, fmt.Sprintf("%s (%s, %s, %s)", d.Label(), d.Severity, summary.Words(d.Role), d.Confidence))
+	add("Rule", 0, summary.DescribeRule(d))
 }
 
 // addNoFindings explains that no problem was found, or why the logs could not be assessed.
@@ -225,9 +225,9 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 		b.addText(b.m.styles.plain.Render, text)
 	}
 	b.addCaveats()
-	for i := range b.m.result.Sources {
+	for i, row := range b.m.cite().SourceTable().Rows {
 		if s := &b.m.result.Sources[i]; s.Error != "" || s.Lines > 0 && s.UsableEvents() == 0 || s.Lines == 0 {
-			b.addText(b.m.styles.warning.Render, b.m.describeSource(s))
+			b.addText(b.m.styles.warning.Render, strings.Join(append(row.Warnings, row.Detail), " "))
 		}
 	}
 }

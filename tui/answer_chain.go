@@ -23,17 +23,17 @@ var chainSizes = []chainSize{
 // into its own evidence. An incident without effects is only its evidence.
 type chainBuilder struct {
 	*answerBuilder
-	root   *chainLink
-	size   chainSize
-	shown  map[*chainLink]bool // the effects that have a row
-	clock  summary.Clock
-	quotes map[*chainLink][]summary.EvidenceLine // cache for quotesOf
+	root    *chainLink
+	size    chainSize
+	shown   map[*chainLink]bool // the effects that have a row
+	clock   summary.Clock
+	answers map[*chainLink]*summary.Answer // cache for answerOf
 }
 
 // addChain adds the evidence and effects of root, in the largest size that fits in height lines while it is folded.
 // Unfolding therefore never removes a row.
 func (b *answerBuilder) addChain(root *chainLink, height int) {
-	c := &chainBuilder{root: root, quotes: map[*chainLink][]summary.EvidenceLine{}}
+	c := &chainBuilder{root: root, answers: map[*chainLink]*summary.Answer{}}
 	for _, c.size = range chainSizes {
 		c.answerBuilder = &answerBuilder{page: &answerPage{chosen: b.page.chosen}, m: b.m, w: b.w}
 		if c.build(); c.lineCount() <= height {
@@ -48,9 +48,9 @@ func (c *chainBuilder) build() {
 	effects := c.root.descendants()
 	c.chooseEffects(effects)
 	day := c.chooseClock(effects)
-	title, hint, total := "Evidence", "", len(c.allQuotesOf(c.root))
+	title, hint, total := "Evidence", "", len(c.evidenceOf(c.root))
 	for _, e := range effects {
-		title, total = "Cause and effects", total+len(c.allQuotesOf(e))
+		title, total = "Cause and effects", total+len(c.evidenceOf(e))
 	}
 	quotes := c.quotesOf(c.root)
 	switch {

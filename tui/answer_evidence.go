@@ -5,47 +5,51 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
 // minPlaceWidth is the page width from which a quote shows its file and line.
 const minPlaceWidth = 60
 
+func (c *chainBuilder) answerOf(l *chainLink) *summary.Answer {
+	if c.answers[l] == nil {
+		c.answers[l] = summary.ForFinding(c.m.result, l.finding)
+	}
+	return c.answers[l]
+}
+
 // quotesOf returns the most informative evidence of l, or all of it after Space is pressed.
-func (c *chainBuilder) quotesOf(l *chainLink) []summary.EvidenceLine {
+func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 	if c.page.showAllEvidence {
-		return c.allQuotesOf(l)
+		return c.m.cite().FullEvidence(c.evidenceOf(l))
 	}
-	if _, ok := c.quotes[l]; !ok {
-		c.quotes[l] = summary.ForFinding(c.m.result, l.finding).Evidence
-	}
-	rows := slices.Clone(c.quotes[l])
+	rows := c.m.cite().KeyEvidence(c.answerOf(l))
 	for l == c.root && len(rows) > c.size.quotes {
 		i := leastInformative(rows)
 		note := rows[i].Note
 		rows = slices.Delete(rows, i, i+1)
 		// Lines that share a note prove it only together.
 		if rest := slices.DeleteFunc(slices.Clone(rows),
-			func(q summary.EvidenceLine) bool { return note != "" && q.Note == note }); len(rest) > 1 {
+			func(q summary.Quote) bool { return note != "" && q.Note == note }); len(rest) > 1 {
 			rows = rest
 		}
 	}
 	return rows
 }
 
-// allQuotesOf returns the evidence of l, without that of its other occurrences.
-func (c *chainBuilder) allQuotesOf(l *chainLink) (rows []summary.EvidenceLine) {
+// evidenceOf returns the evidence of l, without that of its other occurrences.
+func (c *chainBuilder) evidenceOf(l *chainLink) (rows []diagnosis.Evidence) {
 	for _, e := range l.finding.Evidence {
 		if l == c.root && len(l.finding.Occurrences) < 2 || summary.InOccurrence(l.finding, e.Time) {
-			rows = append(rows, summary.EvidenceLine{Evidence: e, Description: e.Label})
+			rows = append(rows, e)
 		}
 	}
 	return rows
 }
 
 // leastInformative returns the index of the lightest row, preferring one whose error another row also shows.
-func leastInformative(rows []summary.EvidenceLine) int {
+func leastInformative(rows []summary.Quote) int {
 	errors := map[string]int{}
 	for i := range rows {
 		if rows[i].Phrase != "" && rows[i].Note == "" {
@@ -68,12 +72,15 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 	places, times, placeWidth, timeWidth := make([]string, len(rows)), make([]string, len(rows)), 0, 0
 	for i, q := range rows {
 		if q.Source != "" && c.w >= minPlaceWidth {
-			places[i] = truncateLeft(c.m.formatLocation(q.Source, q.Line), c.w/4) + "  "
+			places[i] = truncateLeft(sanitize(q.Location), c.w/4) + "  "
+		}
+		if q.Source != "" && len(c.m.result.Nodes) > 1 && !strings.Contains(places[i], q.Node) { // cut off
+			rows[i].Author = q.Node
 		}
 		times[i] = q.Qualify(c.clock.At(q.Time))
 		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(times[i]))
 	}
-	context := strings.Join(append([]string{summary.Title(d), d.Summary, d.Cause}, d.Nodes...), " ")
+	context := c.answerOf(l).QuoteContext()
 	heaviest, note, lines := -1, "", c.size.linesPerQuote
 	if l != c.root || c.page.showAllEvidence {
 		lines = 2
@@ -103,21 +110,9 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 
 // formatQuote lays out a log line beside lead, in the given number of lines if that keeps its error. Fields whose value
 // appears in context are quoted with the message.
-func (c *chainBuilder) formatQuote(q *summary.EvidenceLine, lead, context string, lines int) []string {
-	text, suffix := q.Description, ""
-	if q.Source != "" {
-		text = summary.ParseMessage(q.Text).WithFieldsMentionedIn(context)
-		named := c.w >= minPlaceWidth && strings.Contains(c.m.formatLocation(q.Source, q.Line), q.Node)
-		if q.Node != "" && len(c.m.result.Nodes) > 1 && !named {
-			text = q.Node + ": " + text
-		}
-	}
-	if q.Count > 1 {
-		suffix = " " + c.m.symbols.times + textutil.Thousands(q.Count)
-	}
-	if c.page.showAllEvidence {
-		suffix += c.clock.LastRepeat(&q.Evidence)
-	}
+func (c *chainBuilder) formatQuote(q *summary.Quote, lead, context string, lines int) []string {
+	text := q.Attribute(q.Message.WithFieldsMentionedIn(context))
+	suffix := strings.Replace(q.Repeats, "×", c.m.symbols.times, 1)
 	room := max(c.w-1-width(lead), 8)
 	out := wrapKeeping(sanitize(text), sanitize(q.Phrase), suffix, room, lines)
 	if q.Note == "" {

@@ -38,59 +38,36 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 		}
 		b.add(u)
 	}
-	b.addUnrecognized()
-	b.addKnownMessages()
+	if len(b.m.result.Unrecognized) == 0 && b.m.hasParsedLines() {
+		b.addText(b.m.styles.dim.Render, b.m.symbols.info+" No unrecognized warnings or errors.")
+	}
+	b.addMessages(b.m.cite().UnrecognizedMessages(), "i: ignore")
+	for _, list := range b.m.cite().KnownMessages() {
+		b.addMessages(list, "")
+	}
 	b.addSections("", summary.MissingData(b.m.result)...)
 	if b.m.latest.Live || b.page.finding == nil {
 		b.addLatestLines()
 	}
 }
 
-// addUnrecognized lists the warning and error templates that match no rule.
-func (b *answerBuilder) addUnrecognized() {
-	all := b.m.result.Unrecognized
-	if len(all) == 0 {
-		if b.m.hasParsedLines() {
-			b.addText(b.m.styles.dim.Render, b.m.symbols.info+" No unrecognized warnings or errors.")
+// addMessages adds a row for each type of message. One that is not known to be harmless is marked with its level.
+func (b *answerBuilder) addMessages(list summary.MessageList, hint string) {
+	if len(list.Types) > 0 {
+		b.addHeading(list.Title+" ("+textutil.Thousands(len(list.Types))+")", hint)
+	}
+	for _, t := range list.Types {
+		mark := b.m.styles.critical.Render(b.m.symbols.critical)
+		if t.Note != "" {
+			mark = b.m.symbols.info
+		} else if t.Level == "warning" {
+			mark = b.m.styles.warning.Render(b.m.symbols.warning)
 		}
-		return
-	}
-	b.addHeading("Unrecognized warnings and errors ("+textutil.Thousands(len(all))+")", "i: ignore")
-	for i := range all {
-		u := &all[i]
-		sign, style := b.m.levelSymbol(u.Level)
-		lead := style(sign) + " " + fitWidth(b.m.symbols.times+textutil.Thousands(u.Count), 6) + " "
+		lead := mark + " " + fitWidth(b.m.symbols.times+textutil.Thousands(t.Count), 6) + " "
 		b.add(answerItem{
-			key: "unknown " + u.Level + u.Template, source: u.Source, line: u.Line, time: u.First,
-			ignorePattern: "unrecognised:" + u.Template,
-			lines:         []string{lead + truncate(sanitize(u.Template), b.w-1-width(lead))},
-		})
-	}
-}
-
-// addKnownMessages lists the known warnings and errors that are not part of a finding, most frequent first.
-func (b *answerBuilder) addKnownMessages() {
-	all := b.m.result.OtherMessages()
-	if len(all) == 0 {
-		return
-	}
-	slices.SortStableFunc(all, func(x, y *diagnosis.Signature) int { return y.Count - x.Count })
-	b.addHeading("Other known warnings and errors ("+textutil.Thousands(len(all))+")", "")
-	for _, s := range all {
-		lead := b.m.symbols.info + " " + fitWidth(b.m.symbols.times+textutil.Thousands(s.Count), 6) + " "
-		right := ""
-		switch {
-		case b.w < 60:
-		case s.InIncident:
-			right = " mostly during an incident"
-		case s.Normal != "":
-			right = " can be harmless"
-		}
-		b.add(answerItem{
-			key: "known " + s.ID, time: s.First, ignorePattern: s.ID,
-			lines: []string{
-				lead + fitWidth(sanitize(s.Title), b.w-1-width(lead)-width(right)) + b.m.styles.dim.Render(right),
-			},
+			key: "message " + t.Level + t.Pattern, ignorePattern: t.Pattern,
+			source: t.Source, line: t.Line, time: t.First,
+			lines: []string{lead + truncate(sanitize(t.Text), b.w-1-width(lead))},
 		})
 	}
 }

@@ -61,6 +61,14 @@ func (m *Model) overallSummary() *summary.Answer {
 	return m.cachedSummary
 }
 
+// cite returns the Citer for the result. It is cached until the result changes.
+func (m *Model) cite() *summary.Citer {
+	if m.cachedCiter == nil {
+		m.cachedCiter = summary.NewCiter(m.result)
+	}
+	return m.cachedCiter
+}
+
 func (p *answerPage) learn(m *Model) { p.sync(m) }
 
 // sync rebuilds the items if the result, the chosen incident or the width changed. The cursor stays on its item.
@@ -304,15 +312,14 @@ func (i *answerItem) text() string {
 
 // findFirstMatch returns the first record that matches the signature of u, searching near the item's time.
 func (m *Model) findFirstMatch(u *answerItem) (uint32, bool) {
-	kind, ok := strings.CutPrefix(u.key, "known ")
-	if !ok || m.opt.Meaning == nil || m.opt.Log.Len() == 0 {
+	if !strings.HasPrefix(u.key, "message ") || m.opt.Meaning == nil || m.opt.Log.Len() == 0 {
 		return 0, false
 	}
 	from := max(0, m.opt.Log.RowAtTime(u.time.Time)-20)
 	for row := from; row < min(from+500, m.opt.Log.Len()); row++ {
 		id := m.opt.Log.At(row)
 		if e := m.opt.Log.Events([]uint32{id})[0]; !e.Time.Before(u.time.Time) {
-			if k := m.opt.Meaning(&e); k != nil && k.ID == kind {
+			if k := m.opt.Meaning(&e); k != nil && k.ID == u.ignorePattern {
 				return id, true
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/aymanbagabas/go-osc52/v2"
@@ -255,6 +256,9 @@ func (m *Model) markdown(d *diagnosis.Diagnosis) string {
 	var b strings.Builder
 	one := *m.result
 	one.Diagnoses = []diagnosis.Diagnosis{*d}
+	quoted := one.QuotedSignatures() // the messages of other findings must not be listed as having none
+	one.Signatures = slices.DeleteFunc(slices.Clone(one.Signatures),
+		func(s diagnosis.Signature) bool { return !quoted[s.ID] })
 	if err := m.opt.Report("markdown", &b, &one); err != nil {
 		return ""
 	}

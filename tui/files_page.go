@@ -39,9 +39,9 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		if len(out) >= h/2 {
 			break
 		}
-		t := "reading " + m.sourceLabel(l.Source) + ": " + formatBytes(l.Done)
+		t := "reading " + m.sourceLabel(l.Source) + ": " + summary.FormatBytes(l.Done)
 		if l.Total > 0 {
-			t += " of " + formatBytes(l.Total) + " " + progressBar(m, l.Done, l.Total, 20)
+			t += " of " + summary.FormatBytes(l.Total) + " " + progressBar(m, l.Done, l.Total, 20)
 		}
 		out = append(out, " "+m.styles.accent.Render(t))
 	}
@@ -70,7 +70,7 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		name := fitWidth(truncateLeft(m.sourceLabel(s.Name), room), room)
 		out = append(out, m.renderRow(left+name+right, i == p.cur, w))
 	}
-	for _, l := range p.drawDetails(m, &all[p.cur], w) {
+	for _, l := range p.drawDetails(m, w) {
 		if len(out) < h {
 			out = append(out, l)
 		}
@@ -91,19 +91,41 @@ func progressBar(m *Model, done, total int64, w int) string {
 	return strings.Repeat(m.symbols.leader, min(n, w)) + strings.Repeat(m.symbols.dot, max(0, w-n))
 }
 
-func (p *filesPage) drawDetails(m *Model, s *diagnosis.Source, w int) []string {
-	sh := &labeledText{m: m, w: w, indent: 9}
-	plain := m.styles.plain.Render
-	sh.addParagraph("Error", s.Error, m.styles.critical.Render)
-	sh.addParagraph("Name", m.sourceLabel(s.Name), m.styles.bold.Render)
-	sh.addParagraph("Node", s.Node, plain)
-	sh.addParagraph("Format", summary.SourceFormat(s), plain)
-	sh.addParagraph("Time", formatTimeRange(s.First.Time, s.Last.Time), plain)
-	sh.addParagraph("Size", formatBytes(s.Bytes)+", "+summary.SourceLines(s), plain)
-	for _, loss := range summary.SourceLosses(s, m.overallSummary().Clock.At) {
-		sh.addParagraph("Warning", loss, m.styles.danger.Render)
+// drawDetails renders the selected source, its node and the notes on the clocks.
+func (p *filesPage) drawDetails(m *Model, w int) []string {
+	sources, nodes := m.cite().SourceTable(), summary.NodeTable(m.result.Nodes)
+	row, plain := sources.Rows[p.cur], m.styles.plain.Render
+	text := &labeledText{m: m, w: w, indent: 9}
+	for _, warning := range row.Warnings {
+		text.addParagraph("Warning", warning, m.styles.danger.Render)
 	}
-	return append([]string{m.heading("Selected file", "Enter: show in log", w)}, sh.lines...)
+	text.addParagraph("File", row.Detail, plain)
+	for i, column := range sources.Columns {
+		if i > 0 && !column.Numeric { // the detail has the name and the numbers
+			text.addParagraph(column.Name, row.Cells[i], plain)
+		}
+	}
+	text.addParagraph("Logs", sources.Caption, plain)
+	for i, n := range m.result.Nodes {
+		if slices.Contains(n.Sources, m.result.Sources[p.cur].Name) {
+			text.addParagraph("State", describeRow(nodes, nodes.Rows[i]), plain)
+		}
+	}
+	for _, note := range sources.Notes {
+		text.addParagraph("Note", note, m.styles.dim.Render)
+	}
+	return append([]string{m.heading("Selected file", "Enter: show in log", w)}, text.lines...)
+}
+
+// describeRow lays out a row of t on one line, with the name of its column before each known value.
+func describeRow(t summary.Table, row summary.Row) string {
+	parts := []string{row.Cells[0]}
+	for i, cell := range row.Cells {
+		if i > 0 && cell != "" {
+			parts = append(parts, t.Columns[i].Name+": "+cell)
+		}
+	}
+	return strings.Join(parts, ". ") + "."
 }
 
 // describeUnreadSources returns one line for each of the first ten sources that failed or yielded no records.

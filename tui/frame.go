@@ -228,9 +228,9 @@ func (m *Model) progressText() string {
 		total += p.Total
 		known = known && p.Total > 0
 	}
-	t := "reading " + formatBytes(done)
+	t := "reading " + summary.FormatBytes(done)
 	if known {
-		t = fmt.Sprintf("reading %d%% of %s", 100*done/max(total, 1), formatBytes(total))
+		t = fmt.Sprintf("reading %d%% of %s", 100*done/max(total, 1), summary.FormatBytes(total))
 	}
 	if m.resultVersion > 0 && m.latest.Share < 1 {
 		t += fmt.Sprintf(", first %.0f%% analyzed", 100*m.latest.Share)

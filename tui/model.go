@@ -25,6 +25,7 @@ type Model struct {
 
 	latest        Update
 	result        *diagnosis.Result // never nil
+	cachedCiter   *summary.Citer    // see cite
 	cachedSummary *summary.Answer   // see overallSummary
 	resultVersion int               // incremented for each result; 0 before the first
 	unseenKey     string            // findingKey of a new finding that has not been opened yet
@@ -233,7 +234,7 @@ func (m *Model) applyUpdate(u Update) {
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
 	m.result, m.cachedSummary, m.cachedIncidents, m.cachedPhrases = r, nil, nil, nil
-	m.cachedNames = nil
+	m.cachedNames, m.cachedCiter = nil, nil
 	m.unusualGap = 0
 	m.resultVersion++
 	m.log.evidenceCache = nil

@@ -116,7 +116,18 @@ func plainCommands() []plainCommand {
 			"list warnings and errors that match no rule",
 			func(p *plainSession, _ string) { p.printUnrecognized() },
 		},
-		{[]string{"sources", "s"}, "", "list the input files", func(p *plainSession, _ string) { p.printSources() }},
+		{
+			[]string{"known"},
+			"",
+			"list known warnings and errors that are part of no finding",
+			func(p *plainSession, _ string) { p.printKnown() },
+		},
+		{
+			[]string{"sources", "s"},
+			"",
+			"list the input files, their nodes and what is missing",
+			func(p *plainSession, _ string) { p.printSources() },
+		},
 		{
 			[]string{"copy", "c"},
 			"[NUMBER]",

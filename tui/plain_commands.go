@@ -1,10 +1,10 @@
 package tui
 
 import (
+	"strconv"
 	"strings"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
 )
@@ -44,10 +44,8 @@ func (p *plainSession) printEvidence() {
 		p.printWrapped("No finding is selected.")
 		return
 	}
-	for i := range d.Evidence {
-		e := &d.Evidence[i]
-		p.printWrapped("%d: %s %s, %s. %s", i+1, formatTimestamp(e.Time.Time), sanitize(e.Node),
-			sanitize(summary.ReadableMessage(e.Text)), p.m.formatLocation(e.Source, e.Line))
+	for i, q := range p.m.cite().FullEvidence(d.Evidence) {
+		p.printLabeled(strconv.Itoa(i+1), q.At+" "+summary.EnsurePeriod(q.String())+" "+q.Location)
 	}
 }
 
@@ -57,7 +55,8 @@ func (p *plainSession) openEvidence(n int) {
 		p.printWrapped("There is no line %d in the evidence.", n)
 		return
 	}
-	p.m.openLine(d.Evidence[n-1].Source, d.Evidence[n-1].Line)
+	q := p.m.cite().FullEvidence(d.Evidence)[n-1]
+	p.m.openLine(q.Source, q.Line)
 	p.printNote()
 	p.printLogPage()
 }
@@ -187,27 +186,41 @@ func (p *plainSession) printUnrecognized() {
 	} else if len(p.m.result.Unrecognized) == 0 {
 		p.printWrapped("There are no unrecognized warnings or errors.")
 	}
-	for i := range p.m.result.Unrecognized {
-		u := &p.m.result.Unrecognized[i]
-		p.printWrapped("%s, %s: %s. First at %s.", plural(u.Count, "line"), u.Level, sanitize(u.Template),
-			p.m.formatLocation(u.Source, u.Line))
+	p.printMessages(p.m.cite().UnrecognizedMessages())
+}
+
+func (p *plainSession) printKnown() {
+	if len(p.m.result.OtherMessages()) == 0 {
+		p.printWrapped("There are no known warnings or errors outside the findings.")
+	}
+	for _, list := range p.m.cite().KnownMessages() {
+		p.printMessages(list)
 	}
 }
 
+func (p *plainSession) printMessages(list summary.MessageList) {
+	if len(list.Types) > 0 {
+		p.printWrapped("%s:", list.Title)
+	}
+	for _, t := range list.Types {
+		p.printWrapped("%s", sanitize(strings.TrimSpace(t.Text+" "+t.Facts+". "+t.Note)))
+	}
+}
+
+// printSources prints the sources, their nodes and the input that is missing.
 func (p *plainSession) printSources() {
-	for i := range p.m.result.Sources {
-		p.printWrapped("%s", p.m.describeSource(&p.m.result.Sources[i]))
+	for _, t := range []summary.Table{p.m.cite().SourceTable(), summary.NodeTable(p.m.result.Nodes)} {
+		p.printLabeled(t.Title, t.Caption)
+		for _, row := range t.Rows {
+			p.printLabeled(t.Columns[0].Name, describeRow(t, row))
+			for _, warning := range row.Warnings {
+				p.printLabeled("Warning", warning)
+			}
+			p.printWrapped("%s", sanitize(row.Detail))
+		}
+		for _, note := range t.Notes {
+			p.printLabeled("Note", note)
+		}
 	}
-}
-
-func (m *Model) describeSource(s *diagnosis.Source) string {
-	t := m.sourceLabel(s.Name) + ": "
-	if s.Error != "" {
-		t += "error: " + sanitize(s.Error) + "; "
-	}
-	t += summary.SourceLines(s)
-	for _, loss := range summary.SourceLosses(s, m.overallSummary().Clock.At) {
-		t += "; " + sanitize(loss)
-	}
-	return t + "."
+	p.printSections(summary.MissingData(p.m.result))
 }

@@ -31,7 +31,7 @@ func (p *plainSession) printOverview() {
 	if a.Finding == nil {
 		p.printLabeled("Summary", a.Explanation)
 	}
-	for _, note := range slices.Concat(a.Alerts, a.Limitations, a.Suppressed, a.Notes) {
+	for _, note := range slices.Concat(a.Alerts, a.Limitations, a.Suppressed, a.Notes, a.Details) {
 		p.printLabeled("Note", note)
 	}
 }
@@ -97,9 +97,9 @@ func (p *plainSession) printFinding(n int) {
 	if len(d.Occurrences) > 1 {
 		p.printWrapped("It occurred %d times. Type occurrence to list them.", len(d.Occurrences))
 	}
-	p.printSections(slices.Concat(summary.Actions(p.m.result, d), summary.Causes(d), summary.Background(d)))
-	p.printWrapped("Rule %s (%s, %s). Evidence: %s.", d.ID, summary.Words(d.Role), d.Confidence,
-		plural(len(d.Evidence), "line"))
+	p.printSections(slices.Concat(summary.Actions(p.m.result, d), summary.Causes(d), p.m.cite().Reasoning(d),
+		summary.Background(d)))
+	p.printWrapped("Rule %s. Evidence: %s.", sanitize(summary.DescribeRule(d)), plural(len(d.Evidence), "line"))
 }
 
 func (p *plainSession) selectIncident(key incidentKey) {
@@ -167,14 +167,14 @@ func describeDialPath(hops []diagnosis.Hop) string {
 func (p *plainSession) printSections(sections []summary.Section) {
 	for _, s := range sections {
 		for i, item := range s.Items {
-			label := cmp.Or(s.Label, s.Title)
+			label := cmp.Or(item.Label, s.Label, s.Title)
 			if s.Kind == summary.KindSteps {
 				p.printLabeled(fmt.Sprintf("%s %d", label, i+1), item.Text)
 				p.printLabeled("Warning", item.Warning)
 				p.printCommand("Command", item.Command)
 				continue
 			}
-			p.printLabeled(label, item.Text)
+			p.printLabeled(label, strings.TrimSpace(item.Text+" "+item.See))
 			p.printCommand(label, item.Command)
 			p.printWrapped("%s", sanitize(item.Check))
 		}

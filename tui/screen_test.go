@@ -125,7 +125,7 @@ func TestEmptyPages_ShowReason(t *testing.T) {
 		wants [viewCount]string
 	}{
 		{made(nil), "reading", [viewCount]string{"Reading logs.", "Reading logs.", "Reading logs.", "No files have been read yet"}},
-		{made(&Update{Share: 1, Result: failed}), "failed", [viewCount]string{"a.log: error: permission denied", "25 lines, none parsed", "No events found", "permission denied"}},
+		{made(&Update{Share: 1, Result: failed}), "failed", [viewCount]string{"Cannot read a.log: permission denied", "25 lines, none parsed", "No events found", "permission denied"}},
 		{made(&Update{Share: 1, Result: healthy}), "healthy", [viewCount]string{"No rule found a problem", "No lines could be parsed", "No events found", "a.log"}},
 	} {
 		for v, want := range test.wants {

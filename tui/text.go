@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"fmt"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -95,16 +94,6 @@ func capitalize(s string) string {
 // plural formats a count of a noun that has a regular plural, as in "3 nodes".
 func plural(n int, one string) string { return textutil.Count(n, one, one+"s") }
 
-func formatBytes(n int64) string {
-	switch {
-	case n >= 1e9:
-		return fmt.Sprintf("%.1f GB", float64(n)/1e9)
-	case n >= 1e3:
-		return textutil.Size(n)
-	}
-	return fmt.Sprintf("%d B", n)
-}
-
 // formatClock formats the UTC time of day with milliseconds, or returns blanks of equal width for the zero time.
 func formatClock(t time.Time) string {
 	if t.IsZero() {
@@ -136,17 +125,4 @@ func formatTimestamp(t time.Time) string {
 		return t.UTC().Format("15:04:05.000")
 	}
 	return t.UTC().Format("2006-01-02 15:04:05.000")
-}
-
-// formatTimeRange formats the range from a to b as a start and either a duration or, if it is long, an end.
-func formatTimeRange(a, b time.Time) string {
-	switch {
-	case a.IsZero():
-		return ""
-	case b.IsZero() || a.Equal(b):
-		return formatTimestamp(a)
-	case b.Sub(a) < 12*time.Hour:
-		return formatTimestamp(a) + " for " + textutil.Duration(b.Sub(a))
-	}
-	return formatTimestamp(a) + " to " + formatTimestamp(b)
 }

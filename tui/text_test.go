@@ -172,9 +172,9 @@ func TestPlain_Commands(t *testing.T) {
 	}
 	for _, want := range []string{"Incident 1 of 2: Quorum is lost.", "Incident 2: The disk is slow.",
 		"It led to finding 3: Writes failed.", "ctrl1 had no leader from 19:36:21 to 19:36:30.",
-		"Command: ziti agent cluster list", "Warning: data may be lost", "1: 2026-11-22 19:36:09.000 ctrl1, no quorum. ctrl1.log:10",
+		"Command: ziti agent cluster list", "Warning: data may be lost", "1: 19:36:09.000 no quorum. ctrl1.log:10",
 		"6 of 60 lines, 1 term.", "Unknown command “nonsense”", "saved “ziti agent cluster list” to", "Warning: data may be",
-		"There is no command 9; the finding has 3 commands.", "did you mean node=ctrl2?", "nothing to save here", "ctrl1: leader; it says so.", "4 lines, error: strange <n>"} {
+		"There is no command 9; the finding has 3 commands.", "did you mean node=ctrl2?", "nothing to save here", "ctrl1: leader; it says so.", "strange 4 ×4 (error, ctrl1.log:10)"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("missing %q in\n%s", want, out)
 		}

@@ -1,11 +1,12 @@
 package tui
 
 import (
+	"cmp"
+	"strings"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
@@ -16,22 +17,14 @@ func (m *Model) showReasoning() tea.Cmd {
 	add := func(kind, text, source string, line int) {
 		items = append(items, lineItem(fitWidth(kind, len("not checked "))+text, source, line, time.Time{}))
 	}
-	for _, a := range d.Reasoning {
-		text := m.overallSummary().Clock.RewriteTimestamps(a.Text)
-		add(summary.Words(a.Kind), text, a.Source, a.Line)
-	}
-	quote := func(kind string, lines []diagnosis.Evidence) {
-		for _, e := range lines {
-			text := e.Label
-			if id, ok := m.locate(e.Source, e.Line); ok && text == "" {
-				text = qualifiedMessage(m.withNames(&m.opt.Log.Events([]uint32{id})[0]))
-			}
-			add(kind, m.formatTime(e.Time.Time)+" "+e.Node+": "+text, e.Source, e.Line)
+	for _, s := range m.cite().Reasoning(d) {
+		for _, item := range s.Items {
+			add(strings.ToLower(cmp.Or(item.Label, s.Label)), item.Text, item.Source, item.Line)
 		}
 	}
-	quote("change", d.Changes)
-	quote("new message", d.NewMessages)
-	quote("evidence", d.Evidence)
+	for _, q := range m.cite().FullEvidence(d.Evidence) {
+		add("evidence", m.formatTime(q.Time.Time)+" "+q.Node+": "+cmp.Or(q.Label, q.Message.Text), q.Source, q.Line)
+	}
 	m.openList(lineList{title: "Reasoning", subtitle: summary.ForFinding(m.result, d).Headline}, items, 0)
 	return nil
 }

@@ -207,11 +207,10 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			m.writeParagraphs(summary.ElideMiddleBytes(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
 			var lines strings.Builder
-			for _, l := range about.Evidence {
-				if l.Source != "" {
-					f.quoted[lineKey(l.Source, l.Line)] = i == 0 // only the first is sure to fit
-					fmt.Fprintf(&lines, "%s %s%s %s\n", f.cite.Location(l.Source, l.Line),
-						l.Qualify(f.cite.Clock.At(l.Time)), summary.CountSuffix(l.Count), briefMessage(l.Text))
+			for _, q := range f.cite.KeyEvidence(about) {
+				if q.Source != "" {
+					f.quoted[lineKey(q.Source, q.Line)] = i == 0 // only the first is sure to fit
+					fmt.Fprintf(&lines, "%s %s%s %s\n", q.Location, q.At, q.Repeats, briefMessage(q.Text))
 				}
 			}
 			if lines.Len() > 0 {
@@ -255,7 +254,8 @@ func (f *briefRecordFormatter) formatUnknownGroups(groups []diagnosis.Unknown, w
 		if len(items) < withContext {
 			before, after = f.formatContextLines(&g, -2, -1), f.formatContextLines(&g, 1, 1)
 		}
-		label := strings.Join(strings.Fields(when+" "+strings.TrimPrefix(g.Level, "unknown")+summary.CountSuffix(g.Count)), " ")
+		level := strings.TrimPrefix(g.Level, "unknown")
+		label := strings.Join(strings.Fields(when+" "+level+summary.CountSuffix(g.Count)), " ")
 		line := fmt.Sprintf("%s %s: %s\n", f.cite.Location(source, g.Line), label, briefMessage(g.Text))
 		items = append(items, before+line+after)
 	}

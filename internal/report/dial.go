@@ -145,12 +145,12 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	for _, e := range lines {
 		clock.Days = clock.Days || t.cite.Clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
 	}
-	rows := make([]evidenceRow, len(lines))
+	rows := make([]summary.Quote, len(lines))
 	for i := range lines {
-		rows[i] = t.evidenceRow(&lines[i], clock.At(lines[i].Time))
-		rows[i].count = 0 // the status line has the total
+		rows[i] = t.briefQuote(summary.EvidenceLine{Evidence: lines[i]}, clock)
+		rows[i].Repeats = "" // the status line has the total
 		if lines[i].Label != "" {
-			rows[i].message = summary.Message{Text: lines[i].Label}
+			rows[i].Message = summary.Message{Text: lines[i].Label}
 		}
 	}
 	t.heading(title, "")

@@ -143,7 +143,8 @@ func (tw *termWriter) quoteRecord(r *Record, whole bool) {
 	tw.blank()
 	tw.line(indentBy(2), span{fmt.Sprintf("%s:%d", r.Source, r.Line), dim})
 	if !whole {
-		tw.wrapped(span{"  > ", dim}, textutil.Clip(textutil.Escape(summary.ReadableMessage(r.Text)), 4*tw.width), plain)
+		message := textutil.Escape(summary.ReadableMessage(r.Text))
+		tw.wrapped(span{"  > ", dim}, textutil.Clip(message, 4*tw.width), plain)
 		return
 	}
 	for line := range strings.Lines(r.Text) {

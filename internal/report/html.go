@@ -31,18 +31,14 @@ var pageJS string
 var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page.html").Funcs(template.FuncMap{
 		"iso":     func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
-		"stamp":   summary.Timestamp,
 		"dated":   func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
-		"num":     textutil.Thousands[int],
-		"plural":  textutil.Plural,
 		"split":   splitAtBackticks,
 		"options": splitAtOptions,
 		"odd":     func(n int) bool { return n%2 == 1 },
 		"join":    func(s []string) string { return strings.Join(s, ", ") },
+		"build":   summary.DescribeBuild,
 		"hops":    HopLabels,
 		"items":   summary.StepItems,
-		"format":  summary.SourceFormat,
-		"losses":  func(s *diagnosis.Source) []string { return summary.SourceLosses(s, summary.Timestamp) },
 	}).ParseFS(pageTemplates, "page/*.html"))
 })
 
@@ -89,23 +85,23 @@ type htmlPage struct {
 	TimeRange     string
 	FindingRef    string // anchor of the finding that the header describes
 
-	Lead             *pageDiagnosis // the finding that the header describes, if it is a problem
-	StepsTitle       string
-	TopSteps         []diagnosis.Step
-	Rows             []pageRow
-	RowsImpact       string // whom the logs cannot show to be affected by any of them
-	KeyEvidence      []pageKeyEvidence
-	Timelines        []pageTimeline
-	Findings, Others []pageDiagnosis
-	Events           []pageEvent
-	Sources          []diagnosis.Source
-	Unknown          []pageUnknown
-	Signatures       []diagnosis.Signature
-	Missing          []summary.Section
+	Lead               *pageDiagnosis // the finding that the header describes, if it is a problem
+	StepsTitle         string
+	TopSteps           []diagnosis.Step
+	Rows               []pageRow
+	RowsImpact         string // whom the logs cannot show to be affected by any of them
+	KeyEvidence        []pageKeyEvidence
+	Timelines          []pageTimeline
+	Findings, Others   []pageDiagnosis
+	UnknownErrors      []summary.Quote
+	Events             []summary.Event
+	Tables             []summary.Table
+	Unknown            summary.MessageList
+	Known              []summary.MessageList
+	Missing, Redaction []summary.Section
 
 	// Notes that are shown only if they are not empty.
-	Unredacted, AliasNote, TimeZoneNote                                 string
-	DiagnosesNote, EventsNote, SourcesNote, UnknownNote, SignaturesNote string
+	Unredacted, AliasNote, DiagnosesNote, EventsNote string
 }
 
 // pageRow is an entry in the list of findings. Ref is the anchor of its details.
@@ -116,19 +112,12 @@ type pageRow struct {
 	Impact             string
 }
 
-type pageEvent struct{ Time, Node, What, At string }
-
-type pageUnknown struct {
-	diagnosis.Unknown
-	At, Label string
-}
-
 // pageDiagnosis is a diagnosis with its evidence, split into visible and collapsed lines.
 type pageDiagnosis struct {
 	diagnosis.Diagnosis
-	Ref, Heading, When, RoleLabel, EvidenceNote string
-	Number                                      int // among several findings, from 1
-	Shown, More                                 []pageEvidence
+	Ref, Heading, When, Rule, EvidenceNote string
+	Number                                 int // among several findings, from 1
+	Shown, More                            []pageEvidence
 
 	Actions    []summary.Section // above the evidence
 	Details    []summary.Section // below it
@@ -138,11 +127,9 @@ type pageDiagnosis struct {
 }
 
 type pageEvidence struct {
-	diagnosis.Evidence
-	Ref, At, Clock string
-	Text           string // the readable part of the record
-	LastRepeat     string
-	Context        []diagnosis.ContextLine
+	summary.Quote
+	Ref     string
+	Context []diagnosis.ContextLine
 }
 
 // maxVisibleEvidence is the number of evidence lines that are visible without a click.
@@ -155,11 +142,10 @@ const maxPageMaps = 8
 // escaped by html/template, and a content security policy allows only the page's own script and style.
 func HTML(w io.Writer, p Page) error {
 	r := sanitizeResult(p.Result)
-	a, pl := summary.ForResult(r), summary.NewCiter(r)
+	a, cite := summary.ForResult(r), summary.NewCiter(r)
 	v := htmlPage{
-		R: r, A: a, TimeRange: summary.LogRange(r), TimeZoneNote: summary.TimeZoneNote(r), Missing: summary.MissingData(r),
-		FindingRef: anchorOf(r, a.Finding),
-		AliasNote:  summary.AliasNote(r), Unredacted: summary.UnredactedWarning(r),
+		R: r, A: a, TimeRange: summary.LogRange(r), FindingRef: anchorOf(r, a.Finding),
+		AliasNote: summary.AliasNote(r), Unredacted: summary.UnredactedWarning(r),
 		CSS: template.CSS(pageCSS), JS: template.JS(pageJS), //nolint:gosec // embedded at build time
 	}
 	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
@@ -176,10 +162,10 @@ func HTML(w io.Writer, p Page) error {
 	if note := summary.UnseenImpact(r); interrupted && len(r.Nodes) > 1 && note != "" {
 		a.Details = append(a.Details, note)
 	}
-	v.addDiagnoses(p, r, a, pl)
-	v.addKeyEvidence(a, pl)
-	v.Timelines = pageTimelines(r, a, pl)
-	v.addAppendices(r, pl)
+	v.addDiagnoses(p, r, a, cite)
+	v.addKeyEvidence(a, cite)
+	v.Timelines = pageTimelines(r, a, cite)
+	v.addAppendices(r, cite)
 	return pageTemplate().Execute(w, v)
 }
 
@@ -236,7 +222,7 @@ func anchorOf(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 }
 
 // addDiagnoses fills in the main findings and the other diagnoses, each with its evidence.
-func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl *summary.Citer) {
+func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) {
 	contexts := map[string][]diagnosis.ContextLine{}
 	for _, c := range p.Contexts {
 		contexts[lineKey(sanitize(c.Source), c.Line)] = c.Lines
@@ -245,8 +231,8 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
 		pd := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
-			RoleLabel: summary.Words(d.Role), Actions: summary.Actions(r, d),
-			Details: slices.Concat(summary.Causes(d), pl.Reasoning(d), summary.Background(d)),
+			Rule: summary.DescribeRule(d), Actions: summary.Actions(r, d),
+			Details: slices.Concat(summary.Causes(d), cite.Reasoning(d), summary.Background(d)),
 		}
 		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
 			pd.ImpactText = d.Impact.Statement
@@ -254,16 +240,9 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		if d.ExplainedBy != "" {
 			pd.Nodes = summary.NodesWithLines(d)
 		}
-		evidence := slices.Clone(d.Evidence[:min(len(d.Evidence), maxPageEvidence)])
-		slices.SortStableFunc(evidence, func(a, b diagnosis.Evidence) int {
-			return pl.CorrectedTime(a.Node, a.Time).Compare(pl.CorrectedTime(b.Node, b.Time))
-		})
-		for j, e := range evidence {
-			pe := pageEvidence{
-				Evidence: e, Text: cmp.Or(summary.ReadableMessage(e.Text), e.Label), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
-				At: pl.Location(e.Source, e.Line), Clock: e.Qualify(pl.Time(e.Time)),
-				LastRepeat: pl.Clock.LastRepeat(&e),
-			}
+		evidence, note := summary.Limit(d.Evidence, maxPageEvidence, "lines of evidence")
+		for j, e := range cite.FullEvidence(evidence) {
+			pe := pageEvidence{Quote: e, Ref: fmt.Sprintf("%se%d", pd.Ref, j+1)}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})
 			}
@@ -273,7 +252,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 				pd.More = append(pd.More, pe)
 			}
 		}
-		pd.EvidenceNote = summary.TruncationNote(len(d.Evidence), len(evidence), "lines of evidence")
+		pd.EvidenceNote = note
 		return pd
 	}
 	for i, d := range found[:min(len(found), maxPageDiagnoses)] {
@@ -301,28 +280,17 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 }
 
 // addAppendices fills in the sections that follow the findings.
-func (h *htmlPage) addAppendices(r *diagnosis.Result, pl *summary.Citer) {
-	for _, m := range r.Events[:min(len(r.Events), maxPageEvents)] {
-		at := ""
-		if m.Source != "" {
-			at = pl.Location(m.Source, m.Line)
+func (h *htmlPage) addAppendices(r *diagnosis.Result, cite *summary.Citer) {
+	h.Events = cite.Events()[:min(len(r.Events), maxPageEvents)]
+	h.EventsNote = cite.EventsNote(len(h.Events))
+	h.Tables = []summary.Table{summary.NodeTable(r.Nodes), cite.SourceTable().Limit(maxPageSources, len(r.Sources))}
+	h.Missing, h.Redaction = summary.MissingData(r), summary.Redaction(r, maxPageSources)
+	h.Unknown = cite.UnrecognizedMessages().Limit(maxPageUnrecognized)
+	for _, list := range append(cite.KnownMessages(), cite.AccountedMessages()) {
+		if len(list.Types) > 0 {
+			h.Known = append(h.Known, list.Limit(maxPageSignatures))
 		}
-		h.Events = append(h.Events, pageEvent{pl.Time(m.Time), m.Node, summary.DescribeEvent(&m), at})
 	}
-	for _, u := range r.Unrecognized[:min(len(r.Unrecognized), maxPageUnrecognized)] {
-		h.Unknown = append(h.Unknown, pageUnknown{u, pl.Location(u.Source, u.Line), summary.ReadableMessage(u.Text)})
-	}
-	h.Sources = r.Sources[:min(len(r.Sources), maxPageSources)]
-	signatures := slices.DeleteFunc(slices.Clone(r.Signatures),
-		func(s diagnosis.Signature) bool { return s.AliasOf != "" || s.Covered })
-	h.Signatures = signatures[:min(len(signatures), maxPageSignatures)]
-	if all := len(r.Events) + r.OmittedEvents; all > len(h.Events) {
-		h.EventsNote = fmt.Sprintf("Showing %d of %s key events. Run zlog timeline for all events.", len(h.Events),
-			textutil.Thousands(all))
-	}
-	h.SourcesNote = summary.TruncationNote(len(r.Sources), len(h.Sources), "sources")
-	h.UnknownNote = summary.TruncationNote(len(r.Unrecognized), len(h.Unknown), "message types")
-	h.SignaturesNote = summary.TruncationNote(len(signatures), len(h.Signatures), "message types")
 }
 
 func lineKey(source string, line int) string { return fmt.Sprintf("%s\x00%d", source, line) }

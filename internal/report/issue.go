@@ -36,7 +36,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 		}
 		m.writeParagraphs(failingDial(r, d).String())
 		for _, e := range d.Changes {
-			changes = append(changes, a.Clock.DescribeChange(&e, m.cite.Location(e.Source, e.Line)))
+			changes = append(changes, m.cite.DescribeChange(&e))
 		}
 		if len(changes) == 0 {
 			changes = []string{"zlog linked no restart or configuration change to this incident."}
@@ -101,16 +101,11 @@ func versionGroups(nodes []diagnosis.Node) []string {
 // issueEvidence quotes the evidence and the unrecognized errors of an answer.
 func issueEvidence(cite *summary.Citer, a *summary.Answer) []string {
 	var lines []string
-	for _, l := range a.Evidence {
-		at := l.Qualify(a.Clock.At(l.Time))
-		if l.Source != "" {
-			at = cite.Location(l.Source, l.Line) + " " + at
-		}
-		lines = append(lines, issueQuote(at, cite.Quote(&l)))
+	for _, q := range cite.KeyEvidence(a) {
+		lines = append(lines, issueQuote(q))
 	}
 	for _, u := range a.Unrecognized {
-		at := cite.Location(u.Source, u.Line) + " " + a.Clock.At(u.First)
-		lines = append(lines, issueQuote(at, summary.ReadableMessage(u.Text)+summary.CountSuffix(u.Count)))
+		lines = append(lines, issueQuote(cite.QuoteUnknown(&u)))
 	}
 	return lines
 }
@@ -121,15 +116,15 @@ func issueNewMessages(cite *summary.Citer, a *summary.Answer) []string {
 	for _, e := range a.Finding.NewMessages {
 		isSameLine := func(l summary.EvidenceLine) bool { return l.Source == e.Source && l.Line == e.Line }
 		if len(lines) < maxNewMessages && !slices.ContainsFunc(a.Evidence, isSameLine) {
-			at := cite.Location(e.Source, e.Line) + " " + a.Clock.At(e.Time)
-			lines = append(lines, issueQuote(at, summary.ReadableMessage(e.Text)))
+			lines = append(lines, issueQuote(cite.Quote(summary.EvidenceLine{Evidence: e})))
 		}
 	}
 	return lines
 }
 
-func issueQuote(at, message string) string {
-	return strings.TrimSpace(at+"  "+summary.ElideMiddleBytes(textutil.Escape(message), maxIssueQuote)) + "\n"
+func issueQuote(q summary.Quote) string {
+	message := summary.ElideMiddleBytes(q.Message.String(), maxIssueQuote)
+	return textutil.Escape(strings.TrimSpace(q.Location+" "+q.At+"  "+q.Annotate(message))) + "\n"
 }
 
 // attachmentNote says which archive is attached, and what is missing from it.

@@ -13,15 +13,16 @@ import (
 
 // Limits of a Markdown report. Discourse accepts 32,000 characters in a post.
 const (
-	mdMaxDiagnoses    = 12
-	mdMaxEvidence     = 8
-	mdMaxSymptoms     = 2 // lines of evidence for a consequence
-	mdMaxEvents       = 25
-	mdMaxUnrecognized = 10
-	mdMaxLineBytes    = 1200
-	mdMaxRows         = 20     // of nodes or sources
-	mdMaxNames        = 8      // of nodes in one line
-	mdMaxBytes        = 29_000 // leaves room for the note about what was omitted
+	mdMaxDiagnoses = 12
+	mdMaxEvidence  = 8
+	mdMaxSymptoms  = 2 // lines of evidence for a consequence
+	mdMaxEvents    = 25
+	mdMaxMessages  = 10
+	mdMaxLineBytes = 1200
+	mdMaxFactBytes = 240    // about a type of message, which hundreds of nodes may have logged
+	mdMaxRows      = 20     // of nodes or sources
+	mdMaxNames     = 8      // of nodes in one line
+	mdMaxBytes     = 29_000 // leaves room for the note about what was omitted
 )
 
 // Markdown writes the report for an issue or a forum post. Log text can never become markup, or end a code block, a
@@ -54,11 +55,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		m.endSection(escapeMarkdown(d.Title))
 	}
 	m.writeParagraphs(summary.TruncationNote(len(all), mdMaxDiagnoses, "findings"))
-	if len(r.Nodes) > 0 {
-		m.writeCollapsed("Nodes", func() { m.writeNodes(r, a.Finding) })
-	}
-	m.writeEvents(r.Events, r.OmittedEvents)
-	m.writeAppendices(r)
+	m.writeAppendices(r, a.Finding)
 	return m
 }
 
@@ -131,6 +128,15 @@ func (m *markdownBuilder) writeParagraphs(texts ...string) {
 	}
 }
 
+// writeLogText is like writeParagraphs for texts in which backticks do not mark code.
+func (m *markdownBuilder) writeLogText(texts ...string) {
+	for _, s := range texts {
+		if s = strings.TrimSpace(s); s != "" {
+			m.printf("%s\n\n", escapeMarkdown(s))
+		}
+	}
+}
+
 // writeHeadline writes the headline, the status and what must be read before the answer.
 func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) {
 	m.printf("## %s %s\n\n", statusEmoji[a.Status], escapeMarkdown(a.Headline))
@@ -176,25 +182,23 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 
 // writeKeyEvidence writes the main evidence and the unrecognized errors as a table.
 func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
-	if len(a.Evidence)+len(a.Unrecognized) == 0 {
+	unknown := m.cite.UnknownErrors(a)
+	quotes := append(m.cite.KeyEvidence(a), unknown[:min(len(unknown), mdMaxMessages)]...)
+	if len(quotes) == 0 {
 		return
 	}
 	m.printf("| Line | Time (UTC) | Message |\n| --- | --- | --- |\n")
-	for _, l := range a.Evidence {
-		at := ""
-		if l.Source != "" {
-			at = m.cite.Location(l.Source, l.Line)
-		}
-		m.printf("| %s | %s | %s |\n", escapeCell(at), escapeCell(l.Qualify(a.Clock.At(l.Time))),
-			escapeCell(m.cite.Quote(&l)))
-	}
-	for _, u := range a.Unrecognized[:min(len(a.Unrecognized), mdMaxUnrecognized)] {
-		m.printf("| %s | %s | %s ×%s |\n",
-			escapeCell(m.cite.Location(u.Source, u.Line)), escapeCell(a.Clock.At(u.First)),
-			escapeCell(summary.ReadableMessage(u.Text)),
-			textutil.Thousands(u.Count))
+	for _, q := range quotes {
+		m.writeRow(q.Location, q.At, q.String())
 	}
 	m.printf("\n")
+}
+
+func (m *markdownBuilder) writeRow(cells ...string) {
+	for _, cell := range cells {
+		m.printf("| %s ", escapeCell(cell))
+	}
+	m.printf("|\n")
 }
 
 // utcSuffix returns a time zone suffix if text contains a time.
@@ -205,66 +209,68 @@ func utcSuffix(text string) string {
 	return ""
 }
 
-// writeNodes writes a table of the nodes. If there are too many, it has only those that are central to lead.
-func (m *markdownBuilder) writeNodes(r *diagnosis.Result, lead *diagnosis.Diagnosis) {
-	nodes := r.Nodes
-	if len(nodes) > mdMaxRows && lead != nil {
-		nodes = centralNodes(r, lead)
-	}
-	nodes = nodes[:min(len(nodes), mdMaxRows)]
-	m.printf("| Node | Last logged state | Address | Version | Starts | Clock offset |\n")
-	m.printf("| --- | --- | --- | --- | ---: | ---: |\n")
-	for _, n := range nodes {
-		state, offset := n.LastState, "not compared"
-		if state == "unknown" {
-			state = "none"
+// writeTable writes t and its notes as a collapsed section.
+func (m *markdownBuilder) writeTable(t summary.Table) {
+	names, alignments := "|", "|"
+	for _, c := range t.Columns {
+		names += " " + c.Name + " |"
+		if c.Numeric {
+			alignments += " ---: |"
+		} else {
+			alignments += " --- |"
 		}
-		if n.ClockCompared() {
-			offset = fmt.Sprintf("%d ms", n.ClockOffsetMS)
-		}
-		m.printf("| %s | %s | %s | %s | %d | %s |\n",
-			escapeCell(n.Name), escapeCell(state), escapeCell(n.Address), escapeCell(n.Version), n.Starts, offset)
 	}
-	m.printf("\n")
-	m.writeParagraphs(summary.TruncationNote(len(r.Nodes), len(nodes), "nodes"))
+	m.writeCollapsed(t.Title, func() {
+		m.writeLogText(t.Caption)
+		if len(t.Rows) > 0 {
+			m.printf("%s\n%s\n", names, alignments)
+		}
+		for _, row := range t.Rows {
+			m.writeRow(row.Cells...)
+		}
+		m.printf("\n")
+		for _, row := range t.Rows {
+			m.writeLogText(row.Warnings...)
+			m.writeLogText(row.Detail)
+		}
+		m.writeLogText(t.Notes...)
+	})
 }
 
-func (m *markdownBuilder) writeEvents(events []diagnosis.Moment, omitted int) {
+func (m *markdownBuilder) writeEvents() {
+	events := m.cite.Events()
 	if len(events) == 0 {
 		return
 	}
 	m.writeCollapsed("Events", func() {
-		m.printf("| Time (UTC) | Node | Event |\n| --- | --- | --- |\n")
+		m.printf("| Time (UTC) | Node | Event | Line |\n| --- | --- | --- | --- |\n")
 		left := len(events) - mdMaxEvents
 		for i, s := range events {
 			if left > 0 && i >= mdMaxEvents/2 && i < mdMaxEvents/2+left { // keep the first and last events
 				if i == mdMaxEvents/2 {
-					m.printf("| … | | %d more in the JSON report |\n", left)
+					m.printf("| … | | %d more in the JSON report | |\n", left)
 				}
 				continue
 			}
 			nodes := textutil.AndAtMost(strings.Split(s.Node, ", "), mdMaxNames, "more")
-			m.printf("| %s | %s | %s |\n", escapeCell(m.cite.Clock.At(s.Time)), escapeCell(nodes),
-				escapeCell(summary.DescribeEvent(&s)))
+			m.writeRow(s.At, nodes, s.What, s.Location)
 		}
 		m.printf("\n")
-		if omitted > 0 {
-			m.writeParagraphs(omittedEventsNote(omitted))
-		}
+		m.writeParagraphs(m.cite.EventsNote(len(events)))
 	})
 }
 
 // writeIntro writes the heading, status and cause of a diagnosis.
 func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 	m.printf("### %s\n\n", escapeMarkdown(summary.Title(d)))
-	facts := []string{string(d.Severity), summary.Words(d.Role), string(d.Confidence)}
+	facts := []string{escapeMarkdown(summary.DescribeRule(d))}
 	if len(d.Nodes) > 0 {
 		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
 	}
 	if when := m.cite.Clock.When(d); when != "" {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
-	m.printf("%s · `%s`\n\n", strings.Join(facts, " · "), d.Label())
+	m.printf("%s\n\n", strings.Join(facts, " · "))
 	m.writeParagraphs(slices.Compact([]string{
 		summary.EnsurePeriod(m.cite.Clock.RewriteTimestamps(d.Summary)), summary.EnsurePeriod(d.Cause),
 		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String(),
@@ -275,28 +281,32 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 func (m *markdownBuilder) writeSections(groups ...[]summary.Section) {
 	for _, s := range slices.Concat(groups...) {
 		m.printf("**%s**\n\n", s.Title)
-		for i, item := range s.Items {
-			switch s.Kind {
-			case summary.KindSteps:
-				m.writeStep(fmt.Sprintf("%d. ", i+1), item)
-			case summary.KindCommands:
-				m.writeCodeBlock(item.Command, "", "sh")
-				m.writeParagraphs(item.Check)
-			case summary.KindCauses:
-				m.printf("%d. %s\n", i+1, strings.TrimSpace(escapeProse(item.Text)+" "+escapeProse(item.Check)))
-			case summary.KindProse:
-				m.writeParagraphs(item.Text)
-			case summary.KindLinks:
-				m.printf("- %s\n", formatLink(item.Text))
-			case summary.KindList:
-				m.printf("- %s\n", escapeProse(item.Text))
-			default:
-				m.printf("- %s\n", escapeMarkdown(item.Text))
-			}
+		m.writeItems(s)
+	}
+}
+
+func (m *markdownBuilder) writeItems(s summary.Section) {
+	for i, item := range s.Items {
+		switch s.Kind {
+		case summary.KindSteps:
+			m.writeStep(fmt.Sprintf("%d. ", i+1), item)
+		case summary.KindCommands:
+			m.writeCodeBlock(item.Command, "", "sh")
+			m.writeParagraphs(item.Check)
+		case summary.KindCauses:
+			m.printf("%d. %s\n", i+1, strings.TrimSpace(escapeProse(item.Text)+" "+escapeProse(item.Check)))
+		case summary.KindProse:
+			m.writeParagraphs(item.Text)
+		case summary.KindLinks:
+			m.printf("- %s\n", formatLink(item.Text))
+		case summary.KindList:
+			m.printf("- %s\n", escapeProse(item.Text))
+		default:
+			m.printf("- %s\n", escapeMarkdown(item.LabeledText()))
 		}
-		if !strings.HasSuffix(m.b.String(), "\n\n") { // ends a list
-			m.printf("\n")
-		}
+	}
+	if !strings.HasSuffix(m.b.String(), "\n\n") { // ends a list
+		m.printf("\n")
 	}
 }
 
@@ -312,58 +322,57 @@ func (m *markdownBuilder) writeStep(marker string, s summary.Item) {
 }
 
 func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
-	if len(d.Evidence) > 0 {
-		m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
-			for _, e := range d.Evidence[:min(len(d.Evidence), limit)] {
-				m.printf("%s %s, %s", escapeMarkdown(e.Qualify(m.cite.Time(e.Time))), escapeMarkdown(e.Node),
-					escapeMarkdown(m.cite.Location(e.Source, e.Line)))
-				if e.Count > 1 {
-					m.printf(" ×%s%s", textutil.Thousands(e.Count), m.cite.Clock.LastRepeat(&e))
-				}
-				m.printf("\n\n")
-				m.writeCodeBlock(clipText(e.Text), "", "text")
-			}
-			m.writeParagraphs(summary.TruncationNote(len(d.Evidence), limit, "lines of evidence"))
-		})
+	lines, note := summary.Limit(d.Evidence, limit, "lines of evidence")
+	if len(lines) == 0 {
+		return
 	}
+	m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
+		for _, q := range m.cite.FullEvidence(lines) {
+			m.writeLogText(q.At + " " + q.Annotate(q.Location))
+			m.writeCodeBlock(clipText(q.Text), "", "text")
+		}
+		m.writeParagraphs(note)
+	})
 }
 
-// writeAppendices writes the unrecognized messages, the missing data and the sources.
-func (m *markdownBuilder) writeAppendices(r *diagnosis.Result) {
-	if n := len(r.Unrecognized); n > 0 {
-		m.writeCollapsed(fmt.Sprintf("Unrecognized warnings and errors (%d)", n), func() {
-			for _, u := range r.Unrecognized[:min(n, mdMaxUnrecognized)] {
-				m.printf("%d × %s, %s\n\n", u.Count, u.Level, escapeMarkdown(m.cite.Location(u.Source, u.Line)))
-				m.writeCodeBlock(clipText(u.Text), "", "text")
-			}
-			m.writeParagraphs(summary.TruncationNote(n, mdMaxUnrecognized, "message types"))
-		})
+// writeAppendices writes what follows the findings. The known messages are last, so that they are the first to be cut.
+func (m *markdownBuilder) writeAppendices(r *diagnosis.Result, lead *diagnosis.Diagnosis) {
+	nodes := r.Nodes
+	if len(nodes) > mdMaxRows && lead != nil {
+		nodes = centralNodes(r, lead)
 	}
+	m.writeTable(summary.NodeTable(nodes).Limit(mdMaxRows, len(r.Nodes)))
+	m.writeEvents()
+	m.writeMessages(m.cite.UnrecognizedMessages())
 	if missing := summary.MissingData(r); len(missing) > 0 {
 		m.writeCollapsed("Missing data", func() { m.writeSections(missing) })
 	}
-	m.writeCollapsed("Sources", func() {
-		m.printf("| Source | Node | Format | Lines | Unparsed | From | To |\n")
-		m.printf("| --- | --- | --- | ---: | ---: | --- | --- |\n")
-		for _, s := range r.Sources[:min(len(r.Sources), mdMaxRows)] {
-			form := summary.SourceFormat(&s)
-			if s.Error != "" {
-				form = "read error: " + s.Error
+	m.writeTable(m.cite.SourceTable().Limit(mdMaxRows, len(r.Sources)))
+	for _, s := range summary.Redaction(r, mdMaxRows) {
+		m.writeCollapsed(s.Title, func() { m.writeItems(s) })
+	}
+	for _, list := range m.cite.KnownMessages() {
+		m.writeMessages(list)
+	}
+}
+
+// writeMessages writes a list as a collapsed section. The record of an example takes the place of its message.
+func (m *markdownBuilder) writeMessages(list summary.MessageList) {
+	if len(list.Types) == 0 {
+		return
+	}
+	m.writeCollapsed(fmt.Sprintf("%s (%d)", list.Title, len(list.Types)), func() {
+		list = list.Limit(mdMaxMessages)
+		for _, t := range list.Types {
+			facts := summary.ElideMiddleBytes(t.Facts, mdMaxFactBytes)
+			if t.Record != "" {
+				m.writeLogText(facts)
+				m.writeCodeBlock(clipText(t.Record), "", "text")
+			} else {
+				m.printf("- %s\n\n", strings.TrimSpace(escapeMarkdown(t.Text+" "+facts)+". "+escapeProse(t.Note)))
 			}
-			m.printf("| %s | %s | %s | %d | %d | %s | %s |\n", escapeCell(s.Name), escapeCell(s.Node), escapeCell(form),
-				s.Lines, s.Unparsed,
-				escapeCell(summary.Timestamp(s.First)), escapeCell(summary.Timestamp(s.Last)))
 		}
-		m.printf("\n")
-		m.writeParagraphs(summary.TruncationNote(len(r.Sources), mdMaxRows, "sources"))
-		m.writeParagraphs(summary.TimeZoneNote(r))
-		if all, by := summary.RedactionSummary(r.Redaction); all != "" {
-			m.printf("%s\n\n", escapeMarkdown(all))
-			for _, s := range by {
-				m.printf("- %s\n", escapeMarkdown(s))
-			}
-			m.printf("\n")
-		}
+		m.writeParagraphs(list.Note)
 	})
 }
 

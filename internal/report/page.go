@@ -97,12 +97,6 @@ func evidenceLabel(e diagnosis.Evidence) string {
 	return firstNonEmpty(e.Label, e.Signature)
 }
 
-// omittedEventsNote returns a sentence that tells the reader to run zlog timeline to see the n events that the report
-// leaves out.
-func omittedEventsNote(n int) string {
-	return "Run zlog timeline for at least " + textutil.Count(n, "more event", "more events") + "."
-}
-
 // mainFindings returns the diagnoses that a report features: the leading finding of each incident or, if there are
 // none, a.Finding if it is set.
 func mainFindings(r *diagnosis.Result, a *summary.Answer) []*diagnosis.Diagnosis {

@@ -12,44 +12,38 @@ import (
 // pageKeyEvidence is a line of evidence in the header. To is the anchor of the same line in the details. Its message is
 // split around the words that name the error.
 type pageKeyEvidence struct {
-	Ref, To, At, Time, Node string
-	Before, Phrase, After   string
-	Note                    string
-	Count                   int
+	summary.Quote
+	Ref, To               string
+	Before, Marked, After string
 }
 
 // maxQuoteWidth is the length beyond which the header drops the middle of an error chain.
 const maxQuoteWidth = 160
 
 // addKeyEvidence fills in the header's evidence, linking each line to its details.
-func (h *htmlPage) addKeyEvidence(a *summary.Answer, pl *summary.Citer) {
+func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 	to := map[string]string{}
 	for _, d := range h.Findings[:min(len(h.Findings), 1)] {
 		for _, e := range slices.Concat(d.Shown, d.More) {
 			to[lineKey(e.Source, e.Line)] = e.Ref
 		}
 	}
-	for i := range a.Evidence {
-		l := &a.Evidence[i]
-		row := pageKeyEvidence{Ref: fmt.Sprintf("p%d", i+1), Time: l.Qualify(a.Clock.At(l.Time)), Before: l.Description}
-		if l.Source != "" {
-			row.At, row.To = pl.Location(l.Source, l.Line), to[lineKey(l.Source, l.Line)]
-			row.Note, row.Count, row.Before = l.Note, l.Count, shortQuote(l, a.Headline+" "+a.Explanation)
-			if at := strings.LastIndex(row.Before, l.Phrase); l.Phrase != "" && at >= 0 {
-				row.Before, row.Phrase, row.After = row.Before[:at], l.Phrase, row.Before[at+len(l.Phrase):]
-			}
-			if len(h.R.Nodes) > 1 && !strings.Contains(row.At, l.Node) {
-				row.Node = l.Node
-			}
+	for i, q := range cite.KeyEvidence(a) {
+		row := pageKeyEvidence{Quote: q, Ref: fmt.Sprintf("p%d", i+1), To: to[lineKey(q.Source, q.Line)]}
+		row.Before = q.Attribute(shortQuote(&q, a.QuoteContext()))
+		if at := strings.LastIndex(row.Before, q.Phrase); q.Phrase != "" && at >= 0 {
+			row.Before, row.Marked, row.After = row.Before[:at], q.Phrase, row.Before[at+len(q.Phrase):]
 		}
 		h.KeyEvidence = append(h.KeyEvidence, row)
 	}
+	unknown := cite.UnknownErrors(a)
+	h.UnknownErrors = unknown[:min(len(unknown), maxPageUnrecognized)]
 }
 
 // shortQuote returns the message of a line, with only those fields whose values appear in context.
-func shortQuote(l *summary.EvidenceLine, context string) string {
-	quote := strings.ReplaceAll(summary.ParseMessage(l.Text).WithFieldsMentionedIn(context), "\n", " ")
-	return ShortenKeeping(quote, l.Phrase, func(s string) []string {
+func shortQuote(q *summary.Quote, context string) string {
+	quote := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(context), "\n", " ")
+	return ShortenKeeping(quote, q.Phrase, func(s string) []string {
 		if s = dropMiddleCauses(s, maxQuoteWidth); textutil.Width(s) > 2*maxQuoteWidth {
 			s = clipMiddle(s, 2*maxQuoteWidth)
 		}

@@ -34,8 +34,8 @@ func TestReports_ListRedactionCounts(t *testing.T) {
 		}
 	}
 	r.Redaction.Mode = "off"
-	if all, by := summary.RedactionSummary(r.Redaction); all != "" || by != nil {
-		t.Errorf("got %q, %q for an unredacted report, want nothing", all, by)
+	if got := summary.Redaction(r, 1); got != nil {
+		t.Errorf("got %v for an unredacted report, want nothing", got)
 	}
 }
 

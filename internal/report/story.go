@@ -128,9 +128,7 @@ func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string
 		if nodes := strings.Split(m.Node, ", "); len(nodes) > maxBoxNames {
 			step.Node = textutil.AndAtMost(nodes, maxBoxNames-1, "more")
 		}
-		if m.Source != "" {
-			step.At = cite.Location(m.Source, m.Line)
-		}
+		step.At = cite.Location(m.Source, m.Line)
 		s.steps = append(s.steps, step)
 	}
 }

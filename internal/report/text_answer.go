@@ -44,7 +44,7 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 	if a.Status != summary.StatusResolved {
 		t.findingRows("Other findings", a.Rows, 1)
 	}
-	t.unknownRows(a.Unrecognized)
+	t.unknownRows(t.cite.UnknownErrors(a))
 
 	footer, indent := t.footer(a, omitted), indentBy(0)
 	if a.Finding == nil {
@@ -269,16 +269,7 @@ func (t *textReport) findingRows(title string, rows []summary.FindingRow, first 
 }
 
 // unknownRows quotes the errors that match no rule.
-func (t *textReport) unknownRows(all []diagnosis.Unknown) {
-	var rows []evidenceRow
-	for _, u := range all {
-		if u.Level != "warning" {
-			rows = append(rows, evidenceRow{
-				place: t.cite.Location(u.Source, u.Line), time: t.cite.Clock.At(u.First), message: summary.ParseMessage(u.Text),
-				count: u.Count,
-			})
-		}
-	}
+func (t *textReport) unknownRows(rows []summary.Quote) {
 	if len(rows) == 0 {
 		return
 	}

@@ -36,9 +36,11 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 	}
 	t.otherEvents(shown)
 	t.timeline()
-	t.messagesWithoutFinding()
-	t.writeUnrecognizedMessages()
+	for _, list := range append(t.cite.KnownMessages(), t.cite.UnrecognizedMessages()) {
+		t.messageList(list)
+	}
 	t.sections(summary.MissingData(t.r))
+	t.table(summary.NodeTable(t.r.Nodes))
 	t.writeSourcesSection()
 }
 
@@ -123,20 +125,22 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 
 // timeline writes the most important events in time order.
 func (t *textReport) timeline() {
-	if len(t.r.Events) == 0 {
+	events := t.cite.Events()
+	if len(events) == 0 {
 		return
 	}
 	t.heading("Timeline", t.cite.Date)
-	nodeWidth := 0
-	for _, m := range t.r.Events {
+	timeWidth, nodeWidth := 0, 0
+	for _, m := range events {
+		timeWidth = max(timeWidth, len(m.At))
 		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
 	}
-	for _, m := range t.r.Events {
-		what := summary.DescribeEvent(&m)
-		if m.Source != "" {
-			what += " (" + t.cite.Location(m.Source, m.Line) + ")"
+	for _, m := range events {
+		what := m.What
+		if m.Location != "" {
+			what += " (" + m.Location + ")"
 		}
-		lead := "  " + textutil.Pad(t.cite.Time(m.Time), t.cite.TimeWidth) + "  "
+		lead := "  " + textutil.Pad(m.At, timeWidth) + "  "
 		if nodeWidth > 0 {
 			lead += textutil.Pad(textutil.Escape(m.Node), nodeWidth) + "  "
 		}
@@ -146,79 +150,26 @@ func (t *textReport) timeline() {
 		}
 		t.wrapped(span{lead, dim}, what, plain)
 	}
-	if t.r.OmittedEvents > 0 {
-		t.wrapped(indentBy(2), omittedEventsNote(t.r.OmittedEvents), dim)
+	if note := t.cite.EventsNote(len(events)); note != "" {
+		t.wrapped(indentBy(2), note, dim)
 	}
 }
 
-// messagesWithoutFinding lists the known warnings and errors that no diagnosis accounts for.
-func (t *textReport) messagesWithoutFinding() {
-	var harmless, during, unexplained []*diagnosis.Signature
-	for _, s := range t.r.OtherMessages() {
+// messageList writes each type of message with its note. One that is not known to be harmless is marked.
+func (tw *termWriter) messageList(list summary.MessageList) {
+	if len(list.Types) > 0 {
+		tw.heading(list.Title, "")
+	}
+	for _, m := range list.Types {
+		text := textutil.Clip(textutil.Escape(m.Text), maxMessageWidth) + " " + m.Facts
 		switch {
-		case s.InIncident:
-			during = append(during, s)
-		case s.Normal != "":
-			harmless = append(harmless, s)
+		case m.Note != "":
+			tw.wrapped(span{"  - ", plain}, text, plain)
+			tw.wrapped(indentBy(4), m.Note, dim)
+		case m.Level == "warning":
+			tw.wrapped(span{"  ! ", yellow}, text, plain)
 		default:
-			unexplained = append(unexplained, s)
+			tw.wrapped(span{"  ✘ ", red}, text, plain)
 		}
-	}
-	t.messageList("Other messages, logged mostly during an incident", during)
-	t.messageList("Known messages without a finding", unexplained)
-	t.messageList("Messages that can be harmless", harmless)
-}
-
-// messageList lists some messages, each with the conditions under which it is harmless, if there are any.
-func (t *textReport) messageList(title string, list []*diagnosis.Signature) {
-	if len(list) > 0 {
-		t.heading(title, "")
-	}
-	for _, s := range list {
-		if s.Normal == "" {
-			mark, st := severitySymbol(s.Severity)
-			t.wrapped(span{"  " + mark + " ", st}, t.signatureLine(s), plain)
-			continue
-		}
-		t.wrapped(span{"  - ", plain}, t.signatureLine(s), plain)
-		t.wrapped(indentBy(4), s.Normal, dim)
-	}
-}
-
-func (t *textReport) signatureLine(s *diagnosis.Signature) string {
-	out := fmt.Sprintf("%s ×%s (%s)", s.Title, textutil.Thousands(s.Count), s.ID)
-	if len(s.Nodes) > 0 {
-		out += " on " + textutil.And(s.Nodes)
-	}
-	if !s.First.IsZero() {
-		out += ", " + t.cite.Time(s.First)
-	}
-	if s.Last.After(s.First.Time) {
-		out += " to " + t.cite.Time(s.Last)
-	}
-	return out
-}
-
-// writeUnrecognizedMessages lists the warnings and errors that match no rule, with an example of each.
-func (t *textReport) writeUnrecognizedMessages() {
-	if len(t.r.Unrecognized) > 0 {
-		t.heading("Unrecognized warnings and errors", "")
-	}
-	for _, u := range t.r.Unrecognized {
-		var where []string
-		if u.Source != "" {
-			where = append(where, t.cite.Location(u.Source, u.Line))
-		}
-		if !u.First.IsZero() {
-			where = append(where, t.cite.Time(u.First))
-		}
-		where = append(where, strings.Join(u.Nodes, ", "))
-		t.line(indentBy(2), span{fmt.Sprintf("%s ×%s  ", u.Level, textutil.Thousands(u.Count)), yellow},
-			span{textutil.Clip(textutil.Escape(strings.Join(where, "  ")), t.width-24), dim})
-		quote := strings.ReplaceAll(u.Template, " | ", ": ")
-		if u.Text != "" {
-			quote = textutil.Clip(textutil.Escape(summary.ReadableMessage(u.Text)), 1000)
-		}
-		t.wrapped(indentBy(4), quote, plain)
 	}
 }

@@ -12,19 +12,6 @@ import (
 	"zlog/rules"
 )
 
-// evidenceRow is one quoted log line:
-//
-//	ctrl2.log:49  19:32:20  applying log resulted in error (index=11) ×3
-type evidenceRow struct {
-	place, time string
-	node        string // set if place does not show which node wrote the line
-	message     summary.Message
-	count       int
-	last        string // follows the count
-	phrase      string // words that must survive shortening
-	note        string // what the line proves
-}
-
 // briefEvidence quotes the n most informative lines of the leading finding. Unless it must be compact, a few lines are
 // quoted at greater length.
 func (t *textReport) briefEvidence(a *summary.Answer, n int, compact bool) {
@@ -46,54 +33,42 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int, compact bool) {
 		strings.Contains(a.Subtitle, clock.Date(lines[0].Time)) {
 		clock.Days = false // the status line already shows the day
 	}
-	rows := make([]evidenceRow, len(lines))
+	rows := make([]summary.Quote, len(lines))
 	for i, l := range lines {
-		rows[i] = evidenceRow{time: clock.At(l.Time), message: summary.Message{Text: l.Description}}
-		if l.Source != "" {
-			rows[i] = t.evidenceRow(&l.Evidence, clock.At(l.Time))
-		}
+		rows[i] = t.briefQuote(l, clock)
 	}
 	maxLines := 2
 	if len(rows) <= 3 && !compact {
 		maxLines = 6 - len(rows)
 	}
-	context := a.Headline + " " + a.Explanation + " " + strings.Join(a.Finding.Nodes, " ")
 	t.heading("Evidence", "")
-	t.evidenceRows(rows, maxLines, context)
+	t.evidenceRows(rows, maxLines, a.QuoteContext())
 }
 
-// allEvidence quotes every line of evidence, in time order after correcting for clock offsets.
+// briefQuote shortens the quote of l for the default output. It names the node only in a source that has several, and
+// counts only log lines.
+func (t *textReport) briefQuote(l summary.EvidenceLine, clock summary.Clock) summary.Quote {
+	q := t.cite.Quote(l)
+	q.At = q.Qualify(clock.At(q.Time))
+	if !t.cite.SharesSource(&q.Evidence) {
+		q.Author = ""
+	}
+	if q.Source == "" {
+		q.Repeats = ""
+	}
+	return q
+}
+
+// maxMessageWidth limits a message in the verbose output.
+const maxMessageWidth = 1000
+
+// allEvidence quotes every line of evidence with its fields.
 func (t *textReport) allEvidence(all []diagnosis.Evidence) {
-	all = slices.Clone(all)
-	slices.SortStableFunc(all, func(a, b diagnosis.Evidence) int {
-		if a.Time.IsZero() || b.Time.IsZero() {
-			return 0
-		}
-		byTime := t.cite.CorrectedTime(a.Node, a.Time).Compare(t.cite.CorrectedTime(b.Node, b.Time))
-		if byTime == 0 && a.Source == b.Source {
-			return cmp.Compare(a.Line, b.Line)
-		}
-		return byTime
-	})
-	rows := make([]evidenceRow, len(all))
-	for i := range all {
-		rows[i] = t.evidenceRow(&all[i], t.cite.Time(all[i].Time))
-		rows[i].message = summary.Message{Text: rows[i].message.Format(1000)}
-		rows[i].last = t.cite.Clock.LastRepeat(&all[i])
+	rows := t.cite.FullEvidence(all)
+	for i := range rows {
+		rows[i].Message = summary.Message{Text: rows[i].Message.Format(maxMessageWidth)}
 	}
 	t.evidenceRows(rows, 30, "")
-}
-
-func (t *textReport) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
-	row := evidenceRow{
-		place: t.cite.Location(e.Source, e.Line), time: e.Qualify(at), message: summary.ParseMessage(e.Text),
-		count: e.Count, phrase: e.Phrase, note: e.Note,
-	}
-	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
-	if slices.ContainsFunc(t.r.Nodes, sharesSource) {
-		row.node = e.Node
-	}
-	return row
 }
 
 // timestampPattern matches the times in a message, which do not make it a different message.
@@ -105,43 +80,38 @@ var incidentalText = regexp.MustCompile(timestampPattern.String() + `|:\d{5}\]|\
 
 // evidenceRows writes rows in aligned columns, each in at most maxLines lines. Fields whose value appears in context
 // are quoted with the message.
-func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context string) {
+func (tw *termWriter) evidenceRows(rows []summary.Quote, maxLines int, context string) {
 	placeWidth, timeWidth := 0, 0
 	for _, r := range rows {
-		placeWidth = max(placeWidth, textutil.Width(textutil.Escape(r.place)))
-		timeWidth = max(timeWidth, textutil.Width(r.time))
+		placeWidth = max(placeWidth, textutil.Width(textutil.Escape(r.Location)))
+		timeWidth = max(timeWidth, textutil.Width(r.At))
 	}
 	placeWidth = min(placeWidth, tw.width/3)
 	previous := ""
 	previousNote := ""
 	firstShown := map[string]string{} // the place of the first row with each shortened quote
 	for _, r := range rows {
-		lead := "  " + textutil.Pad(textutil.ClipLeft(textutil.Escape(r.place), placeWidth), placeWidth) + "  "
+		lead := "  " + textutil.Pad(textutil.ClipLeft(textutil.Escape(r.Location), placeWidth), placeWidth) + "  "
 		if timeWidth > 0 {
-			lead += textutil.Pad(r.time, timeWidth) + "  "
+			lead += textutil.Pad(r.At, timeWidth) + "  "
 		}
 		if tw.width-textutil.Width(lead) < 36 {
 			tw.line(span{textutil.Clip(lead, tw.width), dim})
 			lead = "    "
 		}
 		room := tw.width - textutil.Width(lead)
-		quote := textutil.Escape(strings.ReplaceAll(r.message.WithFieldsMentionedIn(context), "\n", " "))
+		quote := textutil.Escape(strings.ReplaceAll(r.Message.WithFieldsMentionedIn(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {
 			previous = shape
 		}
-		if r.node != "" {
-			quote = textutil.Escape(r.node) + ": " + quote
-		}
-		suffix := ""
-		if r.count > 1 {
-			suffix = " ×" + textutil.Thousands(r.count) + r.last
-		}
+		quote = textutil.Escape(r.Attribute(quote))
+		suffix := r.Repeats
 		if context != "" {
 			quote = rules.CondenseAPIError(quote)
 		}
-		lines := ShortenKeeping(quote, r.phrase, func(quote string) []string {
+		lines := ShortenKeeping(quote, r.Phrase, func(quote string) []string {
 			return wrapAndElideMiddle(dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4), suffix, room, maxLines)
 		})
 		if brief := context != ""; brief && len(lines) > 1 { // --verbose quotes every error in full
@@ -149,14 +119,14 @@ func (tw *termWriter) evidenceRows(rows []evidenceRow, maxLines int, context str
 			if place := firstShown[shown]; place != "" {
 				lines = textutil.Wrap("(same error as "+textutil.Escape(place)+")"+suffix, room)
 			} else {
-				firstShown[shown] = r.place
+				firstShown[shown] = r.Location
 			}
 		}
-		if r.note == previousNote {
-			r.note = ""
+		if r.Note == previousNote {
+			r.Note = ""
 		}
-		previousNote = cmp.Or(r.note, previousNote)
-		tw.quotedLines(lead, lines, r.note)
+		previousNote = cmp.Or(r.Note, previousNote)
+		tw.quotedLines(lead, lines, r.Note)
 	}
 }
 

@@ -30,7 +30,7 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			case summary.KindLinks:
 				tw.line(indentBy(2), span{item.Text, plain})
 			default:
-				tw.wrapped(span{lead, plain}, item.Text, plain)
+				tw.wrapped(span{lead, plain}, item.LabeledText(), plain)
 			}
 			if item.Check != "" {
 				tw.wrapped(indentBy(len(lead)), item.Check, plain)

@@ -1,159 +1,97 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
 // writeSourcesSection writes the section that lists every input log, with notes on how it was read.
 func (t *textReport) writeSourcesSection() {
-	t.heading("Sources", strings.TrimSpace(t.cite.CommonDir+"  "+t.cite.Date))
-	t.sourceTable()
-	for i := range t.r.Sources {
-		t.sourceNotes(&t.r.Sources[i])
-	}
-	t.clockNotes()
-	if total, byKind := summary.RedactionSummary(t.r.Redaction); total != "" {
-		t.wrapped(indentBy(2), total, dim)
-		for _, s := range byKind {
-			t.wrapped(indentBy(4), s, dim)
-		}
-	}
-	z := t.r.Zlog
-	t.wrapped(indentBy(2), fmt.Sprintf("zlog %s, %s, %s", z.Version,
-		textutil.Count(z.Rules.Signatures, "signature", "signatures"),
-		textutil.Count(z.Rules.Diagnoses, "diagnosis", "diagnoses")), dim)
+	t.table(t.cite.SourceTable())
+	t.wrapped(indentBy(2), summary.DescribeBuild(t.r), dim)
+	t.sections(summary.Redaction(t.r, maxPageSources))
 }
 
-// The columns of the source table.
-const (
-	colSource = iota
-	colNode
-	colVersion
-	colFormat
-	colLines
-	colUnparsed
-	colFrom
-	colTo
-)
-
-// sourceTable lists the sources that have lines. It drops the least important columns to fit the width.
-func (t *textReport) sourceTable() {
-	rows := [][]string{{"source", "node", "version", "format", "lines", "unparsed", "from", "to"}}
-	for _, s := range t.r.Sources {
-		if s.Error == "" || s.Lines > 0 {
-			rows = append(rows, t.sourceRow(&s))
+// table writes the cells of a table, and then the notes on its rows.
+func (tw *termWriter) table(t summary.Table) {
+	tw.heading(t.Title, t.Caption)
+	widths := fitColumns(t, tw.width)
+	var names []string
+	for _, c := range t.Columns {
+		names = append(names, strings.ToLower(c.Name))
+	}
+	if len(t.Rows) > 0 {
+		tw.tableRow(t.Columns, widths, names, dim)
+	}
+	for _, row := range t.Rows {
+		tw.tableRow(t.Columns, widths, row.Cells, plain)
+	}
+	for _, row := range t.Rows {
+		for _, warning := range row.Warnings {
+			tw.wrapped(span{"  ! ", yellow}, warning, plain)
+		}
+		if row.Detail != "" {
+			tw.wrapped(span{"  - ", plain}, row.Detail, dim)
 		}
 	}
-	if len(rows) == 1 {
-		return
-	}
-	columns := []int{colSource, colNode, colVersion, colFormat, colLines, colUnparsed, colFrom, colTo}
-	width := make([]int, len(rows[0]))
-	total := func() int {
-		n := 0
-		for _, c := range columns {
-			n += 2 + width[c]
-		}
-		return n
-	}
-	for _, row := range rows {
-		for c, cell := range row {
-			width[c] = max(width[c], textutil.Width(cell))
-		}
-	}
-	for _, c := range []int{colSource, colNode, colVersion, colFormat} {
-		if over := total() - t.width; over > 0 && width[c] > 20 {
-			width[c] = max(20, width[c]-over)
-		}
-	}
-	for _, drop := range []int{colTo, colFrom, colFormat, colVersion, colNode} {
-		if total() > t.width {
-			columns = slices.DeleteFunc(columns, func(c int) bool { return c == drop })
-		}
-	}
-	for i, row := range rows {
-		var line []span
-		for _, c := range columns {
-			cell := row[c]
-			switch {
-			case c == colLines || c == colUnparsed:
-				cell = strings.Repeat(" ", max(0, width[c]-textutil.Width(cell))) + cell
-			case c == colSource:
-				cell = textutil.Pad(textutil.ClipLeft(cell, width[c]), width[c])
-			default:
-				cell = textutil.Pad(textutil.Clip(cell, width[c]), width[c])
-			}
-			st := plain
-			if i == 0 {
-				st = dim
-			} else if c == colUnparsed && strings.TrimSpace(cell) != "0" {
-				st = yellow
-			}
-			line = append(line, indentBy(2), span{cell, st})
-		}
-		t.line(line...)
+	for _, note := range t.Notes {
+		tw.wrapped(indentBy(2), note, plain)
 	}
 }
 
-func (t *textReport) sourceRow(s *diagnosis.Source) []string {
-	version := "-"
-	for _, n := range t.r.Nodes {
-		if n.Name == s.Node && n.Version != "" {
-			version = n.Version
+// fitColumns returns the width of each column of t, or 0 for one that does not fit into room. It keeps the first column
+// and the numbers, and clips long cells before it drops a column.
+func fitColumns(t summary.Table, room int) []int {
+	const clippedWidth, gap = 20, 2
+	full, widths := make([]int, len(t.Columns)), make([]int, len(t.Columns))
+	for i, c := range t.Columns {
+		full[i] = len(c.Name)
+		for _, row := range t.Rows {
+			full[i] = max(full[i], textutil.Width(textutil.Escape(row.Cells[i])))
+		}
+		widths[i] = min(full[i], clippedWidth)
+		room -= gap + widths[i]
+	}
+	for i := len(widths) - 1; i > 0 && room < 0; i-- {
+		if !t.Columns[i].Numeric {
+			room += gap + widths[i]
+			widths[i] = 0
 		}
 	}
-	cells := []string{t.cite.Source(s.Name), s.Node, version, summary.SourceFormat(s),
-		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.cite.Clock.At(s.First), t.cite.Clock.At(s.Last)}
-	for i := range cells {
-		if cells[i] = textutil.Escape(cells[i]); cells[i] == "" {
-			cells[i] = "-"
+	for i := range slices.Backward(widths) {
+		if extra := min(full[i]-widths[i], room); widths[i] > 0 && extra > 0 {
+			widths[i] += extra
+			room -= extra
 		}
 	}
-	return cells
+	return widths
 }
 
-// sourceNotes reports a source's read error, duplicates, gaps and line counts.
-func (t *textReport) sourceNotes(s *diagnosis.Source) {
-	name := t.cite.Source(s.Name)
-	if s.Error != "" {
-		t.wrapped(span{"  ! ", yellow}, summary.SourceError(s, t.cite.CommonDir), plain)
-	}
-	if s.Repeats != "" {
-		t.wrapped(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
-			name, t.cite.Source(s.Repeats)), plain)
-	}
-	for _, loss := range summary.SourceLosses(s, t.cite.Time) {
-		t.wrapped(span{"  ! ", yellow}, name+": "+loss, plain)
-	}
-	if s.Lines > 0 {
-		t.wrapped(span{"  - ", plain}, name+": "+FormatBytes(s.Bytes)+", "+summary.SourceLines(s), dim)
-	}
-}
-
-// clockNotes says how far the timestamps can be trusted.
-func (t *textReport) clockNotes() {
-	if note := summary.TimeZoneNote(t.r); note != "" {
-		t.wrapped(indentBy(2), note, dim)
-	}
-	for _, n := range t.r.Nodes {
-		offset := time.Duration(n.ClockOffsetMS) * time.Millisecond
-		if offset.Abs() < 500*time.Millisecond {
+func (tw *termWriter) tableRow(columns []summary.Column, widths []int, cells []string, st style) {
+	var line []span
+	for i, width := range widths {
+		cell := span{cmp.Or(textutil.Escape(cells[i]), "-"), st}
+		if columns[i].Warns && st == plain && cell.text != "0" {
+			cell.style = yellow
+		}
+		switch {
+		case width == 0:
 			continue
+		case columns[i].Numeric:
+			cell.text = fmt.Sprintf("%*s", width, cell.text)
+		case i == 0: // the end of a path says the most
+			cell.text = textutil.Pad(textutil.ClipLeft(cell.text, width), width)
+		default:
+			cell.text = textutil.Pad(textutil.Clip(cell.text, width), width)
 		}
-		direction := "ahead of"
-		if offset < 0 {
-			direction = "behind"
-		}
-		t.wrapped(span{"  ! ", yellow}, fmt.Sprintf("The clock of %s is %s %s the others. Times are shown as logged.",
-			n.Name, offset.Abs().Round(10*time.Millisecond), direction), plain)
+		line = append(line, indentBy(2), cell)
 	}
+	tw.line(line...)
 }
 
 // FormatBytes formats a size as reports do.

@@ -5,16 +5,16 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
-// Citer formats source names and times as briefly as is unambiguous within one report.
+// Citer assembles the parts of a report that refer to the logs: quotes, events, lists of messages and the table of
+// sources. It formats source names and times as briefly as is unambiguous within one result.
 type Citer struct {
-	CommonDir    string            // shared by all source names, with its trailing slash
+	r            *diagnosis.Result
+	commonDir    string            // shared by all source names, with its trailing slash
 	labels       map[string]string // by source name
 	Clock        Clock
-	TimeWidth    int    // in cells
 	Date         string // shared by all times; empty if there are several dates or none
 	clockOffsets map[string]time.Duration
 	fromStore    map[string]bool // sources fetched in part from a log store, whose line numbers are meaningless
@@ -26,11 +26,11 @@ const StdinLabel = "stdin"
 // NewCiter returns the Citer for r.
 func NewCiter(r *diagnosis.Result) *Citer {
 	c := &Citer{
-		labels: map[string]string{}, clockOffsets: map[string]time.Duration{}, fromStore: map[string]bool{},
+		r: r, labels: map[string]string{}, clockOffsets: map[string]time.Duration{}, fromStore: map[string]bool{},
 	}
-	c.CommonDir = CommonDir(r)
+	c.commonDir = CommonDir(r)
 	for _, s := range r.Sources {
-		c.labels[s.Name], c.fromStore[s.Name] = strings.TrimPrefix(s.Name, c.CommonDir), s.Stored > 0
+		c.labels[s.Name], c.fromStore[s.Name] = strings.TrimPrefix(s.Name, c.commonDir), s.Stored > 0
 		if s.Name == "-" {
 			c.labels[s.Name] = StdinLabel
 		}
@@ -39,12 +39,7 @@ func NewCiter(r *diagnosis.Result) *Citer {
 		c.clockOffsets[n.Name] = time.Duration(n.ClockOffsetMS) * time.Millisecond
 	}
 	c.Clock = ClockOf(r)
-	c.TimeWidth = len("15:04:05.000")
-	if c.Clock.Years {
-		c.TimeWidth = len("02 Jan 2006 15:04:05.000")
-	} else if c.Clock.Days {
-		c.TimeWidth = len("02 Jan 15:04:05.000")
-	} else if t := LogEnd(r); t.Year() > 1970 {
+	if t := LogEnd(r); !c.Clock.Days && t.Year() > 1970 {
 		c.Date = t.UTC().Format(time.DateOnly)
 	}
 	return c
@@ -63,39 +58,18 @@ func (c *Citer) Source(name string) string {
 	if l, ok := c.labels[name]; ok {
 		return l
 	}
-	return strings.TrimPrefix(name, c.CommonDir)
+	return strings.TrimPrefix(name, c.commonDir)
 }
 
-// Location returns SOURCE:LINE, or only the source if its lines came from a log store.
+// Location returns SOURCE:LINE, or only the source if its lines came from a log store. It returns "" for no source.
 func (c *Citer) Location(source string, line int) string {
-	if c.fromStore[source] {
+	if source == "" || c.fromStore[source] {
 		return c.Source(source)
 	}
 	return fmt.Sprintf("%s:%d", c.Source(source), line)
 }
 
-// Reasoning returns the sections that explain how d was reached.
-func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
-	quote := func(record string) string { return ElideMiddleBytes(ReadableMessage(record), 160) }
-	return Reasoning(d, c.Clock, c.Location, quote)
-}
-
-// CorrectedTime returns t corrected for node's clock offset, for ordering times across nodes.
-func (c *Citer) CorrectedTime(node string, t diagnosis.Time) time.Time {
+// correctedTime returns t corrected for node's clock offset, for ordering times across nodes.
+func (c *Citer) correctedTime(node string, t diagnosis.Time) time.Time {
 	return t.Add(-c.clockOffsets[node])
-}
-
-// Quote returns a line of evidence with its count. It names the node unless the source's name already does.
-func (c *Citer) Quote(l *EvidenceLine) string {
-	if l.Source == "" {
-		return l.Description
-	}
-	text := ReadableMessage(l.Text)
-	if l.Node != "" && l.Node != diagnosis.ThisNode && !strings.Contains(c.Source(l.Source), l.Node) {
-		text = l.Node + ": " + text
-	}
-	if l.Count > 1 {
-		text += " ×" + textutil.Thousands(l.Count)
-	}
-	return text
 }

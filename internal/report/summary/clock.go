@@ -76,9 +76,9 @@ func (c Clock) At(t diagnosis.Time) string {
 	return at
 }
 
-// LastRepeat says when the last of the lines that e stands for was logged, as " through 21:12:35". It returns "" if
+// lastRepeat says when the last of the lines that e stands for was logged, as " through 21:12:35". It returns "" if
 // that is unknown or in the same second as the first.
-func (c Clock) LastRepeat(e *diagnosis.Evidence) string {
+func (c Clock) lastRepeat(e *diagnosis.Evidence) string {
 	if e.Count < 2 || e.Untimed || !e.Last.After(e.Time.Time) || c.At(e.Last) == c.At(e.Time) {
 		return ""
 	}

@@ -39,7 +39,7 @@ func TestClock_LastRepeat(t *testing.T) {
 		time.Millisecond: "", time.Hour: " through 09:00:00", 24 * time.Hour: " through 3 Apr 08:00:00",
 	} {
 		e := diagnosis.Evidence{Count: 2, Time: diagnosis.Time{Time: first}, Last: diagnosis.Time{Time: first.Add(after)}}
-		if got := (Clock{Days: true}).LastRepeat(&e); got != want {
+		if got := (Clock{Days: true}).lastRepeat(&e); got != want {
 			t.Errorf("after %s: got %q, want %q", after, got, want)
 		}
 	}

@@ -38,7 +38,15 @@ type Item struct {
 	Command   string
 	Paste     string // Command as it is copied, with its host, versions and warning
 	Check     string // a labeled sentence: how to check a cause, or what output to expect
+
+	Label  string // in a section of quotes, the kind or subject of Text
+	Source string // with Line, the log record that the item is about
+	Line   int
+	See    string // a sentence that refers to that record, for layouts that cannot open it
 }
+
+// LabeledText returns the text of i with its label and its reference, if it has them.
+func (i Item) LabeledText() string { return join(": ", i.Label, join(" ", i.Text, i.See)) }
 
 // Actions returns the full procedure for d, and the commands that confirm the diagnosis.
 func Actions(r *diagnosis.Result, d *diagnosis.Diagnosis) []Section {
@@ -101,35 +109,9 @@ func Background(d *diagnosis.Diagnosis) []Section {
 	return nonEmpty(prevention, references)
 }
 
-// Reasoning returns how d was reached, and the changes and new messages that came with it. locate formats the position
-// of a log record, and quote its text.
-func Reasoning(d *diagnosis.Diagnosis, c Clock, locate func(string, int) string, quote func(string) string) []Section {
-	arguments := Section{Kind: KindQuotes, Title: "Reasoning"}
-	for _, a := range d.Reasoning {
-		text := capitalize(Words(a.Kind)) + ": " + a.Text
-		if a.Source != "" {
-			text += " See " + locate(a.Source, a.Line) + "."
-		}
-		arguments.add(Item{Text: text})
-	}
-	changes := Section{Kind: KindQuotes, Title: "Changes shortly before"}
-	for _, e := range d.Changes {
-		changes.add(Item{Text: c.DescribeChange(&e, locate(e.Source, e.Line))})
-	}
-	messages := Section{Kind: KindQuotes, Title: "New messages at the start"}
-	for _, e := range d.NewMessages {
-		messages.add(Item{Text: c.At(e.Time) + " " + locate(e.Source, e.Line) + ": " + quote(e.Text)})
-	}
-	return nonEmpty(arguments, changes, messages)
-}
-
-// DescribeChange says what changed before an incident, and whether the two are related.
-func (c Clock) DescribeChange(e *diagnosis.Evidence, location string) string {
-	relation := "no link to the incident was found"
-	if e.Key {
-		relation = "related"
-	}
-	return fmt.Sprintf("%s %s (%s); %s.", c.At(e.Time), e.Label, location, relation)
+// DescribeRule names the rule of d, with what it concluded: "quorum-loss (critical, root cause, certain)".
+func DescribeRule(d *diagnosis.Diagnosis) string {
+	return fmt.Sprintf("%s (%s, %s, %s)", d.Label(), d.Severity, Words(d.Role), d.Confidence)
 }
 
 // add appends item unless it is empty.

@@ -23,38 +23,8 @@ func MissingData(r *diagnosis.Result) []Section {
 	return nonEmpty(undecided, wanted)
 }
 
-// SourceFormat names the format of s, with its collector's wrapper if it has one.
-func SourceFormat(s *diagnosis.Source) string { return join(" in ", s.Format, s.Wrapper) }
-
-// SourceLines accounts for every line of s.
-func SourceLines(s *diagnosis.Source) string {
-	return fmt.Sprintf("%s = %s + %s continued + %s blank + %s unparsed",
-		textutil.Count(s.Lines, "line", "lines"), textutil.Count(s.Events, "event", "events"),
-		textutil.Thousands(s.Continuation), textutil.Thousands(s.Blank), textutil.Thousands(s.Unparsed))
-}
-
-// SourceLosses describes the parts of s that were skipped or never recorded. at formats a time.
-func SourceLosses(s *diagnosis.Source, at func(diagnosis.Time) string) []string {
-	var out []string
-	if s.CutBytes > 0 {
-		out = append(out, "skipped "+textutil.Size(s.CutBytes)+" of overlong lines")
-	}
-	for _, g := range s.Gaps {
-		out = append(out, fmt.Sprintf("gap from %s to %s: %s", at(g.From), at(g.To), g.Reason))
-	}
-	return out
-}
-
-// DescribeEvent says what happened at m, and how often.
-func DescribeEvent(m *diagnosis.Moment) string {
-	if m.Count > 1 {
-		return fmt.Sprintf("%s ×%d", m.What, m.Count)
-	}
-	return m.What
-}
-
-// TimeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
-func TimeZoneNote(r *diagnosis.Result) string {
+// timeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
+func timeZoneNote(r *diagnosis.Result) string {
 	local, undated := false, false
 	for i := range r.Sources {
 		s := &r.Sources[i]
@@ -94,4 +64,11 @@ func FormatBytes(n int64) string {
 		return fmt.Sprintf("%d B", n)
 	}
 	return fmt.Sprintf("%.1f %s", f, unit)
+}
+
+// DescribeBuild names the version of zlog and counts the rules that produced r.
+func DescribeBuild(r *diagnosis.Result) string {
+	return fmt.Sprintf("zlog %s, %s, %s", r.Zlog.Version,
+		textutil.Count(r.Zlog.Rules.Signatures, "signature", "signatures"),
+		textutil.Count(r.Zlog.Rules.Diagnoses, "diagnosis", "diagnoses"))
 }

@@ -175,7 +175,7 @@ func unreadableLogNotes(r *diagnosis.Result, known bool) []string {
 		switch s := &r.Sources[i]; {
 		case s.Error != "":
 			if unread++; unread <= maxNamedUnreadable {
-				out = append(out, "Cannot read "+SourceError(s, dir))
+				out = append(out, readErrorNote(s, dir))
 			}
 		case known && s.Unparsed < fewLines:
 		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !r.HasLimitation(diagnosis.MostlyUnparsed):
@@ -190,11 +190,11 @@ func unreadableLogNotes(r *diagnosis.Result, known bool) []string {
 	return out
 }
 
-// SourceError returns a source's error, prefixed with the source's name relative to dir.
-func SourceError(s *diagnosis.Source, dir string) string {
+// readErrorNote says why s could not be read, with its name relative to dir.
+func readErrorNote(s *diagnosis.Source, dir string) string {
 	msg := strings.TrimPrefix(strings.TrimPrefix(s.Error, "open "), "read ")
 	msg = strings.TrimPrefix(strings.TrimPrefix(msg, s.Name), ": ")
-	return sourceName(s, dir) + ": " + EnsurePeriod(msg)
+	return "Cannot read " + sourceName(s, dir) + ": " + EnsurePeriod(msg)
 }
 
 func sourceName(s *diagnosis.Source, dir string) string {

@@ -25,3 +25,8 @@ func TruncationNote(all, shown int, what string) string {
 	}
 	return fmt.Sprintf("Showing %d of %d %s. The JSON report has all of them.", shown, all, what)
 }
+
+// Limit returns at most n items, and a note if there are more. what is their name in the plural.
+func Limit[T any](items []T, n int, what string) (shown []T, note string) {
+	return items[:min(len(items), n)], TruncationNote(len(items), n, what)
+}

@@ -27,7 +27,7 @@ var boilerplateFields = map[string]bool{
 
 // ReadableMessage returns the readable part of a log record: its message, its error and its fields, short ones first.
 // If the format is not recognized, it returns the first line unchanged.
-func ReadableMessage(text string) string { return ParseMessage(text).Format(1 << 20) }
+func ReadableMessage(text string) string { return ParseMessage(text).String() }
 
 // Message is the readable part of a log record.
 type Message struct {
@@ -35,6 +35,9 @@ type Message struct {
 	brief  string   // text without the paragraph that follows a multi-line error; "" if there is none
 	fields []string // key=value, short ones first
 }
+
+// String returns the message with all of its fields.
+func (m Message) String() string { return m.Format(1 << 20) }
 
 // Format returns the message with as many of its fields as fit in width cells.
 func (m Message) Format(width int) string {

@@ -5,34 +5,33 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
-// maxRedactedSources limits the number of sources that RedactionSummary lists.
-const maxRedactedSources = 12
-
-// RedactionSummary summarizes what was redacted, in total and by source. It returns zero values for an unredacted
-// report.
-func RedactionSummary(x *diagnosis.Redaction) (all string, by []string) {
+// Redaction says what was redacted, in total and in at most maxSources sources. It returns nil if r is not redacted.
+func Redaction(r *diagnosis.Result, maxSources int) []Section {
+	x := r.Redaction
 	if x == nil || x.Mode == "off" {
-		return "", nil
+		return nil
 	}
-	all = fmt.Sprintf("Redacted (%s): %s", x.Mode, formatClassCounts(x.Classes))
+	s := Section{Kind: KindQuotes, Title: "Redaction"}
+	s.add(Item{Text: fmt.Sprintf("Redacted (%s): %s. Each value has the same alias, such as host-2, throughout this "+
+		"report.", x.Mode, formatClassCounts(x.Classes))})
 	if len(x.Sources) > 1 {
-		for _, s := range x.Sources[:min(len(x.Sources), maxRedactedSources)] {
-			by = append(by, fmt.Sprintf("%s: %s", s.Name, formatClassCounts(s.Classes)))
+		sources, note := Limit(x.Sources, maxSources, "sources")
+		for _, source := range sources {
+			s.add(Item{Label: source.Name, Text: formatClassCounts(source.Classes)})
 		}
-		if n := len(x.Sources) - len(by); n > 0 {
-			by = append(by, fmt.Sprintf("%d more sources", n))
-		}
+		s.add(Item{Text: note})
 	}
-	return all, by
+	return []Section{s}
 }
 
 func formatClassCounts(all []diagnosis.ClassCount) string {
 	var parts []string
 	for _, c := range all {
-		parts = append(parts, fmt.Sprintf("%d %s", c.Count, c.Class))
+		parts = append(parts, textutil.Thousands(c.Count)+" "+c.Class)
 	}
 	if len(parts) == 0 {
 		return "nothing"

@@ -1,5 +1,6 @@
 // Package summary decides what a reader sees: first an Answer, with the headline, the cause, the strongest evidence and
-// the next steps, and then each Section of details. All output formats share these, and only lay them out.
+// the next steps, and then the details: each Section, Quote, MessageList and Table. All output formats share these,
+// and only escape them, lay them out and shorten them to fit.
 package summary
 
 import (

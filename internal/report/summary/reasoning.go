@@ -1,0 +1,42 @@
+package summary
+
+import (
+	"fmt"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// maxNewMessageBytes limits the quote of a message that was new at the start of an incident.
+const maxNewMessageBytes = 160
+
+// Reasoning returns how d was reached, and the changes and new messages that came with it.
+func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
+	arguments := Section{Kind: KindQuotes, Title: "Reasoning"}
+	for _, a := range d.Reasoning {
+		item := Item{Label: capitalize(Words(a.Kind)), Text: c.Clock.RewriteTimestamps(a.Text)}
+		if a.Source != "" {
+			item.Source, item.Line, item.See = a.Source, a.Line, "See "+c.Location(a.Source, a.Line)+"."
+		}
+		arguments.add(item)
+	}
+	changes := Section{Kind: KindQuotes, Title: "Changes shortly before", Label: "Change"}
+	for _, e := range d.Changes {
+		changes.add(Item{Text: c.DescribeChange(&e), Source: e.Source, Line: e.Line})
+	}
+	messages := Section{Kind: KindQuotes, Title: "New messages at the start", Label: "New message"}
+	for _, e := range d.NewMessages {
+		q := c.Quote(EvidenceLine{Evidence: e})
+		text := q.Attribute(ElideMiddleBytes(q.Message.String(), maxNewMessageBytes))
+		messages.add(Item{Text: q.At + " " + q.Location + ": " + text, Source: e.Source, Line: e.Line})
+	}
+	return nonEmpty(arguments, changes, messages)
+}
+
+// DescribeChange says what changed before an incident, and whether the two are related.
+func (c *Citer) DescribeChange(e *diagnosis.Evidence) string {
+	relation := "no link to the incident was found"
+	if e.Key {
+		relation = "related"
+	}
+	return fmt.Sprintf("%s %s (%s); %s.", c.Clock.At(e.Time), e.Label, c.Location(e.Source, e.Line), relation)
+}

@@ -1,0 +1,159 @@
+package tui
+
+import (
+	"errors"
+	"html"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/builtin"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
+	"zlog/parser"
+)
+
+// unlimitedWidth is so wide that no layout has to shorten a text.
+const unlimitedWidth = 6000
+
+func TestFormats_ShowTheAssembledContent(t *testing.T) {
+	set, err := builtin.Load(os.DirFS(".."), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	fixtures, _ := filepath.Glob("../testdata/logs/*/expect.json")
+	if len(fixtures) == 0 {
+		t.Fatal("no fixtures")
+	}
+	dirs := []string{"../testdata/networks/backend-stopped", "../testdata/networks/partial-upgrade"}
+	if testing.Short() {
+		dirs, fixtures = nil, fixtures[:3]
+	}
+	for _, file := range fixtures {
+		dirs = append(dirs, filepath.Dir(file))
+	}
+	for _, dir := range dirs {
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			sources, errs := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
+			outcome, err := (&analysis.Analyzer{Rules: set}).Analyze(t.Context(), sources, nil)
+			if err := errors.Join(append(errs, err)...); err != nil {
+				t.Fatal(err)
+			}
+			answer, appendices := assembledAnswer(outcome.Result), assembledAppendices(outcome.Result)
+			for format, out := range renderFormats(t, outcome.Result) {
+				wants := slices.Clone(answer)
+				if !strings.Contains(out, "shortened to fit into a comment") {
+					wants = append(wants, appendices...)
+				}
+				got := withoutLayout(out)
+				for _, want := range wants {
+					if !strings.Contains(got, withoutLayout(want)) {
+						t.Errorf("%s lacks %q", format, want)
+					}
+				}
+			}
+		})
+	}
+}
+
+// assembledAnswer returns the notes on r, and the explanation, evidence and sections of its leading finding.
+func assembledAnswer(r *diagnosis.Result) []string {
+	a, cite := summary.ForResult(r), summary.NewCiter(r)
+	texts := slices.Concat([]string{a.Headline}, a.Alerts, a.Notes, a.Details, a.Limitations)
+	if len(summary.Findings(r)) == 0 {
+		return append(texts, a.Explanation)
+	}
+	d := a.Finding
+	texts = append(texts, a.Cause, a.Impact, d.Label())
+	for _, q := range cite.KeyEvidence(a) {
+		if q.Source != "" {
+			texts = append(texts, q.Location, q.Phrase)
+		}
+	}
+	for _, s := range slices.Concat(summary.Actions(r, d), summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
+		for _, item := range s.Items {
+			texts = append(texts, item.Label+item.Text, item.Warning, item.Check)
+		}
+	}
+	return texts
+}
+
+// assembledAppendices returns the tables and lists of r, up to the length that Markdown allows.
+func assembledAppendices(r *diagnosis.Result) (texts []string) {
+	const maxRows = 10
+	cite := summary.NewCiter(r)
+	for _, table := range []summary.Table{summary.NodeTable(r.Nodes), cite.SourceTable()} {
+		texts = append(texts, table.Notes...)
+		for _, row := range table.Limit(maxRows, 0).Rows {
+			texts = slices.Concat(texts, row.Cells, row.Warnings, []string{row.Detail})
+		}
+	}
+	for _, list := range append(cite.KnownMessages(), cite.UnrecognizedMessages()) {
+		for _, m := range list.Limit(maxRows).Types {
+			if texts = append(texts, list.Title); m.Record == "" { // Markdown quotes the record instead
+				texts = append(texts, m.Text)
+			}
+		}
+	}
+	for _, s := range summary.MissingData(r) {
+		for _, item := range s.Items {
+			texts = append(texts, item.Text)
+		}
+	}
+	return texts
+}
+
+// renderFormats returns the text that each format shows for r.
+func renderFormats(t *testing.T, r *diagnosis.Result) map[string]string {
+	t.Helper()
+	update := Update{Result: r, Share: 1}
+	updates := make(chan Update, 1)
+	updates <- update
+	commands := strings.NewReader("evidence\nunrecognized\nknown\nsources\n")
+	var text, markdown, page, plain strings.Builder
+	if err := errors.Join(
+		report.Text(&text, r, report.TextOptions{Verbose: true, Width: unlimitedWidth}),
+		report.Markdown(&markdown, report.Page{Result: r}),
+		report.HTML(&page, report.Page{Result: r}),
+		RunPlain(t.Context(), Options{Log: noLog{}, Updates: updates}, commands, &plain),
+	); err != nil {
+		t.Fatal(err)
+	}
+
+	s := &testScreen{t: t, m: New(Options{Log: noLog{}})}
+	s.send(tea.WindowSizeMsg{Width: 1000, Height: 300})
+	s.send(updateMsg{update, true})
+	screens := []string{s.text()}
+	s.press("R")
+	screens = append(screens, s.text())
+	s.press("esc", "4")
+	for range r.Sources {
+		screens = append(screens, s.text())
+		s.press("down")
+	}
+	return map[string]string{
+		"text":      text.String(),
+		"Markdown":  html.UnescapeString(markdown.String()),
+		"HTML":      html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(page.String(), "")),
+		"TUI":       strings.Join(screens, "\n"),
+		"plain TUI": plain.String(),
+	}
+}
+
+// withoutLayout keeps only the letters and digits of s, in lower case.
+func withoutLayout(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, s)
+}
