@@ -10,7 +10,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/input/fileio"
-	"zlog/internal/report"
+	"zlog/internal/report/summary"
 	"zlog/parser"
 )
 
@@ -103,7 +103,7 @@ func (m *progressMeter) show(now time.Time, text string) {
 func (m *progressMeter) updateDownload(done, all, wire int64) {
 	if took := time.Since(m.start); took >= meterDelay {
 		m.show(time.Now(), fmt.Sprintf("downloading %d of %d lines  %s, %s/s",
-			done, all, report.FormatBytes(wire), report.FormatBytes(int64(float64(wire)/took.Seconds()))))
+			done, all, summary.FormatBytes(wire), summary.FormatBytes(int64(float64(wire)/took.Seconds()))))
 	}
 }
 
@@ -111,13 +111,13 @@ func (m *progressMeter) updateDownload(done, all, wire int64) {
 func (m *progressMeter) statusLine(took time.Duration) string {
 	done := m.total
 	if m.pipeTimer != nil && m.name == "-" && took >= openPipeDelay {
-		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to diagnose, or use -f", report.FormatBytes(done))
+		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to diagnose, or use -f", summary.FormatBytes(done))
 	}
-	s := "reading " + report.FormatBytes(done)
+	s := "reading " + summary.FormatBytes(done)
 	if m.size >= done && m.size > 0 {
-		s += " of " + report.FormatBytes(m.size)
+		s += " of " + summary.FormatBytes(m.size)
 	}
-	s += fmt.Sprintf("  %s/s  ", report.FormatBytes(int64(float64(done)/took.Seconds())))
+	s += fmt.Sprintf("  %s/s  ", summary.FormatBytes(int64(float64(done)/took.Seconds())))
 	name := m.name
 	if name == "-" {
 		name = "standard input"

@@ -93,6 +93,3 @@ func (tw *termWriter) tableRow(columns []summary.Column, widths []int, cells []s
 	}
 	tw.line(line...)
 }
-
-// FormatBytes formats a size as reports do.
-func FormatBytes(n int64) string { return summary.FormatBytes(n) }
