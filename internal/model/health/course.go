@@ -76,6 +76,19 @@ func (c *Course) EndOccurrences() {
 	c.Status = diagnosis.Resolved
 }
 
+// Doubt records that the input is too short to show that c is ongoing.
+func (c *Course) Doubt() {
+	if c.Status != diagnosis.Ongoing {
+		return
+	}
+	c.Status = diagnosis.UnknownStatus
+	for i := range c.Occurrences {
+		if c.Occurrences[i].Status == diagnosis.Ongoing {
+			c.Occurrences[i].Status = diagnosis.UnknownStatus
+		}
+	}
+}
+
 // extend extends o with p, which starts no earlier.
 func extend(o *diagnosis.Occurrence, p diagnosis.Occurrence) {
 	if p.Last.After(o.Last.Time) {

@@ -28,20 +28,7 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	}
 	seenOnce := c.Count == 1 && len(event.Logged(lines...)) == 1
 	if seenOnce || brief && c.Confidence == diagnosis.Possible {
-		doubtOngoing(c)
-	}
-}
-
-// doubtOngoing makes the status of c unknown if it would be ongoing.
-func doubtOngoing(c *finding.Judged) {
-	if c.Status != diagnosis.Ongoing {
-		return
-	}
-	c.Status = diagnosis.UnknownStatus
-	for i := range c.Occurrences {
-		if c.Occurrences[i].Status == diagnosis.Ongoing {
-			c.Occurrences[i].Status = diagnosis.UnknownStatus
-		}
+		c.Doubt()
 	}
 }
 

@@ -5,12 +5,10 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
-
-// minRecurrences is how often an unknown error must be logged to count as recurring.
-const minRecurrences = 10
 
 // judgeUnknown judges a message that no rule matches. An error stands on its own if it ends the process, or begins
 // during the log and recurs to its end.
@@ -27,9 +25,8 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	if g.Severity >= event.LevelError {
 		c.Severity = diagnosis.Error
 		c.Exits = c.FailedCommand || j.endsProcess(g)
-		if j.recursToEnd(g) {
-			c.Status = diagnosis.Ongoing
-		}
+		begin, end := j.spanAround(g)
+		c.Status = health.CountedStatus(health.Outage{From: g.First.Time, Last: g.Last.Time}, g.Count, begin, end)
 	}
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
 	if !g.First.IsZero() {
@@ -48,20 +45,10 @@ func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 	return ours && rules.HasErrorPrefix(g.Text) && g.End.Line >= last.Lines-last.Blank
 }
 
-// recursToEnd reports whether the error began well after the start of the log and was still recurring at its end.
-func (j *judge) recursToEnd(g *rules.UnknownGroup) bool {
-	begin, end := j.Source(g.Source).First, j.Source(g.End.Source).Last
+// spanAround returns the start and the end of the log that has the error.
+func (j *judge) spanAround(g *rules.UnknownGroup) (begin, end time.Time) {
 	if j.History != nil && g.Node != "" { // its log may be in several sources, or share one
-		begin.Time, end.Time = j.History.LoggedSpan(g.Node)
+		return j.History.LoggedSpan(g.Node)
 	}
-	span := g.Last.Sub(g.First.Time)
-	untimed := g.First.IsZero() || begin.IsZero()
-	if untimed || g.Count < minRecurrences || span < defaultLimit {
-		return false
-	}
-	// An error that has always occurred at this rate leaves gaps of a few intervals at either end of the log.
-	const startIntervals, endIntervals = 10, 3
-	interval := span / time.Duration(g.Count-1)
-	return g.First.Sub(begin.Time) >= max(event.Related, startIntervals*interval) &&
-		end.Sub(g.Last.Time) <= max(event.Nearby, endIntervals*interval)
+	return j.Source(g.Source).First.Time, j.Source(g.End.Source).Last.Time
 }
