@@ -75,6 +75,9 @@ func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) 
 	d.Defect = bug.Signature.Bug.ForReport()
 	d.References = slices.Concat(bug.References, d.References)
 	d.Remediation = slices.Clone(bug.Steps)
+	if len(bug.Steps) == 0 && bug.Remedy != "" {
+		d.Remediation = []diagnosis.Step{{Do: bug.Remedy}}
+	}
 	addBugAndFix(d, bug.Signature.Bug, version)
 	d.Remediation = append(d.Remediation, ordinary.Remediation...)
 	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Check: ordinary.EstablishedCause()}

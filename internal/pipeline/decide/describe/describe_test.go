@@ -88,6 +88,7 @@ func TestFindings_Bugs(t *testing.T) {
 		{"ruled out", described("bug 0 version=v2.0.1", absent).Title, "An error resembles a bug that v2.0.1 does not have"},
 		{"ruled out, with its own text", stepsOf("open-bug 0", absent), "Retry."},
 		{"a confirmed bug's fix comes first", stepsOf("failed 0 version=v1.1.0", with(finding.Bugs{Confirmed: bug})), upgrade + " Fix."},
+		{"so does its remedy", stepsOf("failed 0", with(finding.Bugs{Confirmed: testRules().Signature("prose-bug")})), "Restart. Fix."},
 		{"a likely bug is the first alternative", described("failed 0", likely).Alternatives[0].Cause, bug.AsPossibleCause().Cause},
 		{"and adds a step", len(described("failed 0", likely).Remediation), 2},
 		{"if it has a fix", stepsOf("failed 0", with(finding.Bugs{Likely: open})), "Fix."},

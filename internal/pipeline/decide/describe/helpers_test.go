@@ -108,6 +108,7 @@ signatures:
   - {id: wrapper, title: Failure, category: raft, severity: error, texts: ["unable to load the widget catalog file: %v"]}
   - {id: crash, title: Crash, category: site, severity: error, frames: ["mesh.(*queue).Push"]}
   - {id: bug, FAILURE, bug: {issue: "a/b#1", fixed: [1.2.0, 2.0.1]}, steps: [{do: Wait.}]}
+  - {id: prose-bug, FAILURE, bug: {issue: "a/b#3"}, remedy: Restart.}
   - {id: open-bug, FAILURE, bug: {issue: "a/b#2", unaffected: {title: Ordinary, remedy: Retry.}}}
   - {id: edit, INFO, steps: [{do: Revert.}]}
   - {id: up, INFO}
