@@ -181,9 +181,7 @@ type Reference struct{ Kind, Name, ID, Host, Port, IP, Channel string }
 
 // References returns the entities that a line mentions.
 func (s *Set) References(text string) []Reference {
-	if strings.Contains(text, `\`) { // Replace always copies
-		text = jsonEscapes.Replace(text)
-	}
+	text = plainRecord(text)
 	var out []Reference
 	hits := s.hints().Find(text, nil)
 	for i, m := range s.network.Mentions {
@@ -199,7 +197,7 @@ func (s *Set) References(text string) []Reference {
 func (s *Set) Identifiers(text string) (out []Reference) {
 	for _, m := range s.network.Identifiers {
 		if strings.Contains(text, m.Hint) {
-			out = m.appendReference(out, jsonEscapes.Replace(text))
+			out = m.appendReference(out, plainRecord(text))
 		}
 	}
 	return out
@@ -233,4 +231,12 @@ func newHintFinder(all []Mention) *multimatch.SmallFinder {
 	}
 	finder := multimatch.NewSmallFinder(hints)
 	return &finder
+}
+
+// plainRecord removes JSON's escapes from a record, and the space that some log shippers write after each key.
+func plainRecord(text string) string {
+	if strings.Contains(text, `\`) { // Replace always copies
+		text = jsonEscapes.Replace(text)
+	}
+	return strings.ReplaceAll(text, `": "`, `":"`)
 }

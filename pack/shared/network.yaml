@@ -46,7 +46,8 @@ network:
     # key=default->tls:AAKapMd4Jq->default
     - {kind: router, hint: '->', pattern: '\bkey\W{1,3}[\w.-]+->\w+:(?P<id>[\w.-]+?)->'}
     # The routerId of a controller's line with an operation is the requester, so only these lines count.
-    - {kind: router, hint: 'disconnected', pattern: '(?:"msg":"disconnected".*"routerId":"|routerId=\[?)(?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'disconnected', pattern: 'routerId=\[?(?P<id>[\w.-]+)'}
+    - {kind: router, hint: '"msg":"disconnected"', pattern: '"routerId":"(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'unenrolled router', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'link closed', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'closing control channel', pattern: '\bchannelId\W{1,3}(?P<id>\w[\w.-]*)[\]" ,]'}
@@ -54,7 +55,7 @@ network:
     # The Go SDK's field, in each log format. A name may contain spaces.
     - {kind: router, hint: 'router=', pattern: '\brouter=(?P<name>\w[\w.-]*)(?:[\] ]|$)'}
     - {kind: router, hint: 'router=', pattern: '\brouter=["\[](?P<name>\w[^"\]]*)["\]]'}
-    - {kind: router, hint: '"router":"', pattern: 'openziti/sdk-golang.*"router":"(?P<name>\w[^"]*)"'}
+    - {kind: router, hint: openziti/sdk-golang, pattern: '"router":"(?P<name>\w[^"]*)"'}
 
     - {kind: service, hint: 'hosted_service[', pattern: 'hosted_service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: ' service[', pattern: '(?:[^r]|[^o]r) service\[(?P<name>[^\]]+)\]'}
