@@ -17,11 +17,17 @@ type explanation struct {
 	ruledOutBy []question // by a yes
 }
 
-// The faults that other code refers to.
+// A mark is what the map of an incident shows as failed.
+type mark int
+
 const (
-	outboundBlocked = "outbound-blocked"
-	portBlocked     = "port-blocked"
+	markPlace       mark = iota // the nodes at fault
+	markPorts                   // the ports that the failing connections lead to
+	markConnections             // only those connections
 )
+
+// marks has the faults that are not within the nodes that they name.
+var marks = map[string]mark{"outbound-blocked": markPorts, "port-blocked": markPorts}
 
 // explanations are tried in this order, from a node's own account to the weakest inference.
 var explanations = []explanation{

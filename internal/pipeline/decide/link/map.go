@@ -3,7 +3,6 @@ package link
 import (
 	"cmp"
 	"maps"
-	"slices"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
@@ -237,8 +236,8 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 		reason = lead.Reason
 	}
 	switch {
-	case g.Fault != nil && g.Fault.Observation:
-	case g.Fault != nil && slices.Contains([]string{portBlocked, outboundBlocked}, g.Fault.ID):
+	case g.Fault != nil && (g.Fault.Observation || marks[g.Fault.ID] == markConnections):
+	case g.Fault != nil && marks[g.Fault.ID] == markPorts:
 		for _, e := range g.Fault.Edges {
 			m.add(e.Observer, diagnosis.MapAffected)
 			if target := m.add(e.Target, diagnosis.MapRelated); target != nil && e.Class != "" {
