@@ -115,7 +115,7 @@ signatures:
       - cause: >-
           The controller lost the router's registration during a fast reconnect, although the router considers itself
           connected.
-        check: the controller logs `disconnected` for the router with no later `accepted new router connection`.
+        check: the controller logs `disconnected` for the router with no later `{quote:router-accepted}`.
     steps:
       - do: Find the service's terminating router in the Router column.
         command: ziti edge list service terminators {.service}

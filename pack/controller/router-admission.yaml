@@ -187,7 +187,7 @@ signatures:
       the last one (`network.routerConnectChurnLimit`), then lets them replace the old channel.
     causes:
       - cause: The network connection dropped and the router noticed before the controller.
-        check: the message appears once or twice, followed by `accepted new router connection`.
+        check: the message appears once or twice, followed by `{quote:router-accepted}`.
       - cause: Two router processes share one identity and keep displacing each other.
         check: the message recurs every minute, with different addresses in `connection handler error`.
     steps:
@@ -306,7 +306,7 @@ signatures:
         check: '`heartbeat not received in time` or `router already connected` comes just before.'
     steps:
       - do: Check whether the same `routerId` has reconnected. If so, no action is needed.
-        command: "@log-recent ziti-controller 1h | grep 'accepted new router connection'"
+        command: "@log-recent ziti-controller 1h | grep -E '{quote:router-accepted}'"
         run-on: the controller's host
         finds: recovery
       - do: >-

@@ -32,7 +32,7 @@ signatures:
       - do: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
-    see-also: The router logs `received server hello, replying` once it has connected.
+    see-also: The router logs `{quote:server-hello}` once it has connected.
 
   - id: router-answer-dropped
     title: Controller dropped a message from an untracked router
@@ -315,7 +315,7 @@ signatures:
       - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Wait for `enrollment extension done`. The router retries only in the certificate's last week.
+      - do: Wait for `{quote:router-renewed}`. The router retries only in the certificate's last week.
         run-on: the router's host
         warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
     see-also: The router logs `could not extend enrollment` or `error during enrollment extension…`.
@@ -328,7 +328,7 @@ signatures:
     operation: renew a certificate
     texts:
       - 'could not send enrollment verification response, channel error: %s' # controller/handler_edge_ctrl/extend_enrollment_verify.go
-    harmless-note: This is harmless if the router reconnects and later logs `enrollment extension done`.
+    harmless-note: This is harmless if the router reconnects and later logs `{quote:router-renewed}`.
     retried: {limit: 1h}
     meaning: >-
       The router saves its new certificate only after this response. If the controller had already recorded that

@@ -232,7 +232,7 @@ signatures:
       - 'ziti_write stalled: dropping UDP packet service=%s, client=%s, ret=%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c, until 1.5.2
       - sndqueuelen limit reached (%s > %s) # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
     capture: [service, client]
-    harmless-note: Short bursts that end with `pbufs are now available` or `ziti_write un-stalled` are harmless.
+    harmless-note: Short bursts that end with `{quote:buffers-free}` or `ziti_write un-stalled` are harmless.
     harmless:
       - {then: [client-buffers-free], within: 1m}
     meaning: Packets are arriving faster than the tunneler can forward them.

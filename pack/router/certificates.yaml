@@ -95,7 +95,7 @@ signatures:
         run-on: the router's host
     see-also: >-
       The router renews during its certificate's last week, and at every startup with `--extend`, as in the Linux
-      package. It retries automatically and logs `enrollment extension done` on success. In the last week, `cannot set`
+      package. It retries automatically and logs `{quote:router-renewed}` on success. In the last week, `cannot set`
       and `waiting 0s to renew certificates` repeat without delay and can fill the disk.
 
   - id: router-certificate-renewal-refused
@@ -113,7 +113,7 @@ signatures:
       - could not convert message as enrollment certs response # router/state/extendEnrollmentCerts.go
       - error during enrollment extension, verification reply resulted in an error # router/state/extendEnrollmentCerts.go
     capture: [channel, fingerprint, replyCode, replyMessage, error]
-    harmless-note: Isolated failures are harmless if `enrollment extension done` follows.
+    harmless-note: Isolated failures are harmless if `{quote:router-renewed}` follows.
     retried: {limit: 1h, once: true}
     meaning: >-
       The controller's response was unusable, or it did not confirm the new certificate. The router keeps using the
@@ -123,7 +123,7 @@ signatures:
         check: read `replyCode` and `replyMessage`; the controller does not log this rejection.
     steps:
       - do: If `replyCode` is `VERIFY_ERROR`, fix the controller problem in `replyMessage`, such as a missing leader.
-      - do: Wait for `enrollment extension done`. In the certificate's last week, the router retries every 35 seconds.
+      - do: Wait for `{quote:router-renewed}`. In the certificate's last week, the router retries every 35 seconds.
         command: '@log-follow ziti-router'
         run-on: the router's host
     see-also: >-
@@ -142,7 +142,7 @@ signatures:
       - could not reload extended certificates, please manually restart the router # router/state/extendEnrollmentCerts.go
       - error during enrollment extension, verification reply produced an error # router/state/extendEnrollmentCerts.go
     capture: [channel, fingerprint, error]
-    harmless-note: A lone `verification reply` error is harmless if `enrollment extension done` follows within minutes.
+    harmless-note: A lone `verification reply` error is harmless if `{quote:router-renewed}` follows within minutes.
     harmless:
       - {when: {msg: verification reply}, recovers: 10m}
     meaning: >-
@@ -186,7 +186,7 @@ signatures:
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
-    see-also: '`enrollment extension done` is logged even when saving failed, so it does not confirm success here.'
+    see-also: '`{quote:router-renewed}` is logged even when saving failed, so it does not confirm success here.'
 
   - id: router-certificate-expired-for-renewal
     title: Router cannot renew an expired certificate

@@ -177,7 +177,7 @@ signatures:
       - cause: Neither the config nor the endpoints file has a controller address.
         check: look for `router configured with 0 controller endpoints`.
       - cause: In 2.0 and earlier, the check ran while a previously connected router was reconnecting.
-        check: '`successfully connected to controller` appears within those 30 seconds.'
+        check: '`{quote:router-connected}` appears within those 30 seconds.'
     steps:
       - do: Find the most recent connection error.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
@@ -198,7 +198,7 @@ signatures:
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
           restart drops its connections.
     see-also: >-
-      `successfully connected to controller` confirms recovery. The false timeout during a reconnect is
+      `{quote:router-connected}` confirms recovery. The false timeout during a reconnect is
       openziti/ziti#4248, fixed in 2.1.0.
     samples:
       match:

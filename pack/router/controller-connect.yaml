@@ -99,7 +99,7 @@ signatures:
       A saved endpoints file, named in `loading controller endpoints from`, overrides `ctrl.endpoint`; move it aside
       when you change the address. The router retries with a backoff of up to 5 minutes, and existing circuits keep
       working.
-      `successfully connected to controller` marks recovery. For the current state, run `ziti agent inspect
+      `{quote:router-connected}` marks recovery. For the current state, run `ziti agent inspect
       router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).
 
   - id: router-controller-address-unusable
@@ -167,7 +167,7 @@ signatures:
         command: '@test-port {.host} {.port}'
         run-on: the router's host
     see-also: >-
-      `successfully connected to controller` marks recovery. Before 2.1.0, a router may keep a dead control channel
+      `{quote:router-connected}` marks recovery. Before 2.1.0, a router may keep a dead control channel
       for about 15 minutes without logging this message (openziti/ziti#4247).
 
   - id: saved-controller-list-unusable

@@ -59,7 +59,7 @@ signatures:
     texts:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
-    harmless-note: This is harmless if `finished processing full router data model state` follows.
+    harmless-note: This is harmless if `{quote:data-model-loaded}` follows.
     retried: {limit: 10m, once: true}
     meaning: >-
       The router started with an empty data model. Clients cannot use this router until a controller sends it the full

@@ -135,7 +135,7 @@ signatures:
     see-also: >-
       Retries back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
       `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER, and `iteration` counts the retries.
-      `link registered` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
+      `{quote:link-up}` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
       router's view. Dials that need this link fail with `can't route from A -> B`. In 1.6.6 and earlier, routers dial
       an old address until restarted (openziti/ziti#3199).
 
@@ -170,7 +170,7 @@ signatures:
         finds: recovery
       - do: If it is not, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers 'true limit none'
-    see-also: '`link closed` follows, then `link registered` on recovery.'
+    see-also: '`link closed` follows, then `{quote:link-up}` on recovery.'
 
   - id: link-broken-off
     aliases: [router-side-link-failed]

@@ -139,7 +139,7 @@ signatures:
       - could not send client hello # router/state/hello.go
       - could not unmarshal server hello # router/state/hello.go
     capture: [error]
-    harmless-note: This is harmless if the connection dropped and `received server hello, replying` follows.
+    harmless-note: This is harmless if the connection dropped and `{quote:server-hello}` follows.
     retried: {}
     meaning: >-
       The controller did not receive the router's advertised edge addresses, so it may not offer this router to
@@ -465,7 +465,7 @@ signatures:
         check: '`unable to connect controller` errors follow.'
     steps:
       - do: Check whether the router has reconnected.
-        command: "@log ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3"
+        command: "@log ziti-router | grep -E '{quote:router-connected}|unable to connect controller' | tail -3"
         run-on: the router's host
         finds: recovery
       - do: If it has not, start the controller or restore the network path to it.

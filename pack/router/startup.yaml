@@ -535,4 +535,4 @@ signatures:
         warning: that name must still resolve to this router, or the router will be unreachable.
     see-also: >-
       In 1.5 and later, you can avoid re-enrolling: add the address to `csr.sans`, start the router with an old
-      `advertise` value and `--extend`, wait for `enrollment extension done`, then set the new value and restart it.
+      `advertise` value and `--extend`, wait for `{quote:router-renewed}`, then set the new value and restart it.

@@ -35,7 +35,7 @@ signatures:
         run-on: the router's host
         stage: connect
     see-also: >-
-      Dials fail with `service … has no terminators` until the router logs `terminator established` with the same
+      Dials fail with `service … has no terminators` until the router logs `{quote:terminator-up}` with the same
       `terminatorId`.
 
   - id: router-tunneler-may-not-host

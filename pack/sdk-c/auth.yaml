@@ -75,7 +75,7 @@ signatures:
       - unexpected OIDC response # ziti-sdk-c/library/oidc.c
     capture: [identity, ctx, controller]
     harmless-note: >-
-      A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows within seconds.
+      A burst is expected during re-authentication if `{quote:client-connected}` follows within seconds.
       `context is disabled` is expected for disabled identities.
     harmless:
       - {when: {text: context is disabled}}
@@ -193,7 +193,7 @@ signatures:
       - cause: The controller did not respond.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: Wait a minute for `ziti_ctx[NAME] connected to controller`, which confirms recovery.
+      - do: Wait a minute for `{quote:client-connected}`, which confirms recovery.
       - do: If the client does not recover, check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
@@ -344,7 +344,7 @@ signatures:
       - 'ztx[%s] ext auth: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
     capture: [identity]
     harmless-note: >-
-      This is harmless if `authorization successful` follows immediately, meaning that a stored token was still valid.
+      This is harmless if `{quote:client-authorized}` follows immediately, meaning that a stored token was still valid.
     retried: {limit: 1h, success: [client-logged-in-by-browser], once: true}
     meaning: The identity has no services until the user logs in to the identity provider in a browser.
     causes:

@@ -10,7 +10,7 @@ signatures:
     program: sdk-c
     texts:
       - failed to authenticate # ziti-sdk-c/library/errors.c, from 0.33.0
-    harmless-note: A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows.
+    harmless-note: A burst is expected during re-authentication if `{quote:client-connected}` follows.
     retried: {success: [client-reached-controller], once: true}
     meaning: >-
       The controller returned INVALID_AUTH, UNAUTHORIZED or REQUIRES_CERT_AUTH because it rejected the credentials or
@@ -56,7 +56,7 @@ signatures:
       - cause: The controller rejected the request as malformed.
         if: {text: [COULD_NOT_VALIDATE]}
     steps:
-      - do: Wait a few seconds for `connected to controller`, which confirms that the identity has recovered.
+      - do: Wait a few seconds for `{quote:client-connected}`, which confirms that the identity has recovered.
       - do: If the error persists, read the preceding authentication messages.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)

@@ -149,7 +149,7 @@ signatures:
         check: read the router's log at that time.
       - cause: A load balancer or firewall allows the TLS handshake but blocks the traffic that follows.
     steps:
-      - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
+      - do: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
       - do: If the error persists, read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
@@ -186,7 +186,7 @@ signatures:
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - do: If the router reports an expired or invalid client certificate after that, enroll the identity again.
     see-also: >-
-      Often the client logs no error, only repeated `connected. EdgeRouter version` and `channel disconnected` in the
+      Often the client logs no error, only repeated `{quote:edge-connected}` and `channel disconnected` in the
       same second. The router logs `no api session found for token` or `invalid client certificate for api session`.
 
   - id: client-edge-router-silent

@@ -93,7 +93,7 @@ signatures:
       - 'error response returned when attempting to extend authenticator: %s %s: %s, calling cb' # ziti-sdk-c/library/authenticators.c
       - 'error response returned when attempting to verify extended authenticator: %s %s: %s' # ziti-sdk-c/library/authenticators.c
     capture: [ctx]
-    harmless-note: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
+    harmless-note: One failure is harmless if `{quote:client-renewed}` appears after a later authentication.
     retried: {limit: 24h, once: true}
     meaning: >-
       The tunneler renews 30 days before expiry or at the controller's request, and this attempt failed. The identity

@@ -11,7 +11,7 @@ signatures:
     program: controller
     operation: connect to a controller
     texts:
-      - {text: accepted new router connection, level: info} # controller/handler_ctrl/accept.go
+      - {text: accepted new router connection, level: info, quote: router-accepted} # controller/handler_ctrl/accept.go
       - {text: successfully connected to router ctrl channel, level: info} # controller/handler_ctrl/dial_events.go, from 2.0.0
     capture: {routerId: routerId, connection-type: {text: router}, state: {text: up}, remote: routerId}
     meaning: The control channel to this router is up.
@@ -24,8 +24,8 @@ signatures:
     program: router
     operation: connect to a controller
     texts:
-      - {text: successfully connected to controller, level: info} # router/env/ctrls.go
-      - {text: 'received server hello, replying', level: info} # router/state/hello.go
+      - {text: successfully connected to controller, level: info, quote: router-connected} # router/env/ctrls.go
+      - {text: 'received server hello, replying', level: info, quote: server-hello} # router/state/hello.go
       - {text: resending link states after reconnect, level: info} # router/link/link_registry.go
       - controller registered # router/env/ctrls.go, from 2.1.0-pre2
       - startup connection check passed # router/router.go, from 2.1.0-pre2
@@ -59,7 +59,7 @@ signatures:
     program: router
     operation: maintain the router data model
     texts:
-      - {text: finished processing full router data model state, level: info} # router/state/dataState.go, from 1.2.0
+      - {text: finished processing full router data model state, level: info, quote: data-model-loaded} # router/state/dataState.go, from 1.2.0
       - received full router data model state # router/state/dataState.go, from 0.32.0-alpha-1
       - subscribed to new controller for router data model changes # router/state/manager.go, from 1.3.0
     capture: [ctrlId, index, renew]
@@ -90,11 +90,11 @@ signatures:
     program: router
     operation: renew a certificate
     texts:
-      - {text: enrollment extension done, level: info} # router/state/extendEnrollmentCerts.go
+      - {text: enrollment extension done, level: info, quote: router-renewed} # router/state/extendEnrollmentCerts.go
       - waiting %s to renew certificates # router/state/certchecker.go
     capture: [newFingerprint]
     meaning: >-
-      `enrollment extension done` means that the new certificate is in use, unless an error directly precedes it.
+      `{quote:router-renewed}` means that the new certificate is in use, unless an error directly precedes it.
       `waiting …` gives the time until the next renewal, a week before expiry. It is `0s` within that week or with
       `--extend`, which the Linux package passes.
 
@@ -118,7 +118,7 @@ signatures:
     program: router
     operation: establish a link
     texts:
-      - {text: link registered, level: info} # router/link/link_registry.go, router/xlink_transport/listener.go
+      - {text: link registered, level: info, quote: link-up} # router/link/link_registry.go, router/xlink_transport/listener.go
       - {text: accepted new link, level: info} # router/accepter.go, from 0.32.0
       - {text: accepted link, file: router/xlink_transport/listener.go}
       - notified controller of new link # router/link/link_registry.go, from 0.32.0
@@ -153,7 +153,7 @@ signatures:
     program: router
     operation: host a service
     texts:
-      - {text: terminator established, level: info} # router/xgress_edge/hosted.go
+      - {text: terminator established, level: info, quote: terminator-up} # router/xgress_edge/hosted.go
     capture: [terminatorId]
     meaning: >-
       An application or the built-in tunneler is hosting a service through this router, and the controller has
@@ -193,13 +193,13 @@ signatures:
     program: edge-tunnel
     operation: call the controller's API
     texts:
-      - {text: 'ziti_ctx[%s] connected to controller', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - {text: 'ziti_ctx[%s] connected to controller', level: info, quote: client-connected} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'ztx[%s/%s] authorization successful: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'api session set, setting api_session_timer to %ss', level: info} # ziti-sdk-c/library/ziti.c, until 1.0
     capture: {identity: identity, connection-type: {text: authentication}, state: {text: up}}
     meaning: >-
       This resolves earlier controller and authentication errors, unless `partially authenticated` follows to request
-      MFA or a browser login. With OIDC, `authorization successful` also appears at every token refresh.
+      MFA or a browser login. With OIDC, `{quote:client-authorized}` also appears at every token refresh.
 
   - id: client-reached-router
     aliases: [story-edge-router-connected, dial-edge-router-up]
@@ -209,7 +209,7 @@ signatures:
     program: sdk-c
     operation: connect to an edge router
     texts:
-      - {text: 'connected. EdgeRouter version: %s', level: info} # ziti-sdk-c/library/channel.c
+      - {text: 'connected. EdgeRouter version: %s', level: info, quote: edge-connected} # ziti-sdk-c/library/channel.c
       - ztx[%s] router %s connected # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture:
       channel: {field: msg, regex: '\bch\[(\d+)\]'}
@@ -243,7 +243,7 @@ signatures:
     program: edge-tunnel
     operation: authenticate with an identity provider
     texts:
-      - {text: 'authorization successful: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - {text: 'authorization successful: %s', level: info, quote: client-authorized} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
     meaning: >-
       The identity passed every required step, including any browser login. Any authentication method logs this.
 
@@ -254,7 +254,7 @@ signatures:
     program: sdk-c
     operation: renew a certificate
     texts:
-      - {text: successfully verified extended cert, level: info} # ziti-sdk-c/library/ziti.c
+      - {text: successfully verified extended cert, level: info, quote: client-renewed} # ziti-sdk-c/library/ziti.c
     meaning: The controller verified the new certificate, which is now in use.
 
   - id: client-buffers-free
@@ -264,7 +264,7 @@ signatures:
     program: edge-tunnel
     operation: forward data
     texts:
-      - {text: pbufs are now available, level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/netif_shim.c
+      - {text: pbufs are now available, level: info, quote: buffers-free} # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/netif_shim.c
       - {text: 'ziti_write un-stalled: service=%s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
     meaning: Buffers are available again after a stall.
 
