@@ -105,16 +105,10 @@ func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *line
 	a.source.Lines++
 	a.wrapper = wrapNone
 	a.source.CutBytes += int64(cutBytes)
-	m := lineInfo{
-		line:          a.source.Lines,
-		lines:         1,
-		cutBytes:      cutBytes,
-		wanted:        x.wanted,
-		first:         a.source.Lines == 1,
-		last:          last,
-		marks:         marks,
-		marksComplete: a.hasFilter,
-	}
+	var m lineInfo // a literal would be built elsewhere and copied
+	m.line, m.lines, m.cutBytes = a.source.Lines, 1, cutBytes
+	m.first, m.last = m.line == 1, last
+	m.wanted, m.marks, m.marksComplete = x.wanted, marks, a.hasFilter
 	if a.export.active {
 		a.addExportLine(raw, &m)
 		return
@@ -160,8 +154,9 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 		p, m.boxed = inner, true
 	}
 	p = trimAfterObject(p)
-	s := a.classifier.classify(p)
-	if a.mayBeShipperDocument(p, s, m.line) && a.isFalseRecordMatch(p, s.kind, w) {
+	var s lineShape
+	a.classifier.classifyInto(&s, p)
+	if a.mayBeShipperDocument(p, &s, m.line) && a.isFalseRecordMatch(p, s.kind, w) {
 		s, a.inspectUntil = lineShape{}, m.line+inspectFirstLines
 	}
 	if *w = (unwrappedLine{}); mayBeEnvelope(p, &s, a.shouldCheckForEnvelope(m.line)) &&
@@ -179,7 +174,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 		if a.properties.lines > 0 && s.kind > kindBlank {
 			st = a.streamFor(a.claimPropertyLines(false))
 		}
-		a.addPayload(st, p, nil, s, timestamp{}, m)
+		a.addPayload(st, p, nil, &s, timestamp{}, m)
 		return
 	}
 	k := a.unwrapper.unwrap(p, &a.classifier, w)
@@ -193,7 +188,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 			}
 			a.properties.add(p)
 		}
-		a.addPayload(a.root, p, nil, s, timestamp{}, m)
+		a.addPayload(a.root, p, nil, &s, timestamp{}, m)
 		return
 	}
 	if k == wrapPrefix && a.classifier.classify(w.payload).kind == kindUnknown {
@@ -229,7 +224,7 @@ func (a *recordAssembler) expectsShipperEnvelopes() bool {
 func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineInfo) {
 	var s lineShape
 	if !a.isFragment(w) {
-		s = a.unwrapper.unwrapNested(w, k)
+		a.unwrapper.unwrapNested(w, k, &s)
 	}
 	if w.omitted {
 		a.omitted++
@@ -251,7 +246,7 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 			st = a.streamFor(a.claimPropertyLines(a.unwrapper.prefixes.endsInKey))
 		}
 	}
-	a.addPayload(st, w.payload, w.ident, s, w.at, m)
+	a.addPayload(st, w.payload, w.ident, &s, w.at, m)
 }
 
 // addExportLine processes the next line of a journalctl -o export entry.
@@ -280,21 +275,21 @@ func (a *recordAssembler) endExport() {
 
 // addPayload counts an unwrapped line as a new record, a continuation, blank or unparsed, and holds or emits it
 // accordingly. p may contain newlines if its wrapper escaped them.
-func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, wrapperTime timestamp, m *lineInfo) {
+func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s *lineShape, wrapperTime timestamp, m *lineInfo) {
 	head, rest := p, []byte(nil)
 	if i := bytes.IndexByte(p, '\n'); i >= 0 && s.kind != kindJSON {
 		head, rest = p[:i], p[i+1:]
-		s = a.classifier.classify(head)
+		a.classifier.classifyInto(s, head)
 	}
 	head = trimTrailingSpace(head) // copying from a terminal leaves trailing spaces
 	if s.kind == kindUnknown && st.format != nil && st.format.Name == format.Winston.Name {
-		s = a.classifier.classifyAs(&format.WinstonBare, head)
+		a.classifier.classifyAs(s, &format.WinstonBare, head)
 	}
 	m.wanted, m.success = m.wanted || s.unfiltered, a.session.addOutput(head, m.line)
 	st.dump.addLeadingLine(head, s.kind, m.line)
-	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, &s, m)
+	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, s, m)
 	switch {
-	case st.followIdentityDump(&s, head): // it has personal details, so it must not be quoted with its record
+	case st.followIdentityDump(s, head): // it has personal details, so it must not be quoted with its record
 		a.source.Continuation++
 	case m.cutBytes == 0 && (torn || s.kind == kindUnknown) && isFragmentWithoutMessage(head, torn, m):
 		a.source.Unparsed++
@@ -304,7 +299,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 	case s.kind == kindUnknown && !a.session.ends(head, m) && st.isWordWrapped(head, ident, m):
 		a.source.Continuation++
 		st.appendWordWrapped(head, m)
-	case st.isContinuation(&s, head, ident):
+	case st.isContinuation(s, head, ident):
 		a.source.Continuation++
 		st.appendLine(head, m)
 		a.appendEmbeddedLines(st, rest, m)
@@ -316,7 +311,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s lineShape, w
 		st.ended = st.ended || bytes.Equal(ident, st.ident)
 		a.addUnstructured(st, head, ident, wrapperTime, m)
 	default:
-		a.holdRecord(st, head, ident, &s, wrapperTime, m)
+		a.holdRecord(st, head, ident, s, wrapperTime, m)
 		a.appendEmbeddedLines(st, rest, m)
 		a.limitMemory(st)
 	}

@@ -135,23 +135,31 @@ func trimTrailingSpace(p []byte) []byte {
 }
 
 // classify returns the shape of a line.
-func (c *classifier) classify(p []byte) lineShape {
-	p = trimTrailingSpace(p)
-	if len(p) == 0 {
-		return lineShape{kind: kindBlank}
+func (c *classifier) classify(p []byte) (s lineShape) {
+	c.classifyInto(&s, p)
+	return s
+}
+
+// classifyInto stores the shape of a line in s. Copying a shape costs about as much as finding it.
+func (c *classifier) classifyInto(s *lineShape, p []byte) {
+	*s = lineShape{}
+	if p = trimTrailingSpace(p); len(p) == 0 {
+		s.kind = kindBlank
+		return
 	}
 	if p[0] == '{' {
-		if s := c.classifyJSON(p); s.kind != kindUnknown {
-			return s
+		if *s = c.classifyJSON(p); s.kind != kindUnknown {
+			return
 		}
 	}
-	if s, ok := c.classifyText(p); ok {
-		return s
+	for _, f := range format.CandidatesForFirstByte(p[0]) {
+		if c.classifyAs(s, f, p) {
+			return
+		}
 	}
 	if isDumpLine(p) {
-		return lineShape{kind: kindDump}
+		s.kind = kindDump
 	}
-	return lineShape{}
 }
 
 // Prefixes of JSON records that are not from logrus. slog puts the time first.

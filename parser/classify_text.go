@@ -1,42 +1,35 @@
 package parser
 
 import (
-	"bytes"
 	"strings"
 
 	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
 
-// classifyText returns the shape of a line that is in a text format.
-func (c *classifier) classifyText(p []byte) (lineShape, bool) {
-	for _, f := range format.CandidatesForFirstByte(p[0]) {
-		if s := c.classifyAs(f, p); s.kind == kindText {
-			return s, true
-		}
-	}
-	return lineShape{}, false
-}
-
-// classifyAs returns the shape of a line in format f. Its kind is unknown if the line is not in that format.
-func (c *classifier) classifyAs(f *format.Format, p []byte) lineShape {
+// classifyAs reports whether a line without trailing space is in format f and, if so, stores its shape in s. s must be
+// zero.
+func (c *classifier) classifyAs(s *lineShape, f *format.Format, p []byte) bool {
 	line := unsafeString(p)
 	h, ok := f.CutHeader(line)
 	if !ok {
-		return lineShape{}
+		return false
 	}
-	s := lineShape{kind: kindText, format: f.Name, textFormat: f, unambiguous: f.IsUnambiguous(&h)}
-	if h.Time != "" && !c.parseTextTime(&s, []byte(strings.TrimLeft(h.Time, " "))) {
-		return lineShape{}
+	s.kind, s.format, s.textFormat, s.unambiguous = kindText, f.Name, f, f.IsUnambiguous(h)
+	if h.Time != "" && !c.parseTextTime(s, []byte(strings.TrimLeft(h.Time, " "))) {
+		*s = lineShape{}
+		return false
 	}
 	s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
-	if h.Process != "" {
-		s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
+	if f == &format.Logcat {
+		if h, _ := format.CutLogcatHeader(line); h.Process != "" {
+			s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
+		}
 	}
-	if h.Process != "" || s.at.clock == event.ClockStart {
+	if s.headerLen > 0 || s.at.clock == event.ClockStart {
 		s.wall = c.parseStartingAtTime(p)
 	}
-	return s
+	return true
 }
 
 // parseTextTime stores the timestamp p of a text record in s, and reports whether it is valid. These forms are
@@ -111,7 +104,6 @@ func parseMonthDayTime(p []byte) (timestamp, int) {
 // anchors timestamps that count from startup.
 func (c *classifier) parseStartingAtTime(p []byte) timestamp {
 	const length = len("2026-11-22T19:32:09.476")
-	p = bytes.TrimRight(p, " \r")
 	if len(p) < length+2 || p[len(p)-1] != ')' || p[len(p)-length-2] != '(' {
 		return timestamp{}
 	}
@@ -125,7 +117,7 @@ func (c *classifier) parseStartingAtTime(p []byte) timestamp {
 
 // isZitiProcess reports whether a line in a device-wide log, such as logcat, comes from a process that contains
 // OpenZiti or mentions it.
-func (c *classifier) isZitiProcess(h *format.Header, text string) bool {
+func (c *classifier) isZitiProcess(h *format.LogcatHeader, text string) bool {
 	place, _, _ := strings.Cut(h.Tag, " ")
 	if format.IsSourceLocation(place) || programNumberOf(place) > 0 {
 		if c.zitiProcess != h.Process {

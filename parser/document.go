@@ -314,7 +314,7 @@ func isRecord(keys []jsonField, raw string) bool {
 		}
 	}
 	f, h := format.Detect(raw)
-	return f.IsUnambiguous(&h)
+	return f.IsUnambiguous(h)
 }
 
 // Bit flags for the keys that identify a record.
@@ -354,7 +354,7 @@ func recordKeyBit(key string) uint {
 // mayBeShipperDocument reports whether a JSON line that looks like a record should be checked for being a shipper's
 // document. The check costs as much as parsing, so it is limited to lines without a message and those chosen by
 // shouldCheckForEnvelope.
-func (a *recordAssembler) mayBeShipperDocument(p []byte, s lineShape, line int) bool {
+func (a *recordAssembler) mayBeShipperDocument(p []byte, s *lineShape, line int) bool {
 	return s.kind == kindText && p[0] == '{' ||
 		s.kind == kindJSON && s.format == formatPfxlogJSON &&
 			(a.shouldCheckForEnvelope(line) || !bytes.Contains(p, []byte(`"msg":`)))

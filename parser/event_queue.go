@@ -45,8 +45,9 @@ func newEventQueue(emit func(*event.Event), borrowed bool) *eventQueue {
 			}
 		}()
 		for b := range q.full {
-			for i := range b.events {
-				emit(&b.events[i])
+			events := b.events // read once, because b may share a cache line with the batch being filled
+			for i := range events {
+				emit(&events[i])
 			}
 			q.empty <- b
 		}

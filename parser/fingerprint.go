@@ -28,12 +28,9 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // add samples the time and first line of a record if it is at either end of the log, or the first in its second. Once
 // the samples have been thinned to stay within maxFingerprintSamples, only some seconds are sampled.
-func (f *fingerprinter) add(at timestamp, text []byte) {
-	if i := bytes.IndexByte(text, '\n'); i >= 0 {
-		text = text[:i]
-	}
+func (f *fingerprinter) add(at timestamp, line []byte) {
 	f.end.Time = at.sec*1000 + int64(at.nsec/1e6)
-	f.end.Checksum = crc32.Checksum(trimTrailingSpace(text), castagnoli)
+	f.end.Checksum = crc32.Checksum(trimTrailingSpace(line), castagnoli)
 	if len(f.head) < maxHeadSamples {
 		f.head = append(f.head, f.end)
 	}
@@ -68,4 +65,12 @@ func (f *fingerprinter) summary() diagnosis.Fingerprint {
 	return diagnosis.Fingerprint{
 		Samples: f.samples, Head: f.head, End: f.end, Stride: f.stride, Coarse: 2*f.wholeSeconds > len(f.samples),
 	}
+}
+
+// firstLineOf returns p up to its first newline.
+func firstLineOf(p []byte) []byte {
+	if i := bytes.IndexByte(p, '\n'); i >= 0 {
+		return p[:i]
+	}
+	return p
 }

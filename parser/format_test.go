@@ -278,7 +278,7 @@ func TestFormat_DetectsEachCase(t *testing.T) {
 		}
 		known[f] = true
 		const front = "Nov 22 19:32:09 box ziti[71]: "
-		if at, in := format.FindRecord(front + line); f.IsUnambiguous(&h) && (at != len(front) || in != h) {
+		if at, in := format.FindRecord(front + line); f.IsUnambiguous(h) && (at != len(front) || in != h) {
 			t.Errorf("%s: found at %d of a collector's line, with the head %+v", c.name, at, in)
 		}
 		if f.Name != c.format || h.Level >= event.LevelWarning && !mayBeWarning([]byte(front+line)) {

@@ -73,7 +73,8 @@ func (a *recordAssembler) completePartial(st *stream, i, line int) {
 	p.text = stripColors(p.text)
 	p.info.wanted, p.info.marksComplete, p.info.marks = true, false, nil
 	st.lastUsed = max(st.lastUsed, line)
-	a.addPayload(st, p.text, p.ident, a.classifier.classify(p.text), p.at, &p.info)
+	s := a.classifier.classify(p.text)
+	a.addPayload(st, p.text, p.ident, &s, p.at, &p.info)
 }
 
 // completeAllPartials processes a stream's incomplete lines as they are.

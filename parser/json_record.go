@@ -46,7 +46,7 @@ func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) b
 	a.root.times.extend(at)
 	a.root.records += n
 	a.statedDate = at
-	a.root.fingerprint.add(first, text)
+	a.root.fingerprint.add(first, firstLineOf(text))
 	if n > 1 {
 		a.root.fingerprint.add(at, text[bytes.LastIndexByte(text, '\n')+1:])
 	}
@@ -54,7 +54,7 @@ func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) b
 }
 
 // addJSON counts a JSON record, and parses and emits it if it is wanted.
-func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrapperTime timestamp, m *lineInfo, torn bool) {
+func (a *recordAssembler) addJSON(st *stream, p []byte, s *lineShape, wrapperTime timestamp, m *lineInfo, torn bool) {
 	if st.held {
 		a.flush(st)
 	}
@@ -67,7 +67,7 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s lineShape, wrapperTime
 	a.source.Events++
 	a.countJSON(s.format, p)
 	at, silence := a.resolveTime(st, s.at, wrapperTime)
-	st.fingerprint.add(at, p)
+	st.fingerprint.add(at, firstLineOf(p))
 	emit, learn := m.wanted || silence > 0 || torn, a.shouldSampleForProgram(st, m.line)
 	if !emit && !learn {
 		return

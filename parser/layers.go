@@ -11,19 +11,19 @@ import (
 // runtime, the node's shipper, a queue, the store's export.
 const maxLayers = 4
 
-// unwrapNested removes the wrappers inside the payload of w, which u has unwrapped already. It updates w and returns
-// the shape of the final payload.
+// unwrapNested removes the wrappers inside the payload of w, which u has unwrapped already. It updates w and stores
+// the shape of the final payload in s.
 //
 // A layer is removed only if it leads to a record, or if the same writer's last record had that layer too. Other text,
 // such as the lines of other programs in a journal, is left as it is.
-func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind) lineShape {
-	s := u.classifier.classifyPayload(w)
+func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, s *lineShape) {
+	u.classifier.classifyPayload(s, w)
 	for ; u.depth+1 < maxLayers; u = u.inner {
-		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, &s, false) {
+		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, s, false) {
 			break
 		}
 		var in unwrappedLine
-		k := u.unwrapInner(w, &s, &in)
+		k := u.unwrapInner(w, s, &in)
 		if k == wrapNone {
 			break
 		}
@@ -41,11 +41,11 @@ func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind) lineShape 
 		w.decoded, w.nested = true, true
 		w.bypassFilter = w.bypassFilter || in.bypassFilter || mayBeWarning(in.payload)
 		if outer = k; w.partial {
-			return lineShape{}
+			*s = lineShape{}
+			return
 		}
-		s = u.classifier.classifyPayload(w)
+		u.classifier.classifyPayload(s, w)
 	}
-	return s
 }
 
 // unwrapInner removes one wrapper from the payload of w, whose shape is s, and stores the result in the argument in. It
@@ -115,19 +115,17 @@ func (u *unwrapper) newInnerUnwrapper() *unwrapper {
 	return &unwrapper{depth: u.depth + 1, classifier: classifier{dateOrder: u.classifier.dateOrder}}
 }
 
-// classifyPayload returns the shape of the payload of w, after removing the colors and spaces that a wrapper left in
-// it.
-func (c *classifier) classifyPayload(w *unwrappedLine) lineShape {
+// classifyPayload stores in s the shape of the payload of w, after removing the colors and spaces that a wrapper left
+// in it.
+func (c *classifier) classifyPayload(s *lineShape, w *unwrappedLine) {
 	if w.decoded {
 		w.payload = trimAfterObject(stripColors(w.payload))
 	}
-	s := c.classify(w.payload)
+	c.classifyInto(s, w.payload)
 	if s.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' {
 		rest := bytes.TrimLeft(w.payload, " ")
 		if trimmed := c.classify(rest); trimmed.kind > kindBlank {
-			w.payload = rest
-			return trimmed
+			w.payload, *s = rest, trimmed
 		}
 	}
-	return s
 }

@@ -31,7 +31,6 @@ type lineReader struct {
 	onBlock             func()           // processes the current block, or queues it and swaps in another; see readAll
 	buf                 []byte
 	current             block // the block being filled from buf
-	lineMarks           []int // the filter's marks in the current line
 	droppedNULs         bool  // leading NULs were dropped from the current line, which exceeds the limit
 	prefilled           int   // bytes that prefill read into buf
 	prefillErr          error // the error that ended prefill, if any
@@ -48,6 +47,7 @@ type block struct {
 	splitOffset int  // offset up to which text has been split into lines
 	marks       []event.Mark
 	lines       []lineSpan
+	lineMarks   []int // the marks of the line being delivered; in lineReader, two cores would contend for it
 }
 
 // lineSpan is one line of a block, or a run of consecutive lines that can be skipped.
@@ -268,15 +268,14 @@ func (b *block) indexNextLines(l *lineReader, stamps *classifier, marks []event.
 			likely = wanted
 		}
 		quiet := plain && !wanted && next < len(b.text) && len(raw) <= l.maxLineBytes
-		if quiet && run != nil && at.sec == run.at.sec && at.nsec >= run.at.nsec {
+		if quiet && run != nil && run.skippable && at.sec == run.at.sec && at.nsec >= run.at.nsec {
 			run.end, run.next, run.at = end, next, at
 			run.extraLines++
 		} else {
-			b.lines = append(b.lines, lineSpan{end, next, 0, wanted, likely, plain, quiet, at, at})
-			run = nil
-			if quiet {
-				run = &b.lines[len(b.lines)-1]
-			}
+			b.lines = append(b.lines, lineSpan{})
+			run = &b.lines[len(b.lines)-1]
+			run.end, run.next, run.first, run.at = end, next, at, at
+			run.wanted, run.wantedAsRecord, run.logrusJSON, run.skippable = wanted, likely, plain, quiet
 		}
 		pos = next
 	}
@@ -287,6 +286,9 @@ func (b *block) indexNextLines(l *lineReader, stamps *classifier, marks []event.
 func sortMarks(marks []event.Mark) {
 	moves := 0
 	for i := 1; i < len(marks); i++ {
+		if marks[i-1].At <= marks[i].At {
+			continue
+		}
 		m, j := marks[i], i
 		for ; j > 0 && marks[j-1].At > m.At; j-- {
 			marks[j] = marks[j-1]
@@ -342,10 +344,10 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 
 // deliverLine passes one line to the assembler and returns the marks that follow it.
 func (l *lineReader) deliverLine(b *block, x *lineSpan, pos int, marks []event.Mark) []event.Mark {
-	l.lineMarks = l.lineMarks[:0]
+	b.lineMarks = b.lineMarks[:0]
 	for len(marks) > 0 && marks[0].At < x.next {
 		if id := marks[0].ID; id != event.WarningLevelMarkID && marks[0].At >= pos {
-			l.lineMarks = append(l.lineMarks, id)
+			b.lineMarks = append(b.lineMarks, id)
 		}
 		marks = marks[1:]
 	}
@@ -357,6 +359,6 @@ func (l *lineReader) deliverLine(b *block, x *lineSpan, pos int, marks []event.M
 	if len(raw) > l.maxLineBytes {
 		raw, cut = raw[:l.maxLineBytes], len(raw)-l.maxLineBytes
 	}
-	l.assembler.addLine(raw, cut, l.lineMarks, x, b.final && x.next == len(b.text))
+	l.assembler.addLine(raw, cut, b.lineMarks, x, b.final && x.next == len(b.text))
 	return marks
 }

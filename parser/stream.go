@@ -147,11 +147,11 @@ func (st *stream) bufferedBytes() int {
 
 // fillEvent parses the held record into ev. If reuseBuffers is set, ev's strings point into the stream's buffer.
 func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
-	*ev = event.Event{
-		Source: source, Line: st.line, Lines: st.lines, Stream: st.id, Time: st.at.time(), Clock: st.at.clock,
-		Fields: ev.Fields[:0], Cut: st.cutBytes, Silence: st.silence, Marks: st.marks, Marked: st.marksComplete,
-		Untimed: st.untimed, Checksum: st.fingerprint.end.Checksum,
-	}
+	fields := ev.Fields[:0]
+	*ev = event.Event{} // a full literal would be built elsewhere and copied
+	ev.Source, ev.Stream, ev.Line, ev.Lines, ev.Cut = source, st.id, st.line, st.lines, st.cutBytes
+	ev.Time, ev.Clock, ev.Untimed, ev.Silence = st.at.time(), st.at.clock, st.untimed, st.silence
+	ev.Fields, ev.Marks, ev.Marked, ev.Checksum = fields, st.marks, st.marksComplete, st.fingerprint.end.Checksum
 	if reuseBuffers {
 		ev.Text = unsafeString(st.text)
 	} else {

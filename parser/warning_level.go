@@ -93,12 +93,17 @@ func mayBeWarning(raw []byte) bool {
 // hasWarningLetter reports whether a one-letter warning level follows a time or a number near the start of a line.
 // Letters after other words are ignored, because Kubernetes puts tags there.
 func hasWarningLetter(raw []byte) bool {
-	for i := 1; i+2 < min(len(raw), 128); i++ {
-		if raw[i] != ' ' || !isDigit(raw[i-1]) && raw[i-1] != ']' || bytes.IndexByte(warningLetters, raw[i+1]) < 0 {
-			continue
-		}
-		for _, text := range shortWarningTexts {
-			if bytes.HasPrefix(raw[i:], text) {
+	head := raw[:max(0, min(len(raw), 128)-1)]
+	for _, letter := range warningLetters {
+		for i := 2; i < len(head); i++ {
+			skip := bytes.IndexByte(head[i:], letter)
+			if skip < 0 {
+				break
+			}
+			i += skip
+			startsHere := func(text []byte) bool { return bytes.HasPrefix(raw[i-1:], text) }
+			if raw[i-1] == ' ' && (isDigit(raw[i-2]) || raw[i-2] == ']') &&
+				slices.ContainsFunc(shortWarningTexts, startsHere) {
 				return true
 			}
 		}
@@ -122,7 +127,7 @@ func isWarningLevel(level []byte) bool {
 // minWarningLiteral is the minimum length of a literal given to warningMatcher. Shorter ones would slow it down.
 const minWarningLiteral = 6
 
-// warningLetters holds the level letter of each of shortWarningTexts.
+// warningLetters holds the level letters of shortWarningTexts.
 var warningLetters []byte
 
 // warningLiterals are the texts that are long enough for warningMatcher, and shortWarningTexts are the rest. The
@@ -133,7 +138,8 @@ func compileWarningTexts() (all []warningLiteral, letters [][]byte, s *multimatc
 	var words []string
 	for _, text := range warningLevelMarkers() {
 		if len(text) < minWarningLiteral {
-			letters, warningLetters = append(letters, []byte(text)), append(warningLetters, text[1])
+			letters = append(letters, []byte(text))
+			warningLetters = slices.Compact(append(warningLetters, text[1]))
 			continue
 		}
 		word := text[min(len(text)-len(strings.TrimLeft(text, "] ")), len(text)-minWarningLiteral):]

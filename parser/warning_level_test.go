@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -44,4 +45,16 @@ func FuzzMayBeWarning(f *testing.F) {
 			t.Errorf("%q: %v, want %v", line, got, want)
 		}
 	})
+}
+
+func TestHasWarningLetter_AgreesWithRegexp(t *testing.T) {
+	simple := regexp.MustCompile(`^.{0,124}[\d\]] [WEF][ /]`)
+	for _, text := range []string{"1 W m", "] E/tag", "E 7 F ", "a W m", "1 WARN", "1 I m", "1 E", " E m", "1E m", ""} {
+		for n := range 130 {
+			line := strings.Repeat("E", n) + text
+			if got, want := hasWarningLetter([]byte(line)), simple.MatchString(line); got != want {
+				t.Errorf("%q: %v, want %v", line, got, want)
+			}
+		}
+	}
 }

@@ -68,7 +68,11 @@ func isSwiftHeading(text string) bool {
 // trimPID removes a leading process ID such as "(7181)".
 func trimPID(s string) string {
 	if s != "" && s[0] == '(' {
-		if i := strings.IndexByte(s[:min(len(s), 12)], ')'); i > 0 && isNumeric(s[1:i], "") {
+		i := 1
+		for i < min(len(s), 11) && s[i] >= '0' && s[i] <= '9' {
+			i++
+		}
+		if i > 1 && i < len(s) && s[i] == ')' {
 			return s[i+1:]
 		}
 	}
@@ -105,8 +109,9 @@ func parseClient(ev *event.Event, s, more string) string {
 	}
 	ev.Msg = rest
 	setLocation(ev, place)
-	if name, text, _ := strings.Cut(rest, " "); !short && strings.HasSuffix(name, ")") && strings.Contains(name, "(") {
-		ev.Func, ev.Msg = name[:strings.IndexByte(name, '(')], text
+	name, text, _ := strings.Cut(rest, " ")
+	if open := strings.IndexByte(name, '('); !short && open >= 0 && strings.HasSuffix(name, ")") {
+		ev.Func, ev.Msg = name[:open], text
 	}
 	return more
 }
@@ -137,9 +142,9 @@ func IsSourceLocation(s string) bool {
 
 // setLocation sets the file and module of ev from a location such as ziti-sdk:utils.c:169.
 func setLocation(ev *event.Event, location string) {
-	if module, file, ok := strings.Cut(location, ":"); ok && strings.Contains(file, ":") {
-		ev.Add("@module", module)
-		location = file
+	if i := strings.IndexByte(location, ':'); i < strings.LastIndexByte(location, ':') {
+		ev.Add("@module", location[:i])
+		location = location[i+1:]
 	}
 	ev.File = location
 }

@@ -31,15 +31,12 @@ type Format struct {
 	IsIncomplete  func(text string) bool // reports whether the next line must belong to the record
 }
 
-// Header is the part of a line that precedes the message.
+// Header is the part of a line that precedes the message. It is read for every line, and the compiler keeps a struct in
+// registers only up to this size.
 type Header struct {
 	Time  string // as written: a date and time, a time of day, or seconds
 	Level event.Level
 	End   int // offset after the level, where the source location, fields and message start
-
-	// Process and Tag are set for device-wide logs such as logcat, in which every line of a message has a header.
-	Process string
-	Tag     string
 }
 
 // All lists the formats in order of precedence. A line belongs to the first format that accepts it. If a source has
@@ -85,7 +82,7 @@ func FindRecord(line string) (int, Header) {
 		if i > 0 && IsIdentifierLike(line[i-1:i]) {
 			continue
 		}
-		if f, h := Detect(line[i:]); f.IsUnambiguous(&h) {
+		if f, h := Detect(line[i:]); f.IsUnambiguous(h) {
 			return i, h
 		}
 	}
@@ -93,12 +90,12 @@ func FindRecord(line string) (int, Header) {
 }
 
 // IsUnambiguous reports whether a line with header h is certainly a record in format f. f may be nil.
-func (f *Format) IsUnambiguous(h *Header) bool {
+func (f *Format) IsUnambiguous(h Header) bool {
 	return f != nil && (!f.Ambiguous || h.Level != event.LevelUnknown)
 }
 
 // hasValidTime reports whether h.Time is empty or looks like a timestamp.
-func (h *Header) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, " -:./,TZ+") }
+func (h Header) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, " -:./,TZ+") }
 
 // Parse fills in ev from a raw record, which may span several lines.
 func (f *Format) Parse(ev *event.Event, text string) {

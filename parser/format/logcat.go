@@ -25,10 +25,22 @@ var Logcat = Format{
 	WarningMarkers: []string{" W", " E", " F", " W/", " E/", " F/"},
 }
 
-func cutLogcat(line string) (h Header, ok bool) {
+// A LogcatHeader also says who wrote the line, since all programs on the device share the log.
+type LogcatHeader struct {
+	Header
+	Process, Tag string
+}
+
+func cutLogcat(line string) (Header, bool) {
 	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' || line[10] == 'T' {
-		return h, false
+		return Header{}, false
 	}
+	h, ok := CutLogcatHeader(line)
+	return h.Header, ok
+}
+
+// CutLogcatHeader parses the whole header of a Logcat line, and reports whether it is valid.
+func CutLogcatHeader(line string) (h LogcatHeader, ok bool) {
 	date, rest, _ := strings.Cut(line, " ")
 	clock, rest, _ := strings.Cut(rest, " ")
 	if !isNumeric(date, "-") || !isNumeric(clock, ":.") || strings.Count(clock, ":") != 2 {
@@ -85,7 +97,7 @@ func parseLogcatLevel(s string) (event.Level, bool) {
 
 // parseLogcat parses a Logcat record and strips the repeated header from its continuation lines.
 func parseLogcat(ev *event.Event, s, more string) string {
-	h, _ := cutLogcat(s)
+	h, _ := CutLogcatHeader(s)
 	ev.Level, ev.Msg = h.Level, s[h.End:]
 	if inner, ok := cutClient(ev.Msg); ok && inner.hasValidTime() {
 		return parseClient(ev, ev.Msg, "")

@@ -1,6 +1,10 @@
 package redact
 
-import "strings"
+import (
+	"strings"
+
+	"zlog/parser/format"
+)
 
 // appendRedacted appends a redacted log line or standalone text to dst. A line has up to four parts:
 //
@@ -15,9 +19,10 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	}
 	s = r.redactSecretsOnly(s)
 	at, h := findRecord(s)
-	if h.Tag != "" { // a tagged line, which any program may have written
+	// Any program may have written a tagged line.
+	if logcat, ok := format.CutLogcatHeader(s[max(at, 0):][:h.End]); ok && logcat.Tag != "" {
 		dst, s = append(dst, r.redactUntilStable(s[:at+h.End], 0)...), s[at+h.End:]
-		if strings.Contains(h.Tag, ".c:") { // the tag is a source location in the C SDK
+		if strings.Contains(logcat.Tag, ".c:") { // the tag is a source location in the C SDK
 			if out, ok := r.appendMessage(dst, s, 0); ok {
 				return out
 			}
