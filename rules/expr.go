@@ -82,7 +82,7 @@ func (e *expr) matches(text string) bool {
 	if !e.mayMatch(text) {
 		return false
 	}
-	if _, found, decided := e.simple.find(text); decided {
+	if found, decided := e.simple.find(text, new(groupOffsets)); decided {
 		return found
 	}
 	return e.re().MatchString(text)
@@ -102,10 +102,11 @@ func (e *expr) mayMatch(text string) bool {
 // firstGroup returns the first group of the first match, or "" if there is no match.
 func (e *expr) firstGroup(text string) string {
 	e.ensureParsed()
-	if (e.simple == nil || e.simple.prefix == "") && !e.mayMatch(text) {
+	if (e.simple == nil || e.simple.prefix.text == "") && !e.mayMatch(text) {
 		return ""
 	}
-	if groups, _, decided := e.simple.find(text); decided {
+	var groups groupOffsets
+	if _, decided := e.simple.find(text, &groups); decided {
 		return text[groups[2]:groups[3]]
 	}
 	if m := e.re().FindStringSubmatch(text); m != nil {
@@ -117,7 +118,8 @@ func (e *expr) firstGroup(text string) string {
 // namedGroups returns a function that looks up the groups of the first match by name, or nil if there is no match.
 func (e *expr) namedGroups(text string) func(name string) string {
 	e.ensureParsed()
-	groups, found, decided := e.simple.find(text)
+	var groups groupOffsets
+	found, decided := e.simple.find(text, &groups)
 	offsets := groups[:]
 	if !decided {
 		offsets = e.re().FindStringSubmatchIndex(text)

@@ -10,7 +10,7 @@ import (
 // literals, or alternations of literals, separated by ".*":
 //
 //	unable to dial tls:.*(i/o timeout|deadline exceeded)
-type literalChain struct{ links [][]string }
+type literalChain struct{ links [][]needle }
 
 // newLiteralChain returns the chain that is equivalent to re, or nil if re is not that simple.
 func newLiteralChain(re *syntax.Regexp) *literalChain {
@@ -70,7 +70,11 @@ func (c *literalChain) addRequired(re *syntax.Regexp) {
 // addLink appends a set of alternative literals, unless one of them is empty and so always matches.
 func (c *literalChain) addLink(texts []string) {
 	if texts != nil && !slices.Contains(texts, "") {
-		c.links = append(c.links, texts)
+		link := make([]needle, len(texts))
+		for i, text := range texts {
+			link[i] = newNeedle(text)
+		}
+		c.links = append(c.links, link)
 	}
 }
 
@@ -133,6 +137,9 @@ func crossProduct(texts, next []string) []string {
 
 // matches reports whether one line of text contains the chain's links in order.
 func (c *literalChain) matches(text string) bool {
+	if len(c.links) == 1 { // no literal has a line break
+		return c.matchesLine(text)
+	}
 	for more := true; more; {
 		var line string
 		line, text, more = strings.Cut(text, "\n")
@@ -147,13 +154,13 @@ func (c *literalChain) matches(text string) bool {
 // ends first, which leaves the most room for the rest.
 func (c *literalChain) matchesLine(line string) bool {
 	for i, texts := range c.links {
-		if i == len(c.links)-1 && strings.HasSuffix(line, texts[0]) { // far cheaper than a search
+		if i == len(c.links)-1 && strings.HasSuffix(line, texts[0].text) { // far cheaper than a search
 			break
 		}
 		end := -1
 		for _, t := range texts {
-			if i := strings.Index(line, t); i >= 0 && (end < 0 || i+len(t) < end) {
-				end = i + len(t)
+			if i := t.index(line); i >= 0 && (end < 0 || i+len(t.text) < end) {
+				end = i + len(t.text)
 			}
 		}
 		if end < 0 {

@@ -48,11 +48,11 @@ func (s *Set) Prefilter(
 		}
 		marks = slices.Grow(marks, len(found))[:at[parts]]
 		for _, h := range found {
-			m := all[h.Owner]
+			part := h.At * parts / len(block)
+			m := &marks[at[part]]
+			*m = all[h.Owner]
 			m.At = h.At
 			m.Weak = m.Weak || saturated && m.ID != event.WarningLevelMarkID && limited[m.ID]
-			part := h.At * parts / len(block)
-			marks[at[part]] = m
 			at[part]++
 		}
 		return marks

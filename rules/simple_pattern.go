@@ -2,7 +2,6 @@ package rules
 
 import (
 	"regexp/syntax"
-	"strings"
 	"unicode/utf8"
 )
 
@@ -14,7 +13,7 @@ import (
 // It backtracks, so it gives up on a text that takes too long, and package regexp decides that text.
 type simplePattern struct {
 	first  *patternStep
-	prefix string // every match starts with it
+	prefix needle // every match starts with it
 }
 
 // A patternStep is one element of a simplePattern. A nil step is the end of the pattern.
@@ -45,7 +44,7 @@ func newSimplePattern(re *syntax.Regexp) *simplePattern {
 	if !ok || re.MaxCap() > maxSimpleGroups {
 		return nil
 	}
-	return &simplePattern{first, first.literalPrefix()}
+	return &simplePattern{first, newNeedle(first.literalPrefix())}
 }
 
 // compileSteps returns the steps that match re and continue with next.
@@ -135,28 +134,32 @@ func (s *patternStep) literalPrefix() string {
 	return s.text
 }
 
-// find looks for the leftmost match in text. If decided is false, the other results mean nothing: p is nil, the search
-// took too long, or it depends on a character beyond ASCII.
-func (p *simplePattern) find(text string) (groups groupOffsets, found, decided bool) {
+// find looks for the leftmost match in text, and sets groups, which must be zero. If decided is false, the results mean
+// nothing: p is nil, the search took too long, or it depends on a character beyond ASCII.
+func (p *simplePattern) find(text string, groups *groupOffsets) (found, decided bool) {
 	if p == nil {
-		return groups, false, false
+		return false, false
 	}
-	s := patternSearch{text: text, budget: maxStepsPerByte * (len(text) + 16)}
+	var s patternSearch
+	s.text, s.groups, s.budget = text, groups, maxStepsPerByte*(len(text)+16)
 	for at := 0; at <= len(text) && !found && s.budget > 0; at++ {
-		skip := strings.Index(text[at:], p.prefix)
+		skip := p.prefix.index(text[at:])
 		if skip < 0 || at > 0 && p.first.op == syntax.OpBeginText {
 			break
 		}
-		at += skip
-		found = s.match(p.first, at)
+		if at += skip; p.first != nil && p.first.op == syntax.OpLiteral { // it is the prefix
+			found = s.match(p.first.next, at+len(p.first.text))
+		} else {
+			found = s.match(p.first, at)
+		}
 	}
-	return s.groups, found, s.budget > 0
+	return found, s.budget > 0
 }
 
 // A patternSearch is the state of one call of simplePattern.find.
 type patternSearch struct {
 	text   string
-	groups groupOffsets
+	groups *groupOffsets
 	budget int // the steps that are left
 }
 
@@ -167,15 +170,14 @@ func (s *patternSearch) match(step *patternStep, at int) bool {
 	}
 	switch step.op {
 	case syntax.OpLiteral:
-		return strings.HasPrefix(s.text[at:], step.text) && s.match(step.next, at+len(step.text))
+		return hasPrefix(s.text[at:], step.text) && (step.next == nil || s.match(step.next, at+len(step.text)))
 	case syntax.OpRepeat:
 		return s.matchRepeat(step, at)
 	case syntax.OpCapture:
-		before := s.groups[step.slot]
-		if s.groups[step.slot] = at; s.match(step.next, at) {
+		if s.match(step.next, at) {
+			s.groups[step.slot] = at
 			return true
 		}
-		s.groups[step.slot] = before
 	case syntax.OpAlternate:
 		for _, choice := range step.choices {
 			if s.match(choice, at) {
@@ -205,7 +207,7 @@ func (s *patternSearch) matchRepeat(step *patternStep, at int) bool {
 	end := at
 	for {
 		from := end
-		for end < limit && step.plain[s.text[end]] {
+		for text, plain := s.text[:limit], step.plain; end < len(text) && plain[text[end]]; {
 			end++
 		}
 		s.budget -= end - from
@@ -222,7 +224,7 @@ func (s *patternSearch) matchRepeat(step *patternStep, at int) bool {
 		end++
 	}
 	for follows := step.next.literalPrefix(); !step.lazy && end-at >= step.min; end-- {
-		if strings.HasPrefix(s.text[end:], follows) && s.match(step.next, end) {
+		if hasPrefix(s.text[end:], follows) && s.match(step.next, end) {
 			return true
 		}
 	}

@@ -18,7 +18,8 @@ var simplePatterns = []string{
 // checkAgreement fails if x decides text differently from package regexp.
 func checkAgreement(t *testing.T, x *expr, text string) {
 	t.Helper()
-	groups, found, decided := x.simple.find(text)
+	var groups groupOffsets
+	found, decided := x.simple.find(text, &groups)
 	want := x.re().FindStringSubmatch(text)
 	if !decided {
 		return
@@ -64,7 +65,7 @@ func TestSimplePattern_LeavesHardTextsToRegexp(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, _, decided := x.simple.find(c.text); decided {
+		if _, decided := x.simple.find(c.text, new(groupOffsets)); decided {
 			t.Errorf("%s: decided without regexp", c.pattern)
 		}
 		if got, want := x.firstGroup(c.text), regexp.MustCompile(c.pattern).FindStringSubmatch(c.text)[1]; got != want {
