@@ -24,17 +24,17 @@ type Match struct {
 	Clock     TimestampKind
 	Level     Level
 	Untimed   bool `json:",omitempty"` // see Event.Untimed
-	Text      string
-	Silence   time.Duration
-	Count     int       // number of consecutive occurrences, at least 1
-	Last      time.Time // time of the last occurrence; equal to Time if Count is 1
-	LastAt    time.Time // Last corrected for the node's estimated clock offset
-	Because   []*Match  // for a fact, the matches that it was derived from
-	// Digest is the same for records that differ only in their time, within one process. It is 0 if unknown.
-	Digest uint64 `json:"-"`
 	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
 	Wording int32 `json:"-"`
-	Seq     int   // order of arrival within the analysis
+	Text    string
+	Silence time.Duration
+	Count   int       // number of consecutive occurrences, at least 1
+	Last    time.Time // time of the last occurrence; equal to Time if Count is 1
+	LastAt  time.Time // Last corrected for the node's estimated clock offset
+	Because []*Match  // for a fact, the matches that it was derived from
+	// Digest is the same for records that differ only in their time, within one process. It is 0 if unknown.
+	Digest uint64 `json:"-"`
+	Seq    int    // order of arrival within the analysis
 
 	// Repeats are the later occurrences whose text was dropped.
 	Repeats []Repeat `json:"-"`

@@ -26,7 +26,12 @@ const (
 )
 
 // ByTime orders matches by their corrected time, and then by arrival.
-func ByTime(a, b *Match) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Seq, b.Seq)) }
+func ByTime(a, b *Match) int {
+	if by := a.At.Compare(b.At); by != 0 {
+		return by
+	}
+	return cmp.Compare(a.Seq, b.Seq)
+}
 
 // Later returns the later of two times.
 func Later(a, b time.Time) time.Time {

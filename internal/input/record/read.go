@@ -83,7 +83,7 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 	return func(yield func(*Line) bool) {
 		samples := l.samples
 		quoted := make([][]*event.Match, len(l.series))
-		var line Line
+		line := Line{log: l}
 		for i, t := range l.ticks.all {
 			of := l.series[t.series]
 			var own []*event.Match
@@ -95,10 +95,9 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 			if !wanted(of.role) {
 				continue
 			}
-			line = Line{
-				Model: of.model, Time: t.time(), Span: t.duration(), Number: int(t.line), Count: int(t.count),
-				Later: l.ticks.length - 1 - i, Circuit: t.circuit, log: l, tick: t, own: own, like: quoted[t.series],
-			}
+			line.Model, line.tick, line.own, line.like = of.model, t, own, quoted[t.series]
+			line.Time, line.Span, line.Circuit = t.time(), t.duration(), t.circuit
+			line.Number, line.Count, line.Later = int(t.line), int(t.count), l.ticks.length-1-i
 			if line.like == nil {
 				line.like = of.model
 			}

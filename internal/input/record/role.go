@@ -80,8 +80,7 @@ func changesState(m *event.Match) bool { return m.Effect != "" && m.Effect != ef
 // inKey reports whether a capture of m distinguishes series at a level of detail.
 func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
 	if IsTraced(m) {
-		identifiesDial := capture == "circuit" || capture == "conn"
-		return !identifiesDial && (capture != "error" || level < subjectOnly)
+		return inTracedKey(capture, level)
 	}
 	switch capture {
 	case "error":
@@ -97,6 +96,12 @@ func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
 		}
 	}
 	return level == allCaptures || s.traits.IsSubject(m.Signature, capture)
+}
+
+// inTracedKey is inKey for a traced match.
+func inTracedKey(capture string, level detail) bool {
+	identifiesDial := capture == "circuit" || capture == "conn"
+	return !identifiesDial && (capture != "error" || level < subjectOnly)
 }
 
 // stateKey returns the part of its node's present state that a series defines, or "" if it defines none.

@@ -91,9 +91,10 @@ func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []
 	n := len(key)
 	for _, m := range line {
 		key = binary.AppendVarint(append(key, byte(level)), int64(m.Wording))
-		for _, c := range m.Captures {
-			switch {
-			case !s.inKey(m, c.Key, level):
+		traced := IsTraced(m)
+		for i := range m.Captures {
+			switch c := &m.Captures[i]; {
+			case traced && !inTracedKey(c.Key, level), !traced && !s.inKey(m, c.Key, level):
 			case c.Key == "error":
 				key = appendInnermost(append(key, 0), c.Value)
 			default:
@@ -161,6 +162,8 @@ func (l *Log) startsRun(of *series, t *tick) bool {
 	switch {
 	case of.last == nil || restarted || changed:
 		return true
+	case of.role == dialSuccess: // it never needs a match, and reading its last tick is a cache miss
+		return false
 	case of.role == counted || of.role == success:
 		slept := time.Duration(t.silence)*time.Millisecond >= event.Settled
 		return slept || micros(t.at-of.runStart).Abs() > 24*time.Hour

@@ -325,9 +325,7 @@ type sampleIndex struct {
 }
 
 func newSampleIndex(all []*candidate) *sampleIndex {
-	x := &sampleIndex{
-		stride: 1, samples: map[diagnosis.FingerprintSample]*candidate{}, alike: map[string][]*candidate{},
-	}
+	x := &sampleIndex{stride: 1, alike: map[string][]*candidate{}}
 	total := 0
 	for _, c := range all {
 		total += len(c.Fingerprint.Samples)
@@ -336,6 +334,7 @@ func newSampleIndex(all []*candidate) *sampleIndex {
 	for ; total > maxComparedSeconds; total /= 2 {
 		x.stride *= 2
 	}
+	x.samples = make(map[diagnosis.FingerprintSample]*candidate, total)
 	return x
 }
 
