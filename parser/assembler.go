@@ -106,9 +106,13 @@ func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *line
 	a.wrapper = wrapNone
 	a.source.CutBytes += int64(cutBytes)
 	var m lineInfo // a literal would be built elsewhere and copied
-	m.line, m.lines, m.cutBytes = a.source.Lines, 1, cutBytes
+	m.line = a.source.Lines
+	m.lines = 1
+	m.cutBytes = cutBytes
 	m.first, m.last = m.line == 1, last
-	m.wanted, m.marks, m.marksComplete = x.wanted, marks, a.hasFilter
+	m.wanted = x.wanted
+	m.marks = marks
+	m.marksComplete = a.hasFilter
 	if a.export.active {
 		a.addExportLine(raw, &m)
 		return

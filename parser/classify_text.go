@@ -15,7 +15,10 @@ func (c *classifier) classifyAs(s *lineShape, f *format.Format, p []byte) bool {
 	if !ok {
 		return false
 	}
-	s.kind, s.format, s.textFormat, s.unambiguous = kindText, f.Name, f, f.IsUnambiguous(h)
+	s.kind = kindText
+	s.format = f.Name
+	s.textFormat = f
+	s.unambiguous = f.IsUnambiguous(h)
 	if h.Time != "" && !c.parseTextTime(s, []byte(strings.TrimLeft(h.Time, " "))) {
 		*s = lineShape{}
 		return false

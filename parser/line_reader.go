@@ -275,7 +275,10 @@ func (b *block) indexNextLines(l *lineReader, stamps *classifier, marks []event.
 			b.lines = append(b.lines, lineSpan{})
 			run = &b.lines[len(b.lines)-1]
 			run.end, run.next, run.first, run.at = end, next, at, at
-			run.wanted, run.wantedAsRecord, run.logrusJSON, run.skippable = wanted, likely, plain, quiet
+			run.wanted = wanted
+			run.wantedAsRecord = likely
+			run.logrusJSON = plain
+			run.skippable = quiet
 		}
 		pos = next
 	}

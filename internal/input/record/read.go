@@ -95,9 +95,16 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 			if !wanted(of.role) {
 				continue
 			}
-			line.Model, line.tick, line.own, line.like = of.model, t, own, quoted[t.series]
-			line.Time, line.Span, line.Circuit = t.time(), t.duration(), t.circuit
-			line.Number, line.Count, line.Later = int(t.line), int(t.count), l.ticks.length-1-i
+			line.Model = of.model
+			line.tick = t
+			line.own = own
+			line.like = quoted[t.series]
+			line.Time = t.time()
+			line.Span = t.duration()
+			line.Circuit = t.circuit
+			line.Number = int(t.line)
+			line.Count = int(t.count)
+			line.Later = l.ticks.length - 1 - i
 			if line.like == nil {
 				line.like = of.model
 			}

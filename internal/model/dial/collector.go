@@ -123,8 +123,9 @@ func Trace(store *record.Store) *Network {
 		f := &folder{counted: map[sighting]bool{}}
 		return func(i int) {
 			parts[i] = emptyNetwork()
+			recent := max(minRecentLines, maxRecentLines/len(logs))
 			for line := range logs[i].Traced() {
-				parts[i].add(line, f, !line.HasText() && line.Later >= max(minRecentLines, maxRecentLines/len(logs)))
+				parts[i].add(line, f, !line.HasText() && line.Later >= recent)
 			}
 			f.flush(len(f.pending))
 		}
@@ -147,12 +148,15 @@ func emptyNetwork() *Network {
 
 func (n *Network) add(line *record.Line, f *folder, old bool) {
 	for i, model := range line.Model {
-		l := n.ensureLog(model)
-		l.latest = line.Time
 		if model.Effect == effect.Dial {
-			f.add(n.observe(l, line, i, old))
+			o := f.newObservation()
+			o.old = old
+			n.observe(o, line, i)
+			f.add(o)
 			continue
 		}
+		l := n.ensureLog(model)
+		l.latest = line.Time
 		m := line.Match(i)
 		if m.Effect == effect.DialName {
 			n.recordNamesAndState(l, m)
@@ -237,12 +241,17 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 	return l
 }
 
-// observe returns the observation for a match of a line. Only failures keep their text.
-func (n *Network) observe(l *processLog, line *record.Line, i int, old bool) observation {
-	k := observation{
-		kind: n.kindOf(l, line.Model[i]), line: line.Number, time: line.Time, circuit: line.Circuit,
-		dials: line.Count, span: line.Span, folded: line.Count > 1, old: old,
-	}
+// observe fills in the observation k for a match of a line. Only failures keep their text.
+func (n *Network) observe(k *observation, line *record.Line, i int) {
+	k.kind = n.kindOf(line.Model[i])
+	l := k.log
+	l.latest = line.Time
+	k.line = line.Number
+	k.time = line.Time
+	k.circuit = line.Circuit
+	k.dials = line.Count
+	k.span = line.Span
+	k.folded = line.Count > 1
 	k.service = k.loggedService
 	if !k.ok {
 		k.match = line.Match(i)
@@ -252,14 +261,14 @@ func (n *Network) observe(l *processLog, line *record.Line, i int, old bool) obs
 		l.exit = nil
 		l.ran = true
 	}
-	return k
 }
 
 // kindOf returns the kind of the lines of a series.
-func (n *Network) kindOf(l *processLog, model *event.Match) *kind {
+func (n *Network) kindOf(model *event.Match) *kind {
 	if k := n.kinds[model]; k != nil {
 		return k
 	}
+	l := n.ensureLog(model)
 	get := model.Capture
 	k := &kind{
 		log: l, loggedBy: get("at"), ok: get("went") == "ok", event: get("event") != "",

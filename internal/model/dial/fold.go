@@ -29,16 +29,21 @@ type sighting struct {
 	ok      bool
 }
 
-// add adds the next observation of a log. It is folded if o.old is set.
-func (f *folder) add(o observation) {
-	var slot *observation
-	if n := len(f.spare); n > 0 {
-		slot, f.spare = f.spare[n-1], f.spare[:n-1]
-	} else {
-		slot = &observation{}
+// newObservation returns a zero observation, in the memory of a folded one if possible.
+func (f *folder) newObservation() *observation {
+	n := len(f.spare)
+	if n == 0 {
+		return &observation{}
 	}
-	*slot = o
-	f.pending = append(f.pending, slot)
+	o := f.spare[n-1]
+	f.spare = f.spare[:n-1]
+	*o = observation{}
+	return o
+}
+
+// add adds the next observation of a log. It is folded if o.old is set.
+func (f *folder) add(o *observation) {
+	f.pending = append(f.pending, o)
 	if len(f.pending) == 2*foldBatch {
 		f.flush(foldBatch)
 	}
@@ -71,7 +76,8 @@ func (f *folder) flush(n int) {
 
 // fold adds o to the latest run of its kind and returns true, or makes it the start of a new one.
 func (f *folder) fold(o *observation) bool {
-	if s := (sighting{o.vantagePoint(), o.circuit, o.ok}); o.circuit != 0 {
+	if o.circuit != 0 {
+		s := sighting{o.vantagePoint(), o.circuit, o.ok}
 		if f.counted[s] {
 			o.dials = 0
 		}
@@ -92,6 +98,9 @@ func (f *folder) fold(o *observation) bool {
 	run.dials += o.dials
 	run.span = max(run.span, after+o.span)
 	if o.dials > 0 {
+		if len(run.repeats) == cap(run.repeats) {
+			run.repeats = slices.Grow(run.repeats, len(run.repeats))
+		}
 		run.repeats = append(run.repeats, after)
 	}
 	if m := run.match; m != nil {

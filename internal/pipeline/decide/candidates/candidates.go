@@ -4,7 +4,6 @@ package candidates
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
@@ -92,22 +91,23 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 		text *event.Match
 	}
 	ruledOut := map[key]bool{}
-	rank := func(sig *rules.Signature, m *event.Match) int {
+	isRuledOut := func(sig *rules.Signature, m *event.Match) bool {
 		if sig.Bug == nil || sig.Bug.Unaffected != nil {
-			return sig.Specificity()
+			return false
 		}
 		k := key{sig, m.Quotable()}
 		if _, known := ruledOut[k]; !known {
 			ruledOut[k] = s.RulesOutBug(sig, m)
 		}
-		if ruledOut[k] {
-			return math.MinInt
-		}
-		return sig.Specificity()
+		return ruledOut[k]
+	}
+	// Ruling out a bug searches the line, so that is left until it can change the order.
+	outranks := func(a, b *rules.Signature, m *event.Match) bool {
+		return (a.Specificity() > b.Specificity() || isRuledOut(b, m)) && !isRuledOut(a, m)
 	}
 	for _, m := range s.Matches {
 		sig := s.Rules.Signature(m.Signature)
-		if best := out[m.Position()]; sig != nil && (best == nil || rank(sig, m) > rank(best, m)) {
+		if best := out[m.Position()]; sig != nil && (best == nil || outranks(sig, best, m)) {
 			out[m.Position()] = sig
 		}
 	}
