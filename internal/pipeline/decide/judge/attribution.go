@@ -16,13 +16,12 @@ type attribution struct {
 	similar map[similarityKey][]*finding.Judged
 }
 
-// similarityKey groups similar lines. If a signature matches a rule's lines but the rule does not name it, only its
-// lines about the same address are similar.
-type similarityKey struct{ signature, node, address string }
+// similarityKey groups similar lines.
+type similarityKey struct{ signature, node string }
 
-const anyNode, anyAddress = "", "*"
+const anyNode = ""
 
-func (j *judge) newAttribution(found []*finding.Judged) attribution {
+func newAttribution(found []*finding.Judged) attribution {
 	a := attribution{map[event.Position]*finding.Judged{}, map[similarityKey][]*finding.Judged{}}
 	for _, c := range found {
 		if c.Symptom {
@@ -32,16 +31,10 @@ func (j *judge) newAttribution(found []*finding.Judged) attribution {
 			a.lines[m.Position()] = c
 		}
 		for _, m := range c.AllLines() {
-			a.add(similarityKey{m.Signature, m.Node, anyAddress}, c)
+			a.add(similarityKey{m.Signature, m.Node}, c)
 		}
 		for _, sig := range c.Rule.Evidence {
-			a.add(similarityKey{sig, anyNode, anyAddress}, c)
-		}
-	}
-	for _, m := range j.Matches {
-		address := m.Capture("address")
-		if c := a.lines[m.Position()]; c != nil && address != "" {
-			a.add(similarityKey{m.Signature, m.Node, address}, c)
+			a.add(similarityKey{sig, anyNode}, c)
 		}
 	}
 	return a
@@ -66,7 +59,6 @@ func (a attribution) explains(m *event.Match, depth int) bool {
 	if c := a.lines[m.Position()]; c != nil && covers(c) {
 		return true
 	}
-	return slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, anyAddress}], during) ||
-		slices.ContainsFunc(a.similar[similarityKey{m.Signature, anyNode, anyAddress}], during) ||
-		slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node, m.Capture("address")}], during)
+	return slices.ContainsFunc(a.similar[similarityKey{m.Signature, m.Node}], during) ||
+		slices.ContainsFunc(a.similar[similarityKey{m.Signature, anyNode}], during)
 }

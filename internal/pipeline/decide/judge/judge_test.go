@@ -199,7 +199,6 @@ func TestRun_LinesCountOnce(t *testing.T) {
 		{"a rule accounts for its own lines", standing("down+fatal 1"), "outage"},
 		{"and for its evidence on any node", standing("down 1; shown@c2 2 peer=c3"), "outage"},
 		{"but not at other times", standing("down 1; up 2; shown 60"), "outage shown"},
-		{"similar lines about the same address", standing("down+fatal 1 address=a; fatal 2 address=a"), "outage"},
 		{"lines about another address", standing("down+fatal 1 address=a; fatal 2 address=b"), "outage fatal"},
 		{"lines without an address", standing("down+fatal 1; fatal 2"), "outage fatal"},
 		{"an error of a deeper layer", standing("down 1; shown 2 | no space left"), "outage shown"},

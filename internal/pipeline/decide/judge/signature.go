@@ -21,7 +21,7 @@ const staleAfter = day
 // judgeSignatures returns the signatures that have lines which no rule in found accounts for and which are not harmless
 // in their context.
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
-	known := j.newAttribution(found)
+	known := newAttribution(found)
 	var out, dismissed []*finding.Judged
 	for _, c := range all {
 		lines := c.Lines

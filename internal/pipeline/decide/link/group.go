@@ -180,7 +180,7 @@ func (g *group) end() time.Time {
 func (g *group) hasOriginOf(effect *group) bool {
 	return slices.ContainsFunc(effect.Members, func(e *finding.Failure) bool {
 		return slices.ContainsFunc(g.Members, func(c *finding.Failure) bool {
-			return e.Of.Origin == c.Of || c.Of.Origin == e.Of || slices.Contains(c.Of.Explains, e.Of.ID)
+			return c.Of.Origin == e.Of || slices.Contains(c.Of.Explains, e.Of.ID)
 		})
 	})
 }
