@@ -37,7 +37,7 @@ signatures:
     when:
       - {msg: {prefix: unable to connect controller}}
       - {msg: no heartbeat response from controller in time}
-    capture: {connection-type: {text: control-channel}, state: [{field: msg, regex: '^unable to connect', text: failed}, {text: down}], error: error}
+    capture: {connection-type: {text: control-channel}, state: [{field: msg, regex: '^unable to connect', text: failed}, {text: down}], instance: endpoint, error: error}
     harmless-note: This is expected while a controller restarts.
     meaning: A router without a control channel cannot create circuits, and its terminators count as offline.
     samples:

@@ -4,7 +4,8 @@
 # Captures: `connection-type`, where `router` and `reported-link` are a control channel and a link in the controller's
 # log; `state`, which is up, down, failed (an attempt to connect), removed or cut (a circuit was dropped); `remote`, the
 # other end; `origin`, the router that dialed a reported link; `channel`, the number by which a tunneler refers to an
-# edge router; and `instance` and `iteration`, which distinguish parallel connections to the same remote.
+# edge router; and `instance` and `iteration`, which distinguish parallel links. The `instance` of a control channel is
+# the address that the router dialed.
 version: 1
 
 signatures:

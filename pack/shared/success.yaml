@@ -37,6 +37,7 @@ signatures:
       connection-type: {text: control-channel}
       state: {text: up}
       remote: ctrlId
+      instance: endpoint
     meaning: >-
       The control channel is up, which resolves any earlier `unable to connect controller` errors for that controller.
 

@@ -41,7 +41,7 @@ type Key struct {
 type Event struct {
 	Key
 	Channel   string // the number by which a tunneler refers to an edge router
-	Instance  string // distinguishes parallel links to one peer; both ends use the same one
+	Instance  string // the ID by which both ends know a link, or the address of a control channel
 	Iteration string
 	Origin    string    // the router that dialed a reported link
 	Ends      [2]string // the nodes of a reported link, as far as any log names them
@@ -54,13 +54,26 @@ type Event struct {
 	Match     *event.Match // may be nil if the connection is up
 }
 
+// A target is what an attempt tries to reach.
+type target struct {
+	Key
+	address string
+}
+
+func (e *Event) target() target {
+	if e.Kind == diagnosis.ControlChannel {
+		return target{e.Key, e.Instance}
+	}
+	return target{Key: e.Key}
+}
+
 // A Log is the record of one process. The zero value is ready to use.
 type Log struct {
 	events    []Event
 	run       int               // the index of the first event since the process last started
 	restarted bool              // the log shows that start
 	channels  map[string]string // the edge routers of the current run, by channel number; "" if unnamed
-	retried   map[Key]bool      // a failed attempt has been recorded since the connection was last up
+	retried   map[target]bool   // a failed attempt has been recorded since the connection was last up
 }
 
 // Add records m if it is about a connection. Of the attempts that fail in a row, only the
@@ -102,18 +115,18 @@ func (l *Log) Append(next *Log) {
 func (l *Log) add(e Event, m *event.Match) {
 	if l.retried == nil {
 		l.channels = map[string]string{}
-		l.retried = map[Key]bool{}
+		l.retried = map[target]bool{}
 	}
 	if e.Channel != "" {
 		e.Peer = l.nameChannel(e.Channel, e.Peer)
 	}
-	if e.State == "" || e.State == Failed && l.retried[e.Key] {
+	if e.State == "" || e.State == Failed && l.retried[e.target()] {
 		return
 	}
 	if e.State == Up {
 		clear(l.retried) // the line may not name the connection in the way that a failure does
 	} else if e.State == Failed {
-		l.retried[e.Key] = true
+		l.retried[e.target()] = true
 	}
 	if m != nil && (e.State == Down || e.State == Failed) {
 		e.Match = m

@@ -36,6 +36,7 @@ func (hist *History) AttachConnections(
 				e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
 			}
 		}
+		hist.nameControllersByAddress(events)
 		slices.SortStableFunc(events, func(a, b connection.Event) int { return a.Time.Compare(b.Time) })
 		events = slices.DeleteFunc(resolveUnnamedControllers(events), func(e connection.Event) bool {
 			return closesAtShutdown(n, e)
@@ -67,6 +68,30 @@ func exits(n *nodes.Node) (all []health.Exit) {
 		}
 	}
 	return all
+}
+
+// nameControllersByAddress tells apart the control channels of a router that dials several controllers and logs the ID
+// of none, as it does at startup before 2.0.
+func (hist *History) nameControllersByAddress(events []connection.Event) {
+	byAddress := map[string][]*connection.Event{}
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind != diagnosis.ControlChannel:
+		case e.Peer != "":
+			return
+		case e.Instance != "":
+			byAddress[e.Instance] = append(byAddress[e.Instance], e)
+		}
+	}
+	if len(byAddress) < 2 {
+		return
+	}
+	for address, all := range byAddress {
+		peer := cmp.Or(hist.FindNode("", address), &nodes.Node{Name: address})
+		for _, e := range all {
+			e.Peer = peer.Name
+		}
+	}
 }
 
 // resolveUnnamedControllers resolves control channel events that do not name the controller, as some versions log them.
