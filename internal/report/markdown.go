@@ -19,7 +19,7 @@ const (
 	mdMaxEvents    = 25
 	mdMaxMessages  = 10
 	mdMaxLineBytes = 1200
-	mdMaxFactBytes = 240    // about a type of message, which hundreds of nodes may have logged
+	mdMaxFactBytes = 240    // about a type of message
 	mdMaxRows      = 20     // of nodes or sources
 	mdMaxNames     = 8      // of nodes in one line
 	mdMaxBytes     = 29_000 // leaves room for the note about what was omitted

@@ -102,7 +102,8 @@ func (c *Citer) describeSignature(s *diagnosis.Signature) MessageType {
 func (c *Citer) describeLines(count int, label string, nodes []string, first, last diagnosis.Time) string {
 	out := fmt.Sprintf("×%s (%s)", textutil.Thousands(count), label)
 	if len(nodes) > 0 {
-		out += " on " + textutil.And(nodes)
+		const maxNames = 8
+		out += " on " + textutil.AndAtMost(nodes, maxNames, "other nodes")
 	}
 	if !first.IsZero() {
 		out += ", " + c.Time(first)
