@@ -53,6 +53,9 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				if !strings.Contains(out, "shortened to fit into a comment") {
 					wants = append(wants, appendices...)
 				}
+				if !strings.Contains(format, "TUI") && len(wants) > len(answer) { // the TUI shows one finding at a time
+					wants = append(wants, assembledIntroductions(outcome.Result)...)
+				}
 				got := withoutLayout(out)
 				for _, want := range wants {
 					if !strings.Contains(got, withoutLayout(want)) {
@@ -81,6 +84,17 @@ func assembledAnswer(r *diagnosis.Result) []string {
 	for _, s := range slices.Concat(summary.Actions(r, d), summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
 		for _, item := range s.Items {
 			texts = append(texts, item.Label+item.Text, item.Warning, item.Check)
+		}
+	}
+	return texts
+}
+
+// assembledIntroductions returns the cause and impact of each problem, up to the number that Markdown allows.
+func assembledIntroductions(r *diagnosis.Result) (texts []string) {
+	all := summary.AllDiagnoses(r)
+	for _, d := range all[:min(len(all), 11)] {
+		if a := summary.ForFinding(r, d); d.Role != diagnosis.Transient {
+			texts = append(texts, a.Cause, a.Impact)
 		}
 	}
 	return texts

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"embed"
 	"encoding/base64"
@@ -121,6 +120,7 @@ type pageDiagnosis struct {
 
 	Actions    []summary.Section // above the evidence
 	Details    []summary.Section // below it
+	Why        string
 	ImpactText string
 	Picture    *pageMap
 	Path       *dialPath
@@ -158,10 +158,6 @@ func HTML(w io.Writer, p Page) error {
 		v.CreatedAt = made.UTC().Format(time.DateTime)
 	}
 	v.addRows(r, a)
-	interrupted := a.Status == summary.StatusHealthy && (len(r.Diagnoses) > 0 || r.Interruptions != nil)
-	if note := summary.UnseenImpact(r); interrupted && len(r.Nodes) > 1 && note != "" {
-		a.Details = append(a.Details, note)
-	}
 	v.addDiagnoses(p, r, a, cite)
 	v.addKeyEvidence(a, cite)
 	v.Timelines = pageTimelines(r, a, cite)
@@ -181,9 +177,7 @@ func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 		h.Rows = append(h.Rows,
 			pageRow{row, class, mark, anchorOf(r, row.Finding), i + 1, summary.ImpactStatement(row.Finding)})
 	}
-	if a.Status == summary.StatusResolved && len(a.Rows) > 0 {
-		h.RowsImpact = summary.UnseenImpact(r)
-	}
+	h.RowsImpact = a.ImpactOfAll(r)
 }
 
 // addTopSteps adds the steps of the default answer. To keep the map near the top, a command is shown only for the
@@ -231,11 +225,9 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
 		pd := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
+			Why: summary.ForFinding(r, d).Cause, ImpactText: a.FullImpact(r, d),
 			Rule: summary.DescribeRule(d), Actions: summary.Actions(r, d),
 			Details: slices.Concat(summary.Causes(d), cite.Reasoning(d), summary.Background(d)),
-		}
-		if pd.Summary = a.Clock.RewriteTimestamps(d.Summary); d.Impact != nil {
-			pd.ImpactText = d.Impact.Statement
 		}
 		if d.ExplainedBy != "" {
 			pd.Nodes = summary.NodesWithLines(d)
@@ -267,9 +259,6 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	}
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
 		h.Lead = &h.Findings[0]
-		if h.RowsImpact == "" {
-			h.Lead.ImpactText = cmp.Or(h.Lead.ImpactText, summary.LimitedImpact(r, found[0]))
-		}
 	}
 	for _, d := range summary.AllDiagnoses(r) {
 		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {

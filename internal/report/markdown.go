@@ -44,7 +44,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	}
 	for _, d := range all[:min(len(all), mdMaxDiagnoses)] {
 		if d != a.Finding {
-			m.writeIntro(d)
+			m.writeIntro(summary.ForFinding(r, d))
 		}
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
@@ -261,8 +261,9 @@ func (m *markdownBuilder) writeEvents() {
 }
 
 // writeIntro writes the heading, status and cause of a diagnosis.
-func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
-	m.printf("### %s\n\n", escapeMarkdown(summary.Title(d)))
+func (m *markdownBuilder) writeIntro(a *summary.Answer) {
+	d := a.Finding
+	m.printf("### %s\n\n", escapeMarkdown(a.Headline))
 	facts := []string{escapeMarkdown(summary.DescribeRule(d))}
 	if len(d.Nodes) > 0 {
 		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
@@ -271,10 +272,7 @@ func (m *markdownBuilder) writeIntro(d *diagnosis.Diagnosis) {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
 	m.printf("%s\n\n", strings.Join(facts, " · "))
-	m.writeParagraphs(slices.Compact([]string{
-		summary.EnsurePeriod(m.cite.Clock.RewriteTimestamps(d.Summary)), summary.EnsurePeriod(d.Cause),
-		summary.ImpactStatement(d), d.Caveat, ownDialPath(d).String(),
-	})...)
+	m.writeParagraphs(a.Cause, a.Impact, ownDialPath(d).String())
 }
 
 // writeSections writes each section under its title.

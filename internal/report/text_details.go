@@ -83,7 +83,7 @@ func (t *textReport) collectConsequences(
 func (t *textReport) minorFinding(d *diagnosis.Diagnosis) {
 	mark, st := severitySymbol(d.Severity)
 	t.wrapped(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
-	t.wrapped(indentBy(4), summary.EnsurePeriod(d.Summary), plain)
+	t.wrapped(indentBy(4), summary.ForFinding(t.r, d).Explanation, plain)
 	t.allEvidence(d.Evidence)
 }
 

@@ -22,9 +22,29 @@ func ImpactStatement(d *diagnosis.Diagnosis) string {
 	return ""
 }
 
-// LimitedImpact says who is known to be affected by d if the input cannot show more, or returns "".
-func LimitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
-	unseen := UnseenImpact(r)
+// ImpactOfAll says what the logs cannot show of any incident if a opens with a list of past ones, or returns "".
+func (a *Answer) ImpactOfAll(r *diagnosis.Result) string {
+	if a.Status != StatusResolved || len(a.Rows) == 0 {
+		return ""
+	}
+	return unseenImpact(r)
+}
+
+// FullImpact returns what d affects, for a layout that has a place for it even if the headline says the same.
+func (a *Answer) FullImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
+	leads := d == a.Finding && (a.Status == StatusProblem || a.Status == StatusResolved)
+	switch {
+	case d.Impact != nil && d.Impact.Statement != "":
+		return a.Clock.RewriteTimestamps(d.Impact.Statement)
+	case leads && a.ImpactOfAll(r) == "":
+		return limitedImpact(r, d)
+	}
+	return ""
+}
+
+// limitedImpact says who is known to be affected by d if the input cannot show more, or returns "".
+func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
+	unseen := unseenImpact(r)
 	switch {
 	case unseen == "" || len(d.Nodes) == 0:
 		return ""
@@ -34,8 +54,8 @@ func LimitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	return "The problem involves " + textutil.And(d.Nodes) + ". " + unseen
 }
 
-// UnseenImpact says on whom the input cannot show an effect, or returns "".
-func UnseenImpact(r *diagnosis.Result) string {
+// unseenImpact says on whom the input cannot show an effect, or returns "".
+func unseenImpact(r *diagnosis.Result) string {
 	switch {
 	case len(r.Nodes) == 0 || len(r.Nodes) == 1 && r.Nodes[0].Name == diagnosis.ThisNode:
 		return ""

@@ -17,7 +17,7 @@ func TestLimitedImpact_SaysWhatTheLogsCannotShow(t *testing.T) {
 		"only controllers": {[]diagnosis.Node{ctrl1, ctrl2}, "The problem involves ctrl1. There is no log from a router"},
 		"with a router":    {[]diagnosis.Node{ctrl1, {Name: "er1", Kind: diagnosis.Router}}, ""},
 	} {
-		got := LimitedImpact(&diagnosis.Result{Nodes: c.nodes}, &diagnosis.Diagnosis{Nodes: []string{"ctrl1"}})
+		got := limitedImpact(&diagnosis.Result{Nodes: c.nodes}, &diagnosis.Diagnosis{Nodes: []string{"ctrl1"}})
 		if !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}

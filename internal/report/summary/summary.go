@@ -76,6 +76,10 @@ func ForResult(r *diagnosis.Result) *Answer {
 		a.Details = append(interruptionNote(r), untimedNote(found)...)
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
+		interrupted := len(r.Diagnoses) > 0 || r.Interruptions != nil
+		if note := unseenImpact(r); interrupted && len(r.Nodes) > 1 && note != "" {
+			a.Details = append(a.Details, note)
+		}
 	default:
 		a.describeInconclusive(r)
 	}
