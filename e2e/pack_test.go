@@ -88,19 +88,24 @@ func TestPack_SamplesPass(t *testing.T) {
 	}
 }
 
-// A typo in an alternative would go unnoticed if no sample matched it.
+// A typo in an alternative would go unnoticed if no sample matched it. One wording of a quote is enough.
 func TestPack_EveryAlternativeHasASample(t *testing.T) {
 	for _, sig := range builtInPack(t).Signatures {
-		met := make([]bool, len(sig.When))
+		met, quoted := make([]bool, len(sig.When)), map[string]bool{}
 		for _, text := range sig.Samples.Get().Match {
 			forEachRecord(text, func(e *event.Event) {
 				for i := range sig.When {
 					met[i] = met[i] || anyMatches(sig.When[i:i+1], e)
+					if name := sig.When[i].Quote(); name != "" && met[i] {
+						quoted[name] = true
+					}
 				}
 			})
 		}
-		if i := slices.Index(met, false); i >= 0 {
-			t.Errorf("%s: no sample matches %s", sig.ID, sig.When[i].String())
+		for i, c := range sig.When {
+			if !met[i] && !quoted[c.Quote()] {
+				t.Errorf("%s: no sample matches %s", sig.ID, c.String())
+			}
 		}
 	}
 }

@@ -46,14 +46,14 @@ func (s *Set) ClosestSignature(piece string) *Signature {
 	return best
 }
 
-// messages returns the message and error texts that a signature matches.
+// messages returns the message and error texts that a signature spells out.
 func (sig *Signature) messages() []string {
 	var out []string
 	for i := range sig.Texts {
 		out = append(out, sig.Texts[i].Text)
 	}
 	for i := range sig.When {
-		for _, f := range sig.When[i].Fields {
+		for _, f := range sig.When[i].ownFields() {
 			if (f.Field == "msg" || f.Field == "error") && f.Text != "" && f.Op != OpRegex && f.Op != OpNot {
 				out = append(out, f.Text)
 			}

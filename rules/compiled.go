@@ -182,7 +182,7 @@ func (l *Lazy[T]) pack(p *packer) { p.writeStrings(l.data) }
 func (l *Lazy[T]) unpack(u *unpacker) { l.data = u.readString() }
 
 func (t *Text) pack(p *packer) {
-	p.writeStrings(t.Text, t.File, t.Level)
+	p.writeStrings(t.Text, t.File, t.Level, t.Quote)
 	p.writeInt(strings.Index(t.Text, t.anchor))
 	p.writeInt(len(t.anchor))
 	p.writeBool(t.AtEnd)
@@ -190,14 +190,16 @@ func (t *Text) pack(p *packer) {
 }
 
 func (t *Text) unpack(u *unpacker) {
-	t.Text, t.File, t.Level = u.readString(), u.readString(), u.readString()
+	t.Text, t.File, t.Level, t.Quote = u.readString(), u.readString(), u.readString(), u.readString()
 	at := u.readInt()
 	t.anchor = t.Text[at : at+u.readInt()]
 	t.AtEnd, t.Generic = u.readBool(), u.readBool()
 }
 
 func (c *Condition) pack(p *packer) {
-	p.writeStrings(c.hint)
+	p.writeStrings(c.hint, c.quote.name, c.quote.field)
+	p.writeInt(int(c.quote.op))
+	p.writeInt(c.quote.fields)
 	p.writeInt(len(c.Fields))
 	for i := range c.Fields {
 		c.Fields[i].pack(p)
@@ -206,6 +208,7 @@ func (c *Condition) pack(p *packer) {
 
 func (c *Condition) unpack(u *unpacker) {
 	c.hint = u.readString()
+	c.quote = fieldQuote{u.readString(), u.readString(), Op(u.readInt()), u.readInt()}
 	c.Fields = make([]FieldCondition, u.readInt())
 	for i := range c.Fields {
 		c.Fields[i].unpack(u)

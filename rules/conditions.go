@@ -16,6 +16,7 @@ import (
 type Condition struct {
 	Fields []FieldCondition
 	hint   string // a literal in every matching raw line, if Fields implies none
+	quote  fieldQuote
 }
 
 // A FieldCondition tests one field of a log record.
@@ -64,7 +65,13 @@ func (c *Condition) readNode(d *decoder, n *yaml.Node) {
 			d.read(val, &c.hint)
 			continue
 		}
-		if f := readFieldCondition(d, key.Value, val); f != nil && f.checkLevels(d, val) {
+		switch f := readFieldCondition(d, key.Value, val); {
+		case f == nil || !f.checkLevels(d, val):
+		case quotedName(f.Text) != "" && f.Op <= OpPrefix && c.quote.name == "":
+			c.quote = fieldQuote{name: quotedName(f.Text), field: f.Field, op: f.Op}
+		case strings.Contains(f.String(), "{quote:"):
+			d.fail(val, "field %q: a condition can have one quote, as the whole value of contains, is or prefix", f.Field)
+		default:
 			f.precomputeLevelSet()
 			c.Fields = append(c.Fields, *f)
 		}

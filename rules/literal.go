@@ -14,6 +14,7 @@ type Literal struct {
 	Text      string `json:"text"`
 	// Module is the Go module that logs it, such as "github.com/hashicorp/raft", or "" if the samples do not show that.
 	Module string `json:"module"`
+	Quoted bool   `json:"-"` // another signature spells it out
 }
 
 // Literals returns the literals of every signature's conditions, in rule order. For a pattern, these are the parts that
@@ -50,7 +51,7 @@ func (c *Condition) literals() []Literal {
 		}
 		switch f.Op {
 		case OpContains, OpIs, OpPrefix, OpSuffix:
-			out = append(out, Literal{Field: f.Field, Text: f.Text})
+			out = append(out, Literal{Field: f.Field, Text: f.Text, Quoted: i < c.quote.fields})
 		case OpIn:
 			for _, x := range f.Texts {
 				out = append(out, Literal{Field: f.Field, Text: x})

@@ -17,6 +17,8 @@ type quotes map[string][]string
 // variablePart stands for a verb such as %s in a quote.
 const variablePart = "NAME"
 
+const unknownQuoteMessage = `unknown quote %[1]q; add "quote: %[1]s" to one of a signature's texts`
+
 // findQuotes returns the quoted messages of s and of the files that are about to be added to it.
 func (s *Set) findQuotes(roots []*yaml.Node) quotes {
 	q := quotes{}
@@ -47,17 +49,25 @@ func (q quotes) add(t Text) {
 }
 
 // expand replaces each {quote:NAME} in a file. In backticks it becomes a list, and elsewhere a pattern for grep -E.
+// The conditions of signatures are left to resolveQuotes.
 func (q quotes) expand(d *decoder, root *yaml.Node) {
 	reference := regexp.MustCompile("(`?)\\{quote:([\\w-]+)\\}")
+	inCondition := map[*yaml.Node]bool{}
+	if signatures := mappingValue(root, "signatures"); signatures != nil {
+		for _, sig := range append([]*yaml.Node{signatures}, signatures.Content...) { // one may stand for a list
+			conditions := []*yaml.Node{mappingValue(sig, "when"), mappingValue(sig, "unless")}
+			visitNodes(conditions, func(n *yaml.Node) { inCondition[n] = true })
+		}
+	}
 	visitNodes([]*yaml.Node{root}, func(n *yaml.Node) {
-		if !strings.Contains(n.Value, "{quote:") {
+		if !strings.Contains(n.Value, "{quote:") || inCondition[n] {
 			return
 		}
 		n.Value = reference.ReplaceAllStringFunc(n.Value, func(found string) string {
 			groups := reference.FindStringSubmatch(found)
 			wordings := q[groups[2]]
 			if len(wordings) == 0 {
-				d.fail(n, "unknown quote %[1]q; add \"quote: %[1]s\" to one of a signature's texts", groups[2])
+				d.fail(n, unknownQuoteMessage, groups[2])
 			}
 			if groups[1] != "" {
 				return "`" + strings.Join(wordings, "` or `")

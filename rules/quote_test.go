@@ -2,9 +2,24 @@ package rules
 
 import (
 	"fmt"
+	"iter"
 	"strings"
 	"testing"
 )
+
+// loadBothWays loads a user's file on top of a pack, from its YAML and from its compiled form.
+func loadBothWays(t *testing.T, pack, site string) iter.Seq2[*Set, error] {
+	files := []File{{Name: "pack.yaml", Text: pack, Builtin: true}, {Name: "site.yaml", Text: site}}
+	alone, err := Load(files[:1], nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return func(yield func(*Set, error) bool) {
+		if yield(Load(files, nil)) {
+			yield(LoadCompiled(string(alone.Compile("sum")), "sum", files[1:], nil))
+		}
+	}
+}
 
 func TestLoad_Quotes(t *testing.T) {
 	const pack = `version: 1
@@ -20,14 +35,8 @@ signatures:
 		"grep -E '{quote:up}'":   `grep -E 'sensor\[.*\] isn.t down|sensor is back'`,
 		"`{quote:down}`":         `unknown quote "down"`,
 	} {
-		loaded, err := Load([]File{{Name: "pack.yaml", Text: pack}}, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		loaded.Signatures = nil // as in a compiled pack
-		site := File{Name: "site.yaml", Text: fmt.Sprintf("version: 1\nsignatures: [{id: up, title: %q}]", advice)}
-		for before, files := range map[*Set][]File{newSet(): {{Name: "pack.yaml", Text: pack}, site}, loaded: {site}} {
-			set, err := before.load(files, nil)
+		site := fmt.Sprintf("signatures: [{id: up, title: %q}]", advice)
+		for set, err := range loadBothWays(t, pack, site) {
 			got := fmt.Sprint(err)
 			if err == nil {
 				got = set.Signature("up").Title

@@ -18,7 +18,7 @@ type Text struct {
 	Level   string `yaml:"level"`        // its level; needed to match lines below warning
 	AtEnd   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
 	Generic bool   `yaml:"generic,weak"` // match only if no other text does
-	Quote   string `yaml:"quote"`        // the name by which advice quotes it; all wordings of a message share one
+	Quote   string `yaml:"quote"`        // the name by which other rules quote it; its wordings share one
 
 	anchor string // the substring by which the messageIndex finds it; "" if not yet chosen
 }
