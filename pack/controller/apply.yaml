@@ -387,8 +387,8 @@ signatures:
     category: storage
     severity: info
     when:
-      - {msg: {prefix: "apply log with type *command.SyncSnapshotCommand"}}
-      - {msg: {is: "applying log"}, cmdType: {is: '*command.SyncSnapshotCommand'}, hint: "*command.SyncSnapshotCommand"}
+      - {msg: "type *command.SyncSnapshotCommand", level: info}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: {is: '*command.SyncSnapshotCommand'}, hint: "*command.SyncSnapshotCommand"}
     effect: snapshot-applied
     meaning: >-
       A standalone controller was migrated to a cluster, or an operator restored a snapshot. Each member replaces its

@@ -115,7 +115,7 @@ signatures:
     program: controller
     when: # controller/raft/fsm.go
       - {msg: model.ReplaceEnrollmentWithAuthenticatorCmd, level: info}
-      - {msg: {is: applying log}, cmdType: model.ReplaceEnrollmentWithAuthenticatorCmd, hint: ReplaceEnrollmentWithAuthenticatorCmd}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: model.ReplaceEnrollmentWithAuthenticatorCmd, hint: ReplaceEnrollmentWithAuthenticatorCmd}
     harmless-note: This is a routine message.
     meaning: From now on, this cluster member accepts the certificate of the identity that enrolled.
     samples:

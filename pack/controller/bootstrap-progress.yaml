@@ -216,8 +216,8 @@ signatures:
     category: raft
     severity: info
     when:
-      - {msg: initial configuration, servers: '[[]]'}
-      - {msg: initial configuration, servers: {is: '[]'}}
+      - {msg: '{quote:raft-initial-config}', servers: '[[]]'}
+      - {msg: '{quote:raft-initial-config}', servers: {is: '[]'}}
     effect: blank
     meaning: The Raft store is empty, so the controller is either new or has lost its data directory.
     samples:

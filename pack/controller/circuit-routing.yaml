@@ -11,7 +11,7 @@ signatures:
     operation: dial a service
     texts:
       - {text: route attempt for circuit failed, generic: true} # controller/network/network.go
-      - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true} # controller/network/routesender.go
+      - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true, quote: route-failed} # controller/network/routesender.go
       - {text: 'error creating route for [s/%s] on [r/%s] (%s)', generic: true} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
     harmless-note: This is harmless if the retry succeeds.
@@ -134,7 +134,7 @@ signatures:
       - did not find route sender for [s/%s] # controller/network/routesender.go
       - not routing circuit (and not smart re-route), sending unroute # controller/handler_ctrl/route_result.go
       - 'received successful route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]' # controller/network/routesender.go
-      - 'received failed route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]' # controller/network/routesender.go
+      - {text: 'received failed route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]', quote: route-failed} # controller/network/routesender.go
     capture: [circuitId, routerId]
     harmless-note: >-
       The message `did not find route sender` alone is always harmless. The others are side effects of an earlier dial

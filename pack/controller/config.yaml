@@ -268,7 +268,7 @@ signatures:
     when:
       - msg: {regex: '^invalid or empty .network. stanza'}
         hint: "invalid or empty "
-      - {msg: "invalid [healthChecks"}
+      - {msg: 'invalid [healthChecks'}
     harmless-note: An empty section is harmless.
     meaning: The section is not a map of settings, so the controller uses the defaults.
     causes:
@@ -311,7 +311,7 @@ signatures:
     category: startup
     severity: critical
     when:
-      - {msg: failed to create health checks api factory}
+      - {msg: '{quote:health-api-failed}'}
       - {msg: failed to create management api factory}
       - {msg: failed to create metrics api factory}
       - {msg: failed to create Edge Management API factory}
@@ -440,8 +440,8 @@ signatures:
     category: startup
     severity: critical
     when:
-      - {error: {prefix: 'yaml: '}, msg: error starting ziti-controller}
-      - {error: {regex: ': yaml: '}, msg: error starting ziti-controller}
+      - {error: {prefix: 'yaml: '}, msg: '{quote:controller-start-failed}'}
+      - {error: {regex: ': yaml: '}, msg: '{quote:controller-start-failed}'}
       - {msg: {prefix: 'panic: yaml: '}}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
@@ -466,9 +466,9 @@ signatures:
     severity: critical
     when:
       - {msg: {prefix: 'panic: interface conversion: '}, frames: controller/config.}
-      - {error: 'time: ', msg: error starting ziti-controller}
-      - {error: cannot unmarshal, msg: error starting ziti-controller}
-      - {error: 'invalid value ', msg: error starting ziti-controller}
+      - {error: 'time: ', msg: '{quote:controller-start-failed}'}
+      - {error: cannot unmarshal, msg: '{quote:controller-start-failed}'}
+      - {error: 'invalid value ', msg: '{quote:controller-start-failed}'}
     unless:
       - {msg: 'is nil, not string'}
     capture:
@@ -523,9 +523,9 @@ signatures:
     category: startup
     severity: critical
     when:
-      - {error: {regex: '^open \S+: no such file or directory$'}, msg: error starting ziti-controller}
-      - {error: {regex: '^open \S+: permission denied$'}, msg: error starting ziti-controller}
-      - {error: {regex: '^(open|read) \S+: is a directory$'}, msg: error starting ziti-controller}
+      - {error: {regex: '^open \S+: no such file or directory$'}, msg: '{quote:controller-start-failed}'}
+      - {error: {regex: '^open \S+: permission denied$'}, msg: '{quote:controller-start-failed}'}
+      - {error: {regex: '^(open|read) \S+: is a directory$'}, msg: '{quote:controller-start-failed}'}
     capture:
       path: [{field: error, regex: '^open (\S+):'}]
       problem: [{field: error, regex: '(no such file or directory|permission denied|is a directory)'}]

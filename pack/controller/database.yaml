@@ -388,7 +388,7 @@ signatures:
       - {error: {contains: 'raft.db: permission denied'}}
       - {error: {contains: 'raft.db: operation not permitted'}}
       - {error: {regex: 'unable to open controller database \[.*(permission denied|operation not permitted)'}, hint: 'unable to open controller database ['}
-      - {error: {regex: '^mkdir \S+: (permission denied|operation not permitted)'}, msg: failed to initialize data directory}
+      - {error: {regex: '^mkdir \S+: (permission denied|operation not permitted)'}, msg: '{quote:data-dir-unusable}'}
     capture: {why: {field: text, regex: '(permission denied|operation not permitted)'}}
     meaning: The service user lacks permission to write the controller's database files.
     causes:

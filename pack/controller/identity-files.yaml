@@ -144,7 +144,7 @@ signatures:
       - {msg: {regex: 'unable to load identity \(.*is a directory'}, hint: unable to load identity}
       - {error: {regex: 'unable to load identity \(no file found at '}, hint: unable to load identity}
       - {msg: {regex: 'unable to load identity \(no file found at '}, hint: unable to load identity}
-      - {msg: 'unable to read [edge.enrollment.cert]'}
+      - {msg: '{quote:signer-unreadable}'}
       - {error: 'could not read file CA file from [edge.enrollment.signingCert'}
       - {error: {regex: 'error loading \[edge\.enrollment\.signingCert\]: .*(no such file or directory|no file found at|permission denied|is a directory)'}, hint: 'error loading [edge.enrollment.signingCert'}
     unless:

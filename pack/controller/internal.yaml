@@ -37,7 +37,7 @@ signatures:
       - panic during message send to router # controller/network/network.go
       - 'panic in connect events handler: %s' # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre12
       - 'panic in dial worker: %s' # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
-      - panic during command processing # controller/handler_peer_ctrl/command.go
+      - {text: panic during command processing, quote: command-panicked} # controller/handler_peer_ctrl/command.go
     capture: [backtrace, routerId, component, error]
     meaning: >-
       A bug aborted one task, such as a router message or cluster command. The task is lost, but the controller keeps

@@ -138,7 +138,7 @@ signatures:
     severity: error
     program: controller
     when:
-      - {msg: {is: handshake failed}, error: Too many requests to alter state have been issued}
+      - {msg: {is: '{quote:tls-handshake-failed}'}, error: Too many requests to alter state have been issued}
     finding: true
     harmless-note: This is expected for a few minutes after a restart, while clients and routers reconnect.
     retried: {limit: 10m}

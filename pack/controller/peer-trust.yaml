@@ -273,8 +273,7 @@ signatures:
     category: membership
     severity: warning
     versions: ">=1.2.1"
-    when:
-      - {msg: {suffix: " has no certificate"}, func: ControllerManager, hint: " has no certificate"}
+    when: [{msg: '{quote:peer-without-certificate}', func: ControllerManager}]
     harmless-note: This is expected for a member that is down or being added. Its record is written when it connects.
     meaning: >-
       The leader has not seen this member's certificate, so it cannot update the member's record yet. The certificate

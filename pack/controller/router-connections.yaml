@@ -25,7 +25,7 @@ signatures:
     category: routers
     severity: warning
     when:
-      - {msg: {is: disconnected}, func: handler_ctrl.(*closeHandler).HandleClose}
+      - {msg: {is: '{quote:dial-router-disconnected}'}, func: handler_ctrl.(*closeHandler).HandleClose}
     capture:
       router: routerId
     harmless-note: >-
@@ -181,7 +181,7 @@ signatures:
     category: routers
     severity: error
     when:
-      - {msg: {is: router disabled}, func: 'ConnectHandler).HandleConnection'}
+      - {msg: {is: '{quote:dial-router-disabled}'}, func: 'ConnectHandler).HandleConnection'}
       - {msg: 'router disabld, routerId'}
     harmless-note: This is expected for as long as the router is intentionally disabled.
     meaning: >-

@@ -290,7 +290,7 @@ signatures:
     program: controller
     operation: update controller endpoints
     texts:
-      - peer %s has no certificate # controller/model/controller_manager.go, from 1.2.1
+      - {text: peer %s has no certificate, quote: peer-without-certificate} # controller/model/controller_manager.go, from 1.2.1
       - could not create controller during peer(s) connection, no server certificate provided # controller/model/controller_manager.go, from 0.34.0, until 1.2.0
     harmless-note: One occurrence is expected after a leader change.
     meaning: >-

@@ -12,7 +12,7 @@ signatures:
     texts:
       - failed to initialize raft bolt storage # controller/raft/raft.go
       - 'failed to initialize raft snapshot store in: ''%s''' # controller/raft/raft.go
-      - {text: failed to initialize data directory, file: controller/raft/raft.go, level: error}
+      - {text: failed to initialize data directory, file: controller/raft/raft.go, level: error, quote: data-dir-unusable}
     capture: [dir, snapshotDir, error]
     meaning: The controller exits because it cannot open `raft.db` or `snapshots` in `cluster.dataDir`.
     causes:

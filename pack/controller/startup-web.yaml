@@ -15,7 +15,7 @@ signatures:
       - {msg: fabric controller exited with error}
     effect: panicked
     texts:
-      - error starting ziti-controller # ziti/run/run_controller.go
+      - {text: error starting ziti-controller, quote: controller-start-failed} # ziti/run/run_controller.go
       - unable to create fabric controller # ziti/run/run_controller.go
       - unable to create edge controller # ziti/run/run_controller.go, from 2.0.0
       - fabric controller exited with error # ziti/run/run_controller.go, from 2.0.0
@@ -411,7 +411,7 @@ signatures:
     program: controller
     operation: load certificates
     texts:
-      - unable to read [edge.enrollment.cert] # controller/config/config_edge.go
+      - {text: 'unable to read [edge.enrollment.cert]', quote: signer-unreadable} # controller/config/config_edge.go
       - 'error loading [edge.enrollment.signingCert]: %s' # controller/config/config_edge.go
       - could not read file CA file from [edge.enrollment.signingCert.ca] # controller/config/config_edge.go
       - required configuration value [edge.enrollment.cert] is missing # controller/config/config_edge.go

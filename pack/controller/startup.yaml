@@ -150,7 +150,7 @@ signatures:
     category: startup
     severity: critical
     when:
-      - msg: {is: error starting ziti-controller}
+      - msg: {is: '{quote:controller-start-failed}'}
     effect: start-failed
     capture:
       error: error

@@ -8,7 +8,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: "service event (added) - "}]
+    when: [{msg: '{quote:service-added}'}]
     capture:
       sees: {text: "yes"}
       service: {field: msg, regex: '\(added\) - (.*):[^: ]+ =*$'}
@@ -24,7 +24,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: "service event (removed) - "}]
+    when: [{msg: '{quote:service-removed}'}]
     capture:
       sees: {text: "no"}
       service: {field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}
@@ -40,9 +40,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when:
-      - {msg: "starting intercepting for service["}
-      - {msg: checking if we can intercept newly available service}
+    when: [{msg: '{quote:intercept-started}'}]
     capture:
       role: {text: client}
       sees: {text: "yes"}
@@ -62,9 +60,8 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: "hosting server_address["}
-      - {msg: Hosting newly available service}
-      - {msg: created terminator, service: {exists: true}}
+      - {msg: '{quote:hosting-started}'}
+      - {msg: '{quote:terminator-created}', service: {exists: true}}
     capture:
       hosts: {text: "yes"}
       service: [serviceName, service, {field: msg, regex: ' service\[(.*)\]'}]
@@ -104,7 +101,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: {is: starting ziti router}}]
+    when: [{msg: {is: '{quote:router-starting}'}}]
     capture: {self: {text: router}, router-id: routerId}
     harmless-note: This is a routine message.
     meaning: The startup message identifies the router by its ID.
@@ -118,9 +115,9 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: {regex: 'new channel for ztx\[.*\] identity\['}, hint: "new channel for ztx["}
-      - {msg: {regex: 'ziti_ctx\[.*\] connected to controller'}, hint: "connected to controller"}
-      - {msg: {regex: 'ztx\[[^\]]*/[^\]/\\]+\] authorization successful'}, hint: "authorization successful"}
+      - {msg: '{quote:channel-created}'}
+      - {msg: '{quote:client-connected}'}
+      - {msg: '{quote:client-authorized}', text: {regex: 'ztx\[[^\]]*/[^\]/\\]+\] '}}
     capture:
       self: {text: client}
       client: [{field: msg, regex: ' identity\[(.*?)\]'}, {field: msg, regex: 'ziti_ctx\[(.*?)\] connected'}, {field: msg, regex: 'ztx\[[^\]]*/([^\]/\\]+?)(?:\.json)?\] authorization'}]
@@ -143,8 +140,8 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: {prefix: Ziti C SDK version}}
-      - {msg: {prefix: "loading identity: "}}
+      - {msg: {prefix: '{quote:tunneler-starting}'}}
+      - {msg: {prefix: '{quote:story-tunnel-started}'}}
     capture: {starts: {text: "yes"}}
     harmless-note: This is a routine message.
     meaning: The tunneler logs every available service after startup, so it has no access to any that are not listed.
@@ -160,7 +157,7 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: {prefix: "received signal: "}}
+      - {msg: {prefix: '{quote:signal-received}'}}
       - {msg: {regex: '^=+ service ends =+$'}, hint: " service ends "}
     capture: {ends: {text: "yes"}}
     harmless-note: This is expected when the process or its host is shut down.
@@ -202,7 +199,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-change
-    when: [{msg: {is: disconnected}, routerId: {exists: true}}]
+    when: [{msg: {is: '{quote:dial-router-disconnected}'}, routerId: {exists: true}}]
     capture:
       touches: {text: controller path egress-router}
       router: routerId
@@ -221,9 +218,9 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: {is: starting ziti router}}
-      - {msg: {is: starting ziti-controller}}
-      - {msg: {prefix: Ziti C SDK version}}
+      - {msg: {is: '{quote:router-starting}'}}
+      - {msg: {is: '{quote:start-controller}'}}
+      - {msg: {prefix: '{quote:tunneler-starting}'}}
     capture:
       touches: {text: intercept client-login client-session ingress-router controller path egress-router host}
       local: {text: started}
@@ -235,7 +232,9 @@ signatures:
         - '{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
         - '{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
         - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
-      no-match: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+      no-match:
+        - '(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)'
+        - '(77)[        0.000]    INFO ziti-sdk:ziti_enroll.c:90 ziti_enroll() Ziti C SDK version 1.18.7 @abc(HEAD) starting enrollment at (2026-04-02T08:00:00.000)'
 
   - id: dial-router-certificate-renewed
     title: Router certificate was renewed
@@ -243,7 +242,7 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: {is: enrollment extension done}}
+      - {msg: {is: '{quote:router-renewed}'}}
       - {msg: {is: enrollment certificate response sent}}
     capture: {touches: {text: no-router no-controller no-answer no-path router-gone}, router: routerId, kind: {text: The certificate of a router}, name: routerName, did: {text: renewed}}
     harmless-note: This is expected a week before expiry, and at every startup with `--extend`.
@@ -259,7 +258,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-change
-    when: [{msg: {is: reloading identity configuration}}]
+    when: [{msg: {is: '{quote:identity-reload}'}}]
     capture:
       touches: {text: client-login client-session key-unknown stale-session no-router no-controller no-answer no-path router-gone}
       kind: {text: The certificate of a controller or router}
@@ -277,7 +276,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-change
-    when: [{msg: successfully verified extended cert}]
+    when: [{msg: '{quote:client-renewed}'}]
     capture: {touches: {text: client-login client-session stale-session no-router host-not-logged-in}, kind: {text: The certificate of an identity}, did: {text: renewed}}
     harmless-note: This is expected a few weeks before the old certificate expires.
     meaning: The tunneler now authenticates with the new certificate.
@@ -494,7 +493,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.ServicePolicy]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.ServicePolicy]", hint: "/model.ServicePolicy]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.ServicePolicy]", hint: "/model.ServicePolicy]"}
     capture:
       touches: {text: intercept no-policy nobody-hosts host-barred host-may-not posture mfa}
       kind: {text: A service policy}
@@ -518,7 +517,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.EdgeRouterPolicy]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.EdgeRouterPolicy]", hint: "/model.EdgeRouterPolicy]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.EdgeRouterPolicy]", hint: "/model.EdgeRouterPolicy]"}
     capture:
       touches: {text: no-router router-not-allowed}
       kind: {text: An edge router policy}
@@ -542,7 +541,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.ServiceEdgeRouterPolicy]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.ServiceEdgeRouterPolicy]", hint: "/model.ServiceEdgeRouterPolicy]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.ServiceEdgeRouterPolicy]", hint: "/model.ServiceEdgeRouterPolicy]"}
     capture:
       touches: {text: router-not-allowed host-barred}
       kind: {text: A service edge router policy}
@@ -566,7 +565,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.PostureCheck]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.PostureCheck]", hint: "/model.PostureCheck]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.PostureCheck]", hint: "/model.PostureCheck]"}
     capture:
       touches: {text: posture mfa no-policy}
       kind: {text: A posture check}
@@ -590,7 +589,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.Config]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.Config]", hint: "/model.Config]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.Config]", hint: "/model.Config]"}
     capture:
       touches: {text: server not-caught misconfigured}
       kind: {text: A service config}
@@ -614,7 +613,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.AuthPolicy]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.AuthPolicy]", hint: "/model.AuthPolicy]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.AuthPolicy]", hint: "/model.AuthPolicy]"}
     capture:
       touches: {text: client-login host-not-logged-in}
       kind: {text: An authentication policy}
@@ -638,7 +637,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: "/model.ExternalJwtSigner]", level: info}
-      - {msg: {is: applying log}, cmdType: "/model.ExternalJwtSigner]", hint: "/model.ExternalJwtSigner]"}
+      - {msg: {is: '{quote:apply-log}'}, cmdType: "/model.ExternalJwtSigner]", hint: "/model.ExternalJwtSigner]"}
     capture:
       touches: {text: client-login}
       kind: {text: An external JWT signer}
@@ -662,8 +661,8 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: "service event (removed) - "}
-      - {msg: "stopping tunnel for unavailable service: "}
+      - {msg: '{quote:service-removed}'}
+      - {msg: '{quote:tunnel-service-withdrawn}'}
       - {msg: {regex: '^service changed for .* was access\.removed'}, hint: "service changed for "}
     capture:
       touches: {text: intercept no-policy nobody-hosts host-barred host-may-not host-left}
@@ -698,11 +697,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when:
-      - {msg: "auth error: "}
-      - {msg: "failed to login to ctrl["}
-      - {msg: {regex: 'identity\[.*cannot authenticate with ctrl\['}, hint: "cannot authenticate with ctrl["}
-      - {msg: "failed to connect to controller due to"}
+    when: [{msg: '{quote:login-failed}'}]
     capture:
       login: {text: refused}
       connection-type: {text: authentication}
@@ -723,10 +718,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when:
-      - {msg: "not authorized to Bind service["}
-      - {msg: "unable to host service "}
-      - {msg: {regex: 'bind request rejected on router\['}, hint: "bind request rejected on router["}
+    when: [{msg: '{quote:bind-failed}'}]
     capture:
       # A bind also fails when the router connection drops, which says nothing about policies.
       barred: {field: msg, regex: '(?i)not authorized to Bind|service not available|polic|denied|invalid (?:session|edge router)', text: "yes"}

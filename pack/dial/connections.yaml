@@ -10,9 +10,8 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: "disconnected from edge router["}
-      - {msg: "failed to connect to ER["}
-      - {msg: {regex: '^ch\[\d+\] channel disconnected \['}, hint: "channel disconnected ["}
+      - {msg: '{quote:edge-lost}'}
+      - {msg: '{quote:edge-connect-failed}'}
     capture:
       connection-type: {text: edge-router}
       channel: {field: msg, regex: 'ch\[(\d+)\]'}
@@ -35,8 +34,8 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: {prefix: unable to connect controller}}
-      - {msg: no heartbeat response from controller in time}
+      - {msg: {prefix: '{quote:connect-failed}'}}
+      - {msg: '{quote:heartbeat-missed}'}
     capture: {connection-type: {text: control-channel}, state: [{field: msg, regex: '^unable to connect', text: failed}, {text: down}], instance: endpoint, error: error}
     harmless-note: This is expected while a controller restarts.
     meaning: A router without a control channel cannot create circuits, and its terminators count as offline.
@@ -51,7 +50,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: {is: shutting down ziti router}}]
+    when: [{msg: {is: '{quote:router-stopping}'}}]
     capture: {ends: {text: router}}
     harmless-note: This is expected when the router is stopped or restarted.
     meaning: The router carries no circuits until it restarts.
@@ -64,7 +63,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: {is: terminator established}, routerId: {exists: true}}]
+    when: [{msg: {is: '{quote:terminator-up}'}, routerId: {exists: true}}]
     capture: {self: {text: router}, router-id: routerId}
     harmless-note: This is a routine message.
     meaning: The message includes the router's own ID, which identifies a log that does not include the startup.
@@ -81,7 +80,7 @@ signatures:
     effect: dial-change
     when:
       - {msg: {is: link fault}, func: {contains: "(*faultHandler)"}}
-      - {msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
+      - {msg: {is: '{quote:link-closed}'}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
     capture:
       touches: {text: path}
       router: routerId
@@ -125,7 +124,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-change
-    when: [{msg: {is: "error rerouting circuit, removing"}, linkId: {exists: true}}]
+    when: [{msg: {is: '{quote:reroute-failed}'}, linkId: {exists: true}}]
     capture: {connection-type: {text: reported-link}, state: {text: cut}, instance: linkId}
     harmless-note: This is expected when a router restarts.
     meaning: The controller could not reroute the circuit to an alternate path.
@@ -138,7 +137,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: "] added edge router "}]
+    when: [{msg: '{quote:edge-router-added}'}]
     capture:
       router: {field: msg, regex: 'added edge router (.+)@'}
       router-host: {field: msg, regex: '@([\w.-]+)$'}

@@ -1,5 +1,5 @@
 # Messages that trace one dial from the client to the backend server. `zlog dial` and the dial diagnoses correlate them
-# across logs, so none is a finding on its own.
+# across logs, so none is a finding on its own. They quote each message from the signature that explains it.
 #
 # Effects:
 #   dial         the dial reached the stage `at`; `went` is ok or failed, and `why` is the failed stage and the reason
@@ -17,7 +17,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: "failed to connect, reason="}]
+    when: [{msg: '{quote:dial-refused}'}]
     capture:
       at: {text: client}
       went: {text: failed}
@@ -44,9 +44,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when:
-      - {msg: "failed to establish connection to service["}
-      - {msg: {regex: "failed to establish connection in \\d+ms on ch"}, hint: "failed to establish connection in "}
+    when: [{msg: '{quote:client-dial-no-answer}'}]
     capture:
       at: {text: client}
       went: {text: failed}
@@ -67,8 +65,8 @@ signatures:
     severity: info
     effect: dial
     when:
-      - {msg: "connect timeout: no suitable edge router"}
-      - {msg: "no edge routers available for service["}
+      - {msg: '{quote:no-suitable-router}'}
+      - {msg: '{quote:client-dial-no-routers-for-service}'}
     capture:
       at: {text: client}
       went: {text: failed}
@@ -88,7 +86,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: "failed to get 'Dial' session for service["}]
+    when: [{msg: '{quote:session-refused}', text: {regex: 'Dial\S+ session'}}]
     capture:
       at: {text: client}
       went: {text: failed}
@@ -107,9 +105,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when:
-      - {msg: "not authorized to Dial"}
-      - {msg: {regex: 'service\[.*\] is not available for ztx'}, hint: "is not available for ztx"}
+    when: [{msg: '{quote:client-dial-not-permitted}'}]
     capture:
       at: {text: client}
       went: {text: failed}
@@ -128,7 +124,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: "is not authenticated, cannot connect to service["}]
+    when: [{msg: '{quote:client-dial-not-logged-in}'}]
     capture:
       at: {text: client}
       went: {text: failed}
@@ -148,7 +144,7 @@ signatures:
     when:
       - {error: "unable to dial service '"}
       - {msg: "unable to dial service '"}
-      - {msg: {is: tunnel failed}, service: {exists: true}, error: {exists: true}}
+      - {msg: {is: '{quote:tunnel-dial-failed}'}, service: {exists: true}, error: {exists: true}}
     capture:
       at: {text: client}
       went: {text: failed}
@@ -176,7 +172,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: {is: tunnel started}, dst-local: {regex: 'sourceIdentity=$'}}]
+    when: [{msg: {is: '{quote:tunnel-opened}'}, dst-local: {regex: 'sourceIdentity=$'}}]
     capture:
       at: {text: client}
       went: {text: ok}
@@ -208,10 +204,10 @@ signatures:
     severity: info
     effect: dial
     when:
-      - {msg: failed to dial fabric}
-      - {msg: {is: access denied}, type: {prefix: EdgeConnect}}
-      - {msg: "no controller available, cannot create circuit"}
-      - {msg: public key not found, type: {prefix: EdgeConnect}}
+      - {msg: '{quote:client-dial-failed-at-router}'}
+      - {msg: {is: '{quote:access-denied}'}, type: {prefix: EdgeConnect}}
+      - {msg: '{quote:router-has-no-controller-for-dial}'}
+      - {msg: '{quote:key-not-found}', type: {prefix: EdgeConnect}}
     capture:
       at: {text: ingress-router}
       went: {text: failed}
@@ -246,8 +242,8 @@ signatures:
     severity: info
     effect: dial
     when:
-      - {msg: {is: responded with error}, operation: circuit}
-      - {msg: {is: responded with error}, operation: {exists: false}, terminatorId: {exists: false}} # with one, a bind failed
+      - {msg: {is: '{quote:controller-refused-request}'}, operation: circuit}
+      - {msg: {is: '{quote:controller-refused-request}'}, operation: {exists: false}, terminatorId: {exists: false}} # with one, a bind failed
     capture:
       at: {text: controller}
       went: {text: failed}
@@ -277,7 +273,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: "received failed route status from [r/"}]
+    when: [{msg: '{quote:route-failed}'}]
     capture:
       at: {text: controller}
       went: {text: failed}
@@ -310,7 +306,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: failure while handling route update}]
+    when: [{msg: '{quote:hosting-router-could-not-build-route}'}]
     capture:
       at: {text: egress-router}
       went: {text: failed}
@@ -332,7 +328,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: {regex: 'hosted_service\[.*: incoming connection'}, hint: "incoming connection"}]
+    when: [{msg: '{quote:story-connection}'}]
     capture:
       at: {text: host}
       went: {text: ok}
@@ -351,10 +347,10 @@ signatures:
     severity: info
     effect: dial
     when:
-      - {msg: {regex: 'hosted_service\[.*: connect to .* failed: '}, hint: ": connect to "}
-      - {msg: {regex: 'hosted_service\[.*getaddrinfo\(.* failed: '}, hint: "getaddrinfo("}
-      - {msg: {regex: 'hosted_service\[.*failed to compute destination'}, hint: "failed to compute destination"}
-      - {msg: {regex: 'hosted_service\[.*client requested source IP'}, hint: "client requested source IP"}
+      - {msg: '{quote:backend-unreachable}', level: [warning, error]}
+      - {msg: '{quote:host-server-name-unknown}', level: [warning, error]}
+      - {msg: '{quote:host-address-not-allowed}', level: [warning, error]}
+      - {msg: '{quote:host-source-address-failed}', level: [warning, error]}
     capture:
       at: {text: host}
       went: {text: failed}
@@ -371,6 +367,7 @@ signatures:
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:783 on_hosted_client_connect() hosted_service[billing] client[anna]: getaddrinfo(udp:db.lan:53) failed: unknown node or service'
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:726 on_hosted_client_connect() hosted_service[billing] client[anna] failed to compute destination address: requested address 10.9.9.9 is not allowed'
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[billing], client[anna] client requested source IP 10.9.9.9 is not allowed'
+        - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:690 do_bind() hosted_service[billing] client[anna]: bind failed: address not available'
       no-match: ['(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed']
 
   # A zrok share does not name its service in these two lines. See cmd/zrok2/sharePublic.go and
@@ -395,7 +392,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{func: newReverseProxy, msg: {prefix: 'error proxying: '}}]
+    when: [{func: newReverseProxy, msg: {prefix: '{quote:proxy-failed}'}}]
     unless: [{msg: context canceled}]
     capture:
       at: {text: host}
@@ -413,7 +410,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: {is: dial failed}, level: [warning, error], service: {exists: true}}]
+    when: [{msg: {is: '{quote:tunnel-hosted-server-dial-failed}'}, level: [warning, error], service: {exists: true}}]
     capture:
       at: {text: host}
       went: {text: failed}
@@ -433,7 +430,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: {prefix: successful connection}, service: {exists: true}}]
+    when: [{msg: {prefix: '{quote:backend-reached}'}, service: {exists: true}}]
     capture:
       at: {text: server}
       went: {text: ok}

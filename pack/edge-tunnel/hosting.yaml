@@ -9,8 +9,8 @@ signatures:
     program: edge-tunnel
     operation: host a service
     texts:
-      - 'unable to host service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - not authorized to Bind service[%s] # ziti-sdk-c/library/bind.c, from 0.33.0
+      - {text: 'unable to host service %s: %s', quote: bind-failed} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - {text: 'not authorized to Bind service[%s]', quote: bind-failed} # ziti-sdk-c/library/bind.c, from 0.33.0
       - service[%s] is not available # ziti-sdk-c/library/bind.c, from 1.4.4
       - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
@@ -91,7 +91,7 @@ signatures:
     program: sdk-c
     operation: host a service
     texts:
-      - 'bind request rejected on router[%s]: ct[%s] %s' # ziti-sdk-c/library/bind.c, from 1.10.6
+      - {text: 'bind request rejected on router[%s]: ct[%s] %s', quote: bind-failed} # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'bind request failed on router[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'binding failed: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
     capture: [ctx, connId, service, router]
@@ -128,10 +128,10 @@ signatures:
     program: edge-tunnel
     operation: connect to a backend server
     texts:
-      - 'hosted_service[%s] client[%s]: connect to %s:%s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 1.14.7
-      - 'hosted_service[%s], client[%s]: connect to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 1.14.6
-      - 'hosted_service[%s], client[%s]: uv_tcp_connect failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - 'hosted_service[%s], client[%s]: uv_udp_connect failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - {text: 'hosted_service[%s] client[%s]: connect to %s:%s failed: %s', quote: backend-unreachable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 1.14.7
+      - {text: 'hosted_service[%s], client[%s]: connect to %s failed: %s', quote: backend-unreachable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 1.14.6
+      - {text: 'hosted_service[%s], client[%s]: uv_tcp_connect failed: %s', quote: backend-unreachable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
+      - {text: 'hosted_service[%s], client[%s]: uv_udp_connect failed: %s', quote: backend-unreachable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'proxy connect failed: %s (e=%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'connect hosted service %s to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
     capture:

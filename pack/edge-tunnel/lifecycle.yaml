@@ -45,7 +45,7 @@ signatures:
     program: edge-tunnel
     operation: start a tunneler
     texts:
-      - Ziti C SDK version %s @%s(%s) starting at (%s.%s) # ziti-sdk-c/library/utils.c
+      - {text: Ziti C SDK version %s @%s(%s) starting at (%s.%s), quote: tunneler-starting} # ziti-sdk-c/library/utils.c
       - 'loading identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.19.2
       - identity[%s] loaded # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
     capture: [version, identity]
@@ -59,10 +59,10 @@ signatures:
     program: edge-tunnel
     operation: intercept a service
     texts:
-      - {text: 'starting intercepting for service[%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - {text: 'starting intercepting for service[%s]', level: info, quote: intercept-started} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - '%s intercept for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 0.17.15
-      - service event (added) - %s:%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
-      - service event (removed) - %s:%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
+      - {text: service event (added) - %s:%s, quote: service-added} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
+      - {text: service event (removed) - %s:%s, quote: service-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     capture: {service: {field: msg, regex: 'service\[([^\]]+)\]'}}
     meaning: >-
       Local applications can now reach the service. A lone `service event (added)` means that the service is Bind-only
@@ -77,7 +77,7 @@ signatures:
     program: edge-tunnel
     operation: host a service
     texts:
-      - {text: 'hosting server_address[%s] service[%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - {text: 'hosting server_address[%s] service[%s]', level: info, quote: hosting-started} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - '%s host for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.9.8
     capture: {service: {field: msg, regex: 'service\[([^\]]+)\]'}}
     meaning: Successful binds are not logged at INFO, so confirm with `ziti edge list terminators`.
@@ -89,7 +89,7 @@ signatures:
     program: edge-tunnel
     operation: forward data
     texts:
-      - 'dst_addr[%s:%s:%s]: incoming connection' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.15.0
+      - ']: incoming connection' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.15.0
     capture: [service, client]
     meaning: >-
       A client dialed a hosted service. On the client side, `ziti-edge-tunnel` does not log successful dials at INFO.
@@ -115,10 +115,9 @@ signatures:
     program: sdk-c
     operation: renew a certificate
     texts:
-      - successfully verified extended cert. good until %s-%s-%s %s:%s # ziti-sdk-c/library/ziti.c, from 1.5.0
       - renewing identity certificate exp[%s-%s-%s %s:%s] # ziti-sdk-c/library/ziti.c, from 1.5.0
     capture: [ctx, date]
-    meaning: The success message shows the new certificate's expiry date.
+    meaning: The certificate expires soon. `{quote:client-renewed}` follows if the renewal succeeds.
 
   - id: story-woke-up
     title: Host resumed from sleep

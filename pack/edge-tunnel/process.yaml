@@ -92,7 +92,7 @@ signatures:
     program: edge-tunnel
     operation: run a tunneler
     texts:
-      - {text: 'received signal: %s', file: ziti-edge-tunnel.c, level: error} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.5.9
+      - {text: 'received signal: %s', file: ziti-edge-tunnel.c, level: error, quote: signal-received} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.5.9
       - '/opt/openziti/bin/ziti-edge-tunnel(+0x%s) [0x%s]' # a glibc backtrace
       - '/usr/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - '/usr/local/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
@@ -125,7 +125,7 @@ signatures:
     severity: info
     program: edge-tunnel
     texts:
-      - {text: 'received signal: %s', file: ziti-edge-tunnel.c, level: warning} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
+      - {text: 'received signal: %s', file: ziti-edge-tunnel.c, level: warning, quote: signal-received} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
     meaning: A user or the system requested a normal shutdown.
 
   - id: tunneler-proxy-setting-unusable

@@ -299,7 +299,7 @@ signatures:
     operation: apply a data model change
     when:
       - {msg: panic during background command processing}
-      - {msg: panic during command processing}
+      - {msg: '{quote:command-panicked}'}
     capture: [error, backtrace]
     meaning: >-
       One change may have been lost: a background update, such as a device's version information, or a write forwarded

@@ -62,8 +62,8 @@ signatures:
     category: process
     severity: info
     when:
-      - {msg: {prefix: Ziti C SDK version}, text: ' starting at ('}
-      - {msg: {prefix: 'loading identity: '}}
+      - {msg: {prefix: '{quote:tunneler-starting}'}}
+      - {msg: {prefix: '{quote:story-tunnel-started}'}}
     effect: router-starting
     meaning: Tunnelers and other C SDK applications log this at startup. The Go tunneler logs it once per identity.
     samples:
@@ -79,7 +79,7 @@ signatures:
     severity: info
     when:
       - {msg: shutting down ziti-controller}
-      - {msg: 'received signal: ', level: [info, warning]} # at level error, this message reports a tunneler crash
+      - {msg: '{quote:signal-received}', level: [info, warning]} # at level error, this message reports a tunneler crash
       - {msg: 'edge controller: shutting down...'}
       - {msg: {prefix: 'caught signal '}} # the Go tunneler, with --verbose
       - {msg: {is: stopping proxy interceptor}}
@@ -105,7 +105,7 @@ signatures:
     category: process
     severity: info
     when:
-      - {msg: {is: shutdown complete}}
+      - {msg: {is: '{quote:shutdown-done}'}}
     effect: stopped
     meaning: >-
       A startup without this message before it indicates a kill, a crash, a power loss or an exit to load a snapshot.

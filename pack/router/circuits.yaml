@@ -33,7 +33,7 @@ signatures:
     program: controller
     operation: forward data
     texts:
-      - error rerouting circuit, removing # controller/network/network.go
+      - {text: 'error rerouting circuit, removing', quote: reroute-failed} # controller/network/network.go
       - error re-routing circuit # controller/network/network.go
       - error sending route to [r/%s] # controller/network/network.go
       - error sending smart route update to router # controller/network/network.go

@@ -7,7 +7,7 @@ signatures:
     category: routers
     severity: info
     when:
-      - {msg: {is: starting ziti router}}
+      - {msg: {is: '{quote:router-starting}'}}
     effect: router-starting
     capture:
       release: version
@@ -23,7 +23,7 @@ signatures:
     category: routers
     severity: info
     when:
-      - {msg: {is: starting ziti router}, os: [windows, darwin]}
+      - {msg: {is: '{quote:router-starting}'}, os: [windows, darwin]}
     meaning: >-
       On these platforms, the router can forward traffic and host services but not intercept them, so its DNS server
       is unused.
@@ -41,8 +41,8 @@ signatures:
     category: routers
     severity: error
     when:
-      - {msg: unable to connect controller, error: 'error connecting ctrl (EOF)'}
-      - {msg: 'hello attempt [#', text: '(EOF)'}
+      - {msg: '{quote:connect-failed}', error: 'error connecting ctrl (EOF)'}
+      - {msg: '{quote:hello-failed}', text: '(EOF)'}
     meaning: >-
       TLS succeeded, but the controller closed the connection after the router's hello. This is how it rejects a
       router; only the controller's log gives the reason.
@@ -73,10 +73,10 @@ signatures:
     category: routers
     severity: error
     when:
-      - {msg: unable to connect controller, error: 'x509: '}
-      - {msg: unable to connect controller, error: 'tls: '}
-      - {msg: 'reconnection attempt [#', text: 'x509: '}
-      - {msg: 'reconnection attempt [#', text: 'tls: '}
+      - {msg: '{quote:connect-failed}', error: 'x509: '}
+      - {msg: '{quote:connect-failed}', error: 'tls: '}
+      - {msg: '{quote:reconnect-failed}', text: 'x509: '}
+      - {msg: '{quote:reconnect-failed}', text: 'tls: '}
     capture:
       error: [error, msg]
       endpoint: [endpoint, {field: _context, regex: '@(\S+)$'}]
@@ -249,7 +249,7 @@ signatures:
     category: routers
     severity: error
     when:
-      - {msg: rx error. closed peer and starting reconnection process}
+      - {msg: '{quote:connection-control-channel-down}'}
       - {msg: 'tx error (', text: starting reconnection process}
       - {msg: 'unable to ping (', func: reconnectingDialer}
       - {msg: error closing peer after rx error}
@@ -276,8 +276,8 @@ signatures:
     category: routers
     severity: error
     when:
-      - {msg: {prefix: 'reconnection attempt [#'}}
-      - {msg: {prefix: 'hello attempt [#'}}
+      - {msg: {prefix: '{quote:reconnect-failed}'}}
+      - {msg: {prefix: '{quote:hello-failed}'}}
     unless:
       - {text: '(EOF)'}
       - {text: 'x509: '}
@@ -367,10 +367,10 @@ signatures:
     category: routers
     severity: error
     when:
-      - {msg: 'enrollment failure: ('}
-      - {msg: failed to parse JWT, level: fatal}
-      - {msg: no valid root CAs were found}
-      - {msg: 'could not load JWT file from path ['}
+      - {msg: '{quote:enrollment-failure}'}
+      - {msg: '{quote:jwt-unparsable}', level: fatal}
+      - {msg: '{quote:router-enrolment-no-ca}'}
+      - {msg: '{quote:router-enrolment-input-missing}'}
     meaning: >-
       `ziti router enroll` did not complete. `failed to parse JWT` can also mean a connection failure, because the
       token is verified against its controller.
@@ -553,9 +553,9 @@ signatures:
     category: routers
     severity: warning
     when:
-      - {msg: shutting down ziti router}
-      - {msg: {is: exited}, func: 'router/forwarder.(*'}
-      - {msg: 'error accepting (closed)', func: xgress_edge}
+      - {msg: '{quote:router-stopping}'}
+      - {msg: {is: '{quote:forwarder-exited}'}, func: 'router/forwarder.(*'}
+      - {msg: '{quote:accept-failed}', text: (closed), func: xgress_edge}
       - {msg: {is: exiting}, func: xgress_edge.(*Acceptor).Run}
     effect: router-stopping
     harmless-note: These messages are part of a clean shutdown, even those logged as errors.

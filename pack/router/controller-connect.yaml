@@ -12,10 +12,10 @@ signatures:
     program: router
     operation: connect to a controller
     texts:
-      - unable to connect controller # router/env/ctrls.go
+      - {text: unable to connect controller, quote: connect-failed} # router/env/ctrls.go
       - error connecting ctrl (%s) # router/env/ctrls.go
-      - 'reconnection attempt [#%s] failed (%s)' # channel/reconnecting_dialer.go
-      - 'hello attempt [#%s] failed (%s)' # channel/reconnecting_dialer.go
+      - {text: 'reconnection attempt [#%s] failed (%s)', quote: reconnect-failed} # channel/reconnecting_dialer.go
+      - {text: 'hello attempt [#%s] failed (%s)', quote: hello-failed} # channel/reconnecting_dialer.go
     capture: [endpoint, ctrlId, detail, error, _context]
     harmless-note: >-
       This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
@@ -144,7 +144,7 @@ signatures:
     program: router
     operation: maintain a control channel
     texts:
-      - no heartbeat response from controller in time, closing control channel # router/env/ctrl.go, from 2.1.0-pre2
+      - {text: 'no heartbeat response from controller in time, closing control channel', quote: heartbeat-missed} # router/env/ctrl.go, from 2.1.0-pre2
       - error closing unresponsive control channel # router/env/ctrl.go, from 2.1.0-pre2
     capture: [address, timeSinceLastResponse, error]
     harmless-note: One occurrence is expected when a controller's host goes down.

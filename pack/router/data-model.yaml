@@ -89,7 +89,7 @@ signatures:
       - JWT validation failed # router/state/manager.go, from 0.34.0, until 1.6.20
       - 'provided an api session token with invalid audience ''%s'' of type [%s], expected: %s or %s' # router/state/manager.go, from 1.7.0
       - provided an api session token with invalid type '%s' # router/state/manager.go, from 1.7.0
-      - public key not found # router/state/manager.go, from 0.32.0-alpha-1
+      - {text: public key not found, quote: key-not-found} # router/state/manager.go, from 0.32.0-alpha-1
       - provided a token with invalid type '%s' # router/fabric/manager.go, older releases
     capture: [error]
     harmless-note: Occasional bursts are expected when clients return after being offline.

@@ -9,7 +9,7 @@ signatures:
     program: router
     operation: enroll a router
     texts:
-      - failed to parse JWT # router/enroll/enroll.go
+      - {text: failed to parse JWT, quote: jwt-unparsable} # router/enroll/enroll.go
       - 'could not retrieve token URL certificate: %s' # sdk-golang ziti/enroll/enroll.go:129
     capture: [cause]
     meaning: '`ziti router enroll` exited without making changes.'
@@ -106,7 +106,7 @@ signatures:
     program: router
     operation: enroll a router
     texts:
-      - 'enrollment failure: (%s)' # ziti/enroll/enroll_edge_router.go
+      - {text: 'enrollment failure: (%s)', quote: enrollment-failure} # ziti/enroll/enroll_edge_router.go
       - 'enrollment failed received HTTP status [%s]: %s' # router/enroll/enroll.go, from 0.32.0
       - 'enrollment failed recieved HTTP status [%s]: %s' # router/enroll/enroll.go, until 0.31.4
       - enrollment response did not contain a cert # router/enroll/enroll.go

@@ -109,7 +109,7 @@ signatures:
     program: router
     operation: dial a service
     texts:
-      - {text: access denied, file: router/xgress_edge/listener.go} # from 2.0.0-pre1
+      - {text: access denied, file: router/xgress_edge/listener.go, quote: access-denied} # from 2.0.0-pre1
       - no policies provide access # router/posture/errors.go, from 0.32.0-alpha-1
       - 'policy %s [%s] failed due to %s error(s): %s' # router/posture/errors.go, from 0.32.0-alpha-1
       - no access to service, failed %s access check # router/xgress_edge/listener.go, from 1.7.0
@@ -258,7 +258,7 @@ signatures:
     texts:
       - {text: failure accepting edge channel %s with underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
       - {text: failure accepting edge channel %s with mult-underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
-      - error accepting (%s) # router/xgress_edge/accept.go, until 2.0.3
+      - {text: error accepting (%s), quote: accept-failed} # router/xgress_edge/accept.go, until 2.0.3
     capture: [error]
     harmless-note: This is expected when a client disconnects while connecting and, with `closed`, at shutdown.
     retried: {subject: [error]}

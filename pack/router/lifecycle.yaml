@@ -9,11 +9,11 @@ signatures:
     program: router
     operation: start a router
     texts:
-      - starting ziti router # ziti/run/run_router.go, from 1.1.2
+      - {text: starting ziti router, quote: router-starting} # ziti/run/run_router.go, from 1.1.2
       - created xgress listener [%s] at [%s] # router/router.go
       - started Xlink listener # router/link/subsystem.go, from 2.1.0-pre2
       - started Xlink listener with binding [%s] advertising [%s] # router/router.go, until 2.1.0-pre1
-      - loading controller endpoints from [%s] # router/router.go
+      - {text: 'loading controller endpoints from [%s]', quote: endpoints-loading} # router/router.go
     capture: [version, routerId, configFile]
     meaning: >-
       The router logs its `version` and `routerId`, then each listener: `xgress listener [edge]` for clients and
@@ -26,7 +26,7 @@ signatures:
     program: router
     operation: maintain a link
     texts:
-      - {text: link closed, file: router/handler_link/close.go}
+      - {text: link closed, file: router/handler_link/close.go, quote: link-closed}
       - closing link as link groups no longer align # router/link/link_events.go, from 1.6.3
       - duplicate link detected. closing other link (current link id is < than new link id) # router/link/link_registry.go, from 0.32.1
       - duplicate link detected. closing current link (current link id is >= than new link id) # router/link/link_registry.go, from 0.32.0
@@ -42,9 +42,9 @@ signatures:
     program: router
     operation: shut down
     texts:
-      - shutting down ziti router # router/router.go, from 1.1.2
-      - {text: 'received signal: %s', file: router/router.go} # from 1.8.0-pre1
-      - shutdown complete # router/router.go, from 1.8.0-pre1
+      - {text: shutting down ziti router, quote: router-stopping} # router/router.go, from 1.1.2
+      - {text: 'received signal: %s', file: router/router.go, quote: signal-received} # from 1.8.0-pre1
+      - {text: shutdown complete, quote: shutdown-done} # router/router.go, from 1.8.0-pre1
       - router decommissioned, shutting down # router/agent.go, from 0.31.3
     meaning: >-
       The router is stopping cleanly, so any closed-connection errors that follow are harmless. A `signal` of

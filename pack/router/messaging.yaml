@@ -379,8 +379,8 @@ signatures:
     operation: synchronize network state
     texts:
       - scanner disabled # router/forwarder/forwarder.go
-      - {text: exited, file: router/forwarder/faulter.go, level: error}
-      - {text: exited, file: router/forwarder/scanner.go, level: warning}
+      - {text: exited, file: router/forwarder/faulter.go, level: error, quote: forwarder-exited}
+      - {text: exited, file: router/forwarder/scanner.go, level: warning, quote: forwarder-exited}
       - nil faulter, cannot accept forwarding fault report # router/forwarder/forwarder.go
     harmless-note: This is expected at shutdown, although `exited` is logged as an error.
     meaning: The background task is not running because the router is shutting down or was started without it.

@@ -41,7 +41,7 @@ signatures:
     operation: start a router
     texts:
       - {text: failed to create health checker, file: router/router.go, level: fatal}
-      - failed to create health checks api factory # router/router.go
+      - {text: failed to create health checks api factory, quote: health-api-failed} # router/router.go
       - unable to display options (%s) # router/router.go
       - error registering state manager in framework # ziti/router/run.go, older releases
       - timeout waiting for start to be called on listener # router/xgress_edge_tunnel/factory_wrapper.go, older releases

@@ -14,7 +14,7 @@ signatures:
       - identity section not found # router/env/config.go
       - no key specified for identity cert # identity identity.go:674
     unless:
-      - {msg: error starting ziti-controller} # controller/config/config.go has the same text
+      - {msg: '{quote:controller-start-failed}'} # controller/config/config.go has the same text
     capture: [error]
     meaning: >-
       The router could not load the `identity` section of its configuration, and exited.

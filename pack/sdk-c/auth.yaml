@@ -60,11 +60,11 @@ signatures:
     program: sdk-c
     operation: authenticate
     texts:
-      - {text: 'auth error: %s', file: ziti.c} # ziti-sdk-c/library/ziti.c, from 1.1.0
-      - failed to login to ctrl[%s] %s[%s] %s # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
-      - identity[%s] cannot authenticate with ctrl[%s] # ziti-sdk-c/library/ziti.c, until 1.0.12
+      - {text: 'auth error: %s', file: ziti.c, quote: login-failed} # ziti-sdk-c/library/ziti.c, from 1.1.0
+      - {text: 'failed to login to ctrl[%s] %s[%s] %s', quote: login-failed} # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
+      - {text: 'identity[%s] cannot authenticate with ctrl[%s]', quote: login-failed} # ziti-sdk-c/library/ziti.c, until 1.0.12
       - 'ziti_ctx controller connections failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - ztx[%s] failed to connect to controller due to %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.17.17
+      - {text: 'ztx[%s] failed to connect to controller due to %s', quote: login-failed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.17.17
       - '%s: no api session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - '%s: no session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - 'OIDC authorization failed: %s' # ziti-sdk-c/library/oidc.c

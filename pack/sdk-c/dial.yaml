@@ -299,8 +299,8 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - 'connect timeout: no suitable edge router for service[%s]' # ziti-sdk-c/library/connect.c, from 0.35.3
-      - 'connect timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, until 0.35.2
+      - {text: 'connect timeout: no suitable edge router for service[%s]', quote: no-suitable-router} # ziti-sdk-c/library/connect.c, from 0.35.3
+      - {text: 'connect timeout: no suitable edge router', quote: no-suitable-router} # ziti-sdk-c/library/connect.c, until 0.35.2
       - channel did not connect in time # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service]
     harmless-note: This is expected for a few seconds after startup or sleep.
@@ -442,7 +442,7 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - 'failed to get ''%s'' session for service[%s]: %s(%s)' # ziti-sdk-c/library/connect.c, from 0.30.1
+      - {text: 'failed to get ''%s'' session for service[%s]: %s(%s)', quote: session-refused} # ziti-sdk-c/library/connect.c, from 0.30.1
       - 'failed to load service[%s]: %s/%s' # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, code]
     harmless-note: A single UNAUTHORIZED is expected during re-authentication.

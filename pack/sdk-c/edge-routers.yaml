@@ -21,7 +21,7 @@ signatures:
     program: sdk-c
     operation: connect to an edge router
     texts:
-      - failed to connect to ER[%s] [%s/%s] # ziti-sdk-c/library/channel.c, from 0.32.4
+      - {text: 'failed to connect to ER[%s] [%s/%s]', quote: edge-connect-failed} # ziti-sdk-c/library/channel.c, from 0.32.4
       - ch[%s] failed to connect [%s/%s] # ziti-sdk-c/library/connect.c, until 0.36.4
       - ch[%s] connect timeout # ziti-sdk-c/library/channel.c
       - connect timeout # ziti-sdk-c/library/channel.c
@@ -97,10 +97,10 @@ signatures:
     program: sdk-c
     operation: maintain an edge router connection
     texts:
-      - disconnected from edge router[%s] %s(%s) # ziti-sdk-c/library/channel.c, from 1.6.4
-      - {text: 'channel disconnected [%s/%s]', level: info} # ziti-sdk-c/library/channel.c, from 0.36.4
+      - {text: 'disconnected from edge router[%s] %s(%s)', quote: edge-lost} # ziti-sdk-c/library/channel.c, from 1.6.4
+      - {text: 'channel disconnected [%s/%s]', level: info, quote: edge-lost} # ziti-sdk-c/library/channel.c, from 0.36.4
       - write failed [%s/%s] # ziti-sdk-c/library/channel.c
-      - {text: 'ztx[%s] router %s disconnected', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
+      - {text: 'ztx[%s] router %s disconnected', level: info, quote: edge-disconnected} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - 'failed to parse incoming message: %s' # ziti-sdk-c/library/channel.c
       - unhandled error on_data [%s/%s] # ziti-sdk-c/library/channel.c
       - 'unhandled error on_data [%s]' # ziti-sdk-c/library/channel.c
@@ -270,7 +270,7 @@ signatures:
     operation: connect to an edge router
     texts:
       - 'removing channel[%s]: no longer available' # ziti-sdk-c/library/ziti.c, from 0.26.0
-      - ztx[%s] router %s removed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
+      - {text: 'ztx[%s] router %s removed', quote: edge-removed} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - no edge routers found # ziti-sdk-c/library/ziti.c
     capture: [router, identity]
     meaning: The router was deleted, or policies no longer allow the identity to use it.

@@ -254,7 +254,7 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - 'failed to connect, reason=%s' # ziti-sdk-c/library/connect.c
+      - {text: 'failed to connect, reason=%s', quote: dial-refused} # ziti-sdk-c/library/connect.c
       - 'failed to %s, reason=%s' # ziti-sdk-c/library/connect.c, until 0.30
       - 'failed to bind [%s/%s]' # ziti-sdk-c/library/connect.c, until 0.30
     capture: [ctx, connId]

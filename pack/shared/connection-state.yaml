@@ -35,7 +35,8 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: {regex: '^ztx\[.*\] router .+ (disconnected|removed)$'}, hint: on_ziti_event}
+      - {msg: {prefix: '{quote:edge-disconnected}'}, hint: on_ziti_event}
+      - {msg: {prefix: '{quote:edge-removed}'}, hint: on_ziti_event}
     capture:
       connection-type: {text: edge-router}
       state: [{field: msg, regex: ' removed$', text: removed}, {text: down}]
@@ -43,7 +44,9 @@ signatures:
     harmless-note: This is expected when a router restarts.
     meaning: The tunneler is no longer connected to this edge router.
     samples:
-      match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a disconnected']
+      match:
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a disconnected'
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a removed'
       no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example']
 
   - id: connection-hosting-started
@@ -51,9 +54,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when:
-      - {msg: "hosting server_address["}
-      - {msg: Hosting newly available service}
+    when: [{msg: '{quote:hosting-started}'}]
     capture:
       connection-type: {text: hosting}
       state: {text: up}
@@ -72,8 +73,8 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: "service event (removed) - "}
-      - {msg: "stopping tunnel for unavailable service: "}
+      - {msg: '{quote:service-removed}'}
+      - {msg: '{quote:tunnel-service-withdrawn}'}
     capture:
       connection-type: {text: hosting}
       state: {text: removed}

@@ -67,9 +67,9 @@ signatures:
     severity: info
     program: router
     when:
-      - {msg: {prefix: "loading controller endpoints from ["}}
+      - {msg: {prefix: '{quote:endpoints-loading}'}}
       - {msg: {prefix: "cached data model file set to: "}}
-      - {msg: loaded router model from file}
+      - {msg: '{quote:model-cache-loaded}'}
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/router.go:940","level":"info","msg":"loading controller endpoints from [/ziti-router/endpoints.yml]","time":"2026-02-11T07:00:01.204Z"}'

@@ -74,7 +74,7 @@ signatures:
     severity: info
     program: router
     texts:
-      - {text: loaded router model from file, level: info} # router/state/manager.go, from 1.3.0
+      - {text: loaded router model from file, level: info, quote: model-cache-loaded} # router/state/manager.go, from 1.3.0
       - router data model file does not exist [%s] # router/state/manager.go, from 1.1.8
     capture: [index, path]
     meaning: >-
@@ -195,7 +195,6 @@ signatures:
     operation: call the controller's API
     texts:
       - {text: 'ziti_ctx[%s] connected to controller', level: info, quote: client-connected} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - 'ztx[%s/%s] authorization successful: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'api session set, setting api_session_timer to %ss', level: info} # ziti-sdk-c/library/ziti.c, until 1.0
     capture: {identity: identity, connection-type: {text: authentication}, state: {text: up}}
     meaning: >-
@@ -228,8 +227,8 @@ signatures:
     severity: info
     program: sdk-c
     texts:
-      - (%s) new channel for ztx[%s] identity[%s] # ziti-sdk-c/library/channel.c
-      - {text: 'ztx[%s] added edge router %s@%s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
+      - {text: '(%s) new channel for ztx[%s] identity[%s]', quote: channel-created} # ziti-sdk-c/library/channel.c
+      - {text: 'ztx[%s] added edge router %s@%s', level: info, quote: edge-router-added} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     meaning: >-
       This precedes the first connection attempt, and does not show that it succeeded. `new channel` maps `ch[N]` to
       the router's name and `ztx[N]` to the identity's name.

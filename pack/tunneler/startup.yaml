@@ -338,7 +338,7 @@ signatures:
     program: tunnel
     operation: intercept a service
     texts:
-      - {text: checking if we can intercept newly available service %s, level: info} # tunnel/intercept/svcpoll.go
+      - {text: checking if we can intercept newly available service %s, level: info, quote: intercept-started} # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName]
     meaning: >-
       The identity can dial a new service, which is intercepted if it has an intercept config. On failure, `failed to
@@ -352,7 +352,7 @@ signatures:
     program: tunnel
     operation: host a service
     texts:
-      - {text: Hosting newly available service, level: info} # tunnel/intercept/svcpoll.go
+      - {text: Hosting newly available service, level: info, quote: hosting-started} # tunnel/intercept/svcpoll.go
       - hosting service, waiting for connections # tunnel/provider.go
     capture: [service]
     meaning: Success is not logged at info level; confirm it with `ziti edge list service terminators SERVICE`.
@@ -364,9 +364,9 @@ signatures:
     program: tunnel
     operation: forward data
     texts:
-      - tunnel started # tunnel/tunnel.go
+      - {text: tunnel started, quote: tunnel-opened} # tunnel/tunnel.go
       - 'tunnel closed: %s bytes sent; %s bytes received' # tunnel/tunnel.go
-      - successful connection %s->%s # tunnel/provider.go
+      - {text: successful connection %s->%s, quote: backend-reached} # tunnel/provider.go
       - {text: stopping pipe, file: tunnel/tunnel.go}
     capture: [service, circuitId]
     meaning: >-

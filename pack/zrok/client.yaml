@@ -408,7 +408,7 @@ signatures:
     program: zrok
     operation: connect to a backend server
     texts:
-      - 'error proxying: %s' # zrok/endpoints/proxy/backend.go
+      - {text: 'error proxying: %s', quote: proxy-failed} # zrok/endpoints/proxy/backend.go
       - 'error dialing ''%s'': %s' # zrok/endpoints/tcpTunnel/backend.go
     capture:
       address: address

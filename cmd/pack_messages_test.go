@@ -1,0 +1,75 @@
+package cmd
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/event"
+	"zlog/rules"
+	"zlog/rules/ruletest"
+)
+
+// sharedWords may appear in several signatures that match one line.
+var sharedWords = []string{
+	// Different messages contain them.
+	"panic:", "panic: runtime error:", "fatal error:", "error starting", "exited", "invalid [healthChecks",
+	"TLS handshake error", "could not create controller during peer(s) connection",
+	"unable to connect controller, stopping retries.",
+	// A narrower pattern needs them to find a label, a value or an error in the same field.
+	"connection handler error", "connection handler error for", "error performing cluster.", "unable to dial",
+	"unexpected fault address", "unable to create share", "Migrated", "datastore from",
+}
+
+// spelledMessages returns the literal message texts of each signature, without quotes. It leaves out known bugs, which
+// belong to the wording of past versions, and errors such as "address already in use", which any message can carry.
+func spelledMessages(set *rules.Set) map[string][]string {
+	spelled, literals := map[string][]string{}, set.Literals()
+	for _, l := range literals {
+		asError := l
+		asError.Field = "error"
+		if l.Field == "msg" && !l.Quoted && !slices.Contains(literals, asError) {
+			spelled[l.Signature] = append(spelled[l.Signature], l.Text)
+		}
+	}
+	for _, sig := range set.Signatures {
+		for _, text := range sig.Texts {
+			longest := slices.MaxFunc(text.Parts(), func(a, b string) int { return len(a) - len(b) })
+			spelled[sig.ID] = append(spelled[sig.ID], longest)
+		}
+		if sig.Bug != nil {
+			delete(spelled, sig.ID)
+		}
+	}
+	return spelled
+}
+
+func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
+	set, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
+	spelled := spelledMessages(set)
+	check := func(e *event.Event) {
+		var found []rules.Literal
+		for _, m := range set.Match(e) {
+			for _, text := range spelled[m.Signature] {
+				text = strings.TrimSpace(text)
+				if strings.Contains(e.Msg, text) && !slices.Contains(sharedWords, text) {
+					found = append(found, rules.Literal{Signature: m.Signature, Text: text})
+				}
+			}
+		}
+		for _, a := range found {
+			for _, b := range found {
+				if a.Signature != b.Signature && strings.Contains(a.Text, b.Text) {
+					t.Errorf("%s repeats %q from %s; let one of them quote the other", a.Signature, b.Text, b.Signature)
+				}
+			}
+		}
+	}
+	for _, line := range exampleLines(t, set) {
+		parse(line, func(e *event.Event) {
+			check(e)
+			e.Level = event.LevelUnknown // as in a pasted message, to which every text applies
+			check(e)
+		})
+	}
+}
