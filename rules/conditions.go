@@ -67,10 +67,10 @@ func (c *Condition) readNode(d *decoder, n *yaml.Node) {
 		}
 		switch f := readFieldCondition(d, key.Value, val); {
 		case f == nil || !f.checkLevels(d, val):
-		case quotedName(f.Text) != "" && f.Op <= OpPrefix && c.quote.name == "":
+		case quotedName(f.Text) != "" && f.Op <= OpSuffix && c.quote.name == "":
 			c.quote = fieldQuote{name: quotedName(f.Text), field: f.Field, op: f.Op}
 		case strings.Contains(f.String(), "{quote:"):
-			d.fail(val, "field %q: a condition can have one quote, as the whole value of contains, is or prefix", f.Field)
+			d.fail(val, "field %q: use one quote, as the whole value of contains, is, prefix or suffix", f.Field)
 		default:
 			f.precomputeLevelSet()
 			c.Fields = append(c.Fields, *f)

@@ -82,7 +82,7 @@ func withoutRepeatedQuotes(all []Condition) []Condition {
 type fieldQuote struct {
 	name   string // of a text, or the ID of a signature; "" if the condition quotes nothing
 	field  string
-	op     Op  // OpContains, OpIs or OpPrefix
+	op     Op  // OpContains, OpIs, OpPrefix or OpSuffix
 	fields int // how many of Condition.Fields, from the first, spell out one wording; 0 until it is resolved
 }
 
@@ -93,7 +93,7 @@ type wording struct {
 }
 
 // spell returns the condition for one wording of the message that c quotes. It returns none if the wording has too
-// little literal text, or is a condition with another operator than the "is" or "prefix" of c.
+// little literal text, or is a condition whose operator differs from one that c requires.
 func (c *Condition) spell(w *wording) []Condition {
 	if w.condition != nil && c.quote.op != OpContains && c.quote.op != w.condition.Op {
 		return nil
@@ -107,9 +107,11 @@ func (c *Condition) spell(w *wording) []Condition {
 			continue
 		case len(parts) == 1:
 			f.Op = c.quote.op
+		case i == len(parts)-1 && (c.quote.op == OpIs || c.quote.op == OpSuffix):
+			f.Op = OpSuffix
 		case i > 0:
 			f.Text = strings.TrimSpace(part) // the value after it may be empty
-		case c.quote.op != OpContains:
+		case c.quote.op == OpIs || c.quote.op == OpPrefix:
 			f.Op = OpPrefix
 		}
 		out.Fields = append(out.Fields, f)

@@ -35,6 +35,9 @@ func TestMatch_QuotedMessage(t *testing.T) {
 		{"by ID", own("{msg: '{quote:lost}'}"), "a sensor was unplugged", "[own lost]"},
 		{"is", own("{msg: {is: '{quote:lost}'}}"), "sensor was unplugged twice", "[lost]"},
 		{"prefix", own("{msg: {prefix: '{quote:lost}'}}"), "a " + logged, "[trace lost]"},
+		{"suffix", own("{msg: {suffix: '{quote:lost}'}}"), "a sensor was unplugged", "[own lost]"},
+		{"suffix after a value", "signatures: [{id: lost, texts: 'sensor %s is gone'}, " +
+			"{id: trace, when: {msg: {suffix: '{quote:lost}'}}}]", "sensor a is gone: EOF", "[lost]"},
 		{"other field", own("{msg: '{quote:lost}', level: info}"), logged, "[trace lost]"},
 		{"exception", own("{msg: sensor}, unless: {msg: '{quote:silent}'}"), logged, "[trace lost]"},
 		{"unknown", own("{msg: '{quote:typo}'}"), "", `unknown quote "typo"`},

@@ -328,7 +328,7 @@ signatures:
     category: dial
     severity: info
     effect: dial
-    when: [{msg: '{quote:story-connection}'}]
+    when: [{msg: {suffix: '{quote:story-connection}'}}]
     capture:
       at: {text: host}
       went: {text: ok}
