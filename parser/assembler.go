@@ -68,6 +68,8 @@ type recordAssembler struct {
 	pfxlogCount       int            // count of pfxlog JSON records, kept out of formats for speed
 	slogCount         int            // count of slog JSON records, likewise
 	programCache      map[string]int // cache for programNumber, by source code location
+	lastPlace         []byte         // the location in the previous call of programNumber
+	lastProgram       int            // and its result
 	inspectUntil      int            // JSON lines up to this line number are inspected in full
 	zone              *time.Location // see DateOptions
 	undated           bool           // some record had no date, neither its own nor its wrapper's

@@ -120,6 +120,14 @@ func (a *recordAssembler) programNumber(ev *event.Event) int {
 	if len(ev.Fields) > 0 && ev.Fields[0].Key == "@module" {
 		place = ev.Fields[0].Value
 	}
+	if place != string(a.lastPlace) {
+		a.lastPlace, a.lastProgram = append(a.lastPlace[:0], place...), a.lookUpProgram(place)
+	}
+	return a.lastProgram
+}
+
+// lookUpProgram is programNumberOf with a cache, for a location that may have a line number.
+func (a *recordAssembler) lookUpProgram(place string) int {
 	if i := strings.LastIndexByte(place, ':'); i > 0 {
 		place = place[:i]
 	}

@@ -225,8 +225,7 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield 
 		before = nil
 	}
 	cost := 1 + len(st.NotAt) + len(st.Bind) + len(st.Where)
-	var room [4]comparison
-	where := room[:0]
+	var where []comparison
 	for _, m := range s.timelineOf(ids).from(from) {
 		s.checks -= cost
 		if s.checks < 0 || !to.IsZero() && m.At.After(to) {

@@ -11,6 +11,7 @@ import (
 type Line struct {
 	// Model has its signatures and the captures of its subject. It is the same for all lines of a series.
 	Model   []*event.Match
+	Series  int // numbers the series of its log from 0
 	Time    time.Time
 	Span    time.Duration // until the last of them
 	Number  int
@@ -96,6 +97,7 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 				continue
 			}
 			line.Model = of.model
+			line.Series = int(t.series)
 			line.tick = t
 			line.own = own
 			line.like = quoted[t.series]

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"zlog/internal/data/event"
@@ -17,13 +18,15 @@ import (
 // the member was removed, and does not apply to a second process with the same ID.
 func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
+	removals := sync.OnceValue(func() []time.Time { return raft.removalsOf(n) })
 	for _, m := range n.Significant {
 		switch {
 		case m.Effect == effect.Blank:
 			if state == nil {
 				state = raft.findMemberListing(n, before, m)
 			}
-			if state != nil && !raft.removedBetween(n, state.At, m.At) && !previousExitInGap(n, m.At) {
+			between := func(at time.Time) bool { return at.After(state.At) && at.Before(m.At) }
+			if state != nil && !slices.ContainsFunc(removals(), between) && !previousExitInGap(n, m.At) {
 				removal := "none"
 				if !raft.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"
@@ -132,12 +135,14 @@ func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
 	return false
 }
 
-// removedBetween reports whether n was removed from the cluster between two times.
-func (raft *Raft) removedBetween(n *nodes.Node, from, to time.Time) bool {
-	return n.ID != "" && slices.ContainsFunc(raft.set.Significant, func(m *event.Match) bool {
-		removesNode := isRemoval(m) && m.Capture("member") == n.ID
-		return removesNode && m.At.After(from) && m.At.Before(to)
-	})
+// removalsOf returns the times at which n was removed from the cluster.
+func (raft *Raft) removalsOf(n *nodes.Node) (times []time.Time) {
+	for _, m := range raft.set.Significant {
+		if n.ID != "" && isRemoval(m) && m.Capture("member") == n.ID {
+			times = append(times, m.At)
+		}
+	}
+	return times
 }
 
 // RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this

@@ -27,7 +27,7 @@ type Network struct {
 	orderedLogs []*processLog
 	last        *processLog // the log that received the previous match
 	names       *inventory.Names
-	kinds       map[*event.Match]*kind // by the model of their series
+	kinds       [][]*kind // see kindsOf
 	correlated  bool
 	failed      bool               // at least one dial failed
 	onlyClient  *diagnosis.Subject // see KeepDialsOf
@@ -140,22 +140,22 @@ func emptyNetwork() *Network {
 	return &Network{
 		logs:        map[logKey]*processLog{},
 		names:       inventory.NewNames(),
-		kinds:       map[*event.Match]*kind{},
 		terminators: map[string]map[string]bool{},
 		incidents:   map[*event.Match]*diagnosis.DialIncident{},
 	}
 }
 
 func (n *Network) add(line *record.Line, f *folder, old bool) {
-	for i, model := range line.Model {
-		if model.Effect == effect.Dial {
+	for i, k := range n.kindsOf(line) {
+		if k != nil {
 			o := f.newObservation()
+			o.kind = k
 			o.old = old
 			n.observe(o, line, i)
 			f.add(o)
 			continue
 		}
-		l := n.ensureLog(model)
+		l := n.ensureLog(line.Model[i])
 		l.latest = line.Time
 		m := line.Match(i)
 		if m.Effect == effect.DialName {
@@ -243,7 +243,6 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 
 // observe fills in the observation k for a match of a line. Only failures keep their text.
 func (n *Network) observe(k *observation, line *record.Line, i int) {
-	k.kind = n.kindOf(line.Model[i])
 	l := k.log
 	l.latest = line.Time
 	k.line = line.Number
@@ -263,10 +262,22 @@ func (n *Network) observe(k *observation, line *record.Line, i int) {
 	}
 }
 
-// kindOf returns the kind of the lines of a series.
-func (n *Network) kindOf(model *event.Match) *kind {
-	if k := n.kinds[model]; k != nil {
-		return k
+// kindsOf returns the kind of each match of a line, or nil for one that is about no dial. n must hold only one log.
+func (n *Network) kindsOf(line *record.Line) []*kind {
+	for len(n.kinds) <= line.Series {
+		n.kinds = append(n.kinds, nil)
+	}
+	if n.kinds[line.Series] == nil {
+		for _, model := range line.Model {
+			n.kinds[line.Series] = append(n.kinds[line.Series], n.newKind(model))
+		}
+	}
+	return n.kinds[line.Series]
+}
+
+func (n *Network) newKind(model *event.Match) *kind {
+	if model.Effect != effect.Dial {
+		return nil
 	}
 	l := n.ensureLog(model)
 	get := model.Capture
@@ -276,7 +287,6 @@ func (n *Network) kindOf(model *event.Match) *kind {
 		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
 	}
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
-	n.kinds[model] = k
 	l.steps[k.loggedBy] = true
 	return k
 }

@@ -27,7 +27,7 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 	}
 	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
-	a.markClustered(whole.Rules, whole.History)
+	a.markClustered(whole)
 	for i := range r.Nodes {
 		r.Nodes[i].Installation = a.installations[r.Nodes[i].Name].ID()
 	}
@@ -97,12 +97,16 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 }
 
 // markClustered records which nodes have logged Raft messages.
-func (a *stepAdapter) markClustered(set *rules.Set, history *history.History) {
-	for _, m := range history.Matches {
-		if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
-			sig := set.Signature(m.Signature)
-			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
-			a.installations[m.Node] = home
+func (a *stepAdapter) markClustered(whole *finding.Scope) {
+	for _, id := range whole.IDs() {
+		if sig := a.set.Signature(id); sig == nil || sig.Category != "raft" && sig.Category != "mesh" {
+			continue
+		}
+		for _, m := range whole.Of(id) {
+			if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
+				home.Clustered = true
+				a.installations[m.Node] = home
+			}
 		}
 	}
 }

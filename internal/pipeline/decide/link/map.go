@@ -121,6 +121,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 		}
 		client := n.Inventory.Find(inventory.Tunneler, line.Node)
 		if client == nil {
+			read[line.Node] = maxClientLinesRead
 			continue
 		}
 		read[line.Node]++
