@@ -88,7 +88,9 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 	supporting := c.Supporting
 	if c.Kind == finding.Rule && c.Rule.Layer == rules.TrustLayer { // probes fail their handshakes all day
 		supporting = keep(supporting, func(m *event.Match) bool {
-			return !m.At.After(c.Last.Time) || n.readings[m] != nil && n.readings[m].class != ""
+			r := cmp.Or(n.readings[m], &reading{})
+			mayBeProbe := r.class == "" || r.class == rules.TLS && len(r.refs) == 0
+			return !m.At.After(c.Last.Time) || !mayBeProbe
 		})
 	}
 	for _, m := range slices.Concat(c.Lines, supporting) {
