@@ -40,6 +40,7 @@ type Symptom struct {
 	Repeats       bool // it is logged for as long as it lasts
 	Own           bool // a process reports it about itself
 	AwaitsSuccess bool // it is logged once, and the success that would follow is missing
+	StillDown     bool // a success line ended it, but one of its connections has not come up
 	Concluded     bool // the history of the cluster has weighed the logs of all controllers
 }
 
@@ -58,7 +59,7 @@ func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 	switch {
 	case in.ClockCorrected:
 		return diagnosis.Resolved, in.Last
-	case in.any(in.isLooping):
+	case in.any(in.isLooping), in.any(func(s Symptom) bool { return s.StillDown && in.mayStillRetry(s) }):
 		return diagnosis.Ongoing, time.Time{}
 	case lead.Concluded && lead.Status == diagnosis.Resolved:
 		return lead.Status, lead.Until.Time
@@ -125,7 +126,7 @@ func (in *Incident) isLooping(s Symptom) bool {
 
 // mayStillRetry reports whether the logs end before a retry of s would be overdue. Its pauses may be doubling.
 func (in *Incident) mayStillRetry(s Symptom) bool {
-	if s.OnDemand || s.Status == diagnosis.Resolved {
+	if s.OnDemand || s.Status == diagnosis.Resolved && !s.StillDown {
 		return false
 	}
 	p := paceOf(s.Lines)

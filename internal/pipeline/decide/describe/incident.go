@@ -108,7 +108,11 @@ func incidentValues(c *finding.Linked) rules.ValueFunc {
 				return withKinds(c.Scope.Rules, lead.Observers)
 			}
 		case "peers":
-			return named(lead.Targets.OfKind(inventory.Controller, inventory.Router))
+			peers := lead.Targets.OfKind(inventory.Controller, inventory.Router)
+			if rest := peers.Without(reconnectedPeers(c)); inc.Status == diagnosis.Ongoing && len(rest) > 0 {
+				peers = rest
+			}
+			return named(peers)
 		case "services":
 			return named(lead.Targets.OfKind(inventory.Service))
 		case "servers":
@@ -228,4 +232,26 @@ func upperKind(s string) string {
 		return strings.ToUpper(s[:1]) + s[1:]
 	}
 	return s
+}
+
+// reconnectedPeers returns the targets of an incident's lead that every observer has reached since it last failed to.
+func reconnectedPeers(c *finding.Linked) inventory.Set {
+	reached, failing := inventory.Set{}, inventory.Set{}
+	seen := map[[2]*inventory.Entity]bool{}
+	for _, e := range slices.Backward(c.Incident.Lead().Edges) {
+		ends := [2]*inventory.Entity{e.Observer, e.Target}
+		if seen[ends] {
+			continue
+		}
+		seen[ends] = true
+		names := []string{e.Target.Name, e.Line.Capture("endpoint")} // a starting router knows only the address
+		if slices.ContainsFunc(names, func(peer string) bool {
+			return peer != "" && !c.Scope.History.NextConnect(e.Observer.Name, peer, e.Line.LastAt).IsZero()
+		}) {
+			reached.Add(e.Target)
+		} else {
+			failing.Add(e.Target)
+		}
+	}
+	return reached.Without(failing)
 }

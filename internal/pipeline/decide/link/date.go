@@ -42,7 +42,8 @@ func (n *network) observe(g *group) *health.Incident {
 	}
 	for _, f := range datedMembers(g.Members) {
 		s := n.symptomOf(f)
-		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, in.Reconnected)
+		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, event.Later(in.Reconnected, g.last))
+		s.StillDown = f.Layer == rules.ControlLayer && s.Status == diagnosis.Resolved && n.isStillDown(f)
 		in.Symptoms = append(in.Symptoms, s)
 	}
 	if g.Fault != nil {
@@ -120,16 +121,26 @@ func (n *network) witnessedUntil(g *group) time.Time {
 }
 
 // awaitsSuccess reports whether a failure is ongoing because a success line that would have been logged is missing.
-// A log that ends before others reconnected, as a laptop's may, would not have it.
-func (n *network) awaitsSuccess(f *finding.Failure, reconnected time.Time) bool {
+// A log that ends before the earliest time of a recovery, as a laptop's may, would not have it.
+func (n *network) awaitsSuccess(f *finding.Failure, earliest time.Time) bool {
 	if final(f).Status != diagnosis.Ongoing || !n.needsSuccess(f) {
 		return false
 	}
 	observed := keep(f.Edges, func(e finding.Edge) bool {
 		_, end := n.Span(e.Observer.Name)
-		return end.After(reconnected) && !n.HidesSuccesses(e.Observer.Name)
+		return !end.Before(earliest) && !n.HidesSuccesses(e.Observer.Name)
 	})
 	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
+}
+
+// isStillDown reports whether a control channel that a router was dialing during f has not come up since. The success
+// line for one controller ends the failures toward all, because not every line names its controller.
+func (n *network) isStillDown(f *finding.Failure) bool {
+	isDialed := func(s *health.Span) bool { return s.Until.IsZero() && len(s.Attempts) > 0 && !s.Time.After(f.Last) }
+	return n.History != nil && slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
+		node := n.History.Node(name)
+		return node != nil && slices.ContainsFunc(node.Connections.OfKind(diagnosis.ControlChannel), isDialed)
+	})
 }
 
 // servicesRecovered returns the first time at which every affected service had been dialed again, if the incident is
@@ -158,6 +169,7 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 // next dial, which would prove the recovery, may be hours away.
 func (n *network) reconnectedAtEnd(g *group) time.Time {
 	var times []time.Time
+	returned := inventory.Set{}
 	for _, f := range datedMembers(g.Members) {
 		if f.Start.Sub(g.start) > max(together, g.last.Sub(g.start)/4) { // such as a restart in the middle of it
 			continue
@@ -165,7 +177,17 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
 			times = append(times, o.Until.Time)
 		}
-		times = append(times, n.restorations(f.Edges)...)
+		restored := n.restorations(f.Edges)
+		times = append(times, restored...)
+		allRestored := len(restored) > 0 && !slices.ContainsFunc(restored, time.Time.IsZero)
+		if f.Layer == rules.ControlLayer && n.Dials != nil && allRestored {
+			maps.Copy(returned, f.Targets.OfKind(inventory.Router))
+		}
+	}
+	for router := range returned { // its links back off for longer than its control channel, and dials need both
+		if at := n.Dials.NextLinkUp(router.Name, g.last); at.Sub(g.last) <= together {
+			times = append(times, at)
+		}
 	}
 	settled := n.witnessedUntil(g).Sub(g.last) > together
 	times = keep(times, func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })

@@ -66,6 +66,7 @@ func TestDate_RecoveryByReconnect(t *testing.T) {
 		{"a repeated line awaits no success", "a control 10-30 r1> repeats; r1 logs 90", "resolved 10-30"},
 		{"a resolved loss awaits nothing", "a control 10 r1> once resolved=20", "resolved 10-20"},
 		{"a loss at a later layer is not awaited", "a control 10 r1> resolved=20; z edge 10 t1> once", "resolved 10-20"},
+		{"a log that ends first awaits nothing", "a edge 10 t1>r1 once retried; z edge 10-40 t2>r1; t2 logs 90", "resolved 10-40"},
 		{"every observer must reconnect", "a edge 10 t1,t2>r1 once; t1 connects 20 r1; t2 logs 30", "ongoing 10-"},
 		{"a log that ends before the reconnect is excused", "a edge 10 t1,t2>r1 once; t1 connects 20 r1", "resolved 10-20"},
 	})

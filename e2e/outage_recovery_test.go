@@ -1,0 +1,50 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestOutage_EndsOnlyWhenEveryControllerIsReached(t *testing.T) {
+	for reached, want := range []string{
+		"Router cannot connect to ctrl1 and ctrl2:",
+		"Router cannot connect to ctrl2:",
+		"Router could not connect to ctrl1 and ctrl2 for",
+	} {
+		log := goLine("08:00:00", "info", "starting ziti router", "routerId", "ra")
+		endpoints := []string{"tls:ctrl1:6262", "tls:ctrl2:6262"}
+		for i := range 80 {
+			log += goLine(secondsAfterEight(5+15*i), "error", "unable to connect controller", "endpoint", endpoints[i%2],
+				"error", fmt.Sprintf("error connecting ctrl (dial tcp 10.0.0.%d:6262: connect: connection refused)", 1+i%2))
+		}
+		for _, endpoint := range endpoints[:reached] {
+			log += goLine("08:20:00", "info", "successfully connected to controller", "endpoint", endpoint)
+		}
+		if got := diagnoseFiles(t, dialLogs{"router.log": log}).Diagnoses[0].Headline; !strings.HasPrefix(got, want) {
+			t.Errorf("%d reached: got %q, want %q", reached, got, want)
+		}
+	}
+}
+
+func TestOutage_RouterRecoversWithItsFirstLink(t *testing.T) {
+	for linked, want := range map[string]diagnosis.Status{"rb": diagnosis.Resolved, "rc": diagnosis.Ongoing} {
+		log := workingNetwork()["ctrl1.log"] + goLine("08:00:00", "warning", "disconnected", "routerId", "rb")
+		fail := func(from, to int, reason string) {
+			for second := from; second < to; second += 20 {
+				log += goLine(secondsAfterEight(second), "error", "responded with error",
+					"operation", "create.circuit", "routerId", "ra", "error", reason)
+			}
+		}
+		fail(10, 720, "service sv1 has no online terminators for instanceId ")
+		log += goLine("08:12:00", "info", "accepted new router connection", "routerId", "rb")
+		fail(730, 990, "can't route from ra -> rb")
+		log += goLine("08:16:30", "info", "router reported link added", "routerId", linked, "destRouterId", "ra", "linkId", "l7")
+		log += goLine("08:20:00", "info", "still running")
+		if r := diagnoseFiles(t, dialLogs{"ctrl1.log": log}); r.Diagnoses[0].Status != want {
+			t.Errorf("a new link of %s: %s", linked, describeDecision(r))
+		}
+	}
+}
