@@ -23,6 +23,8 @@ type Report struct {
 	set   *nodes.Set
 	raft  *cluster.Raft
 	parts []*Report // set if the logs are from several clusters
+
+	longestLog time.Duration
 }
 
 // FindGaps sets the gaps of the nodes of one cluster, and returns the report on them.
@@ -177,6 +179,9 @@ func startupLogRequest(names []string) string {
 	return "the logs from " + listNames(names) + " since their last startup"
 }
 
+// minSpanWithoutStartup is how long a log must be to show how a controller works, even if it started earlier.
+const minSpanWithoutStartup = 6 * time.Hour
+
 // controllersWithoutStartup returns the names of the active controllers if no log includes a complete startup, and nil
 // otherwise. Other nodes, such as routers, are not listed because their startup may not be recognized.
 func (c *Report) controllersWithoutStartup() []string {
@@ -185,7 +190,7 @@ func (c *Report) controllersWithoutStartup() []string {
 		if n.IsController() || len(n.Lifetimes) > 0 && !startsMidProcess(n) {
 			return nil
 		}
-		if n.IsActiveController() {
+		if n.IsActiveController() && n.Last.Sub(n.First) < minSpanWithoutStartup {
 			names = append(names, n.Name)
 		}
 	}
@@ -249,7 +254,7 @@ func (c *Report) reportableGaps(n *nodes.Node) []nodes.Gap {
 		if g.Kind == nodes.GapStart && c.hasStuckStart(n) { // the outcome of that startup is known
 			continue
 		}
-		if isQuietEnd(g) {
+		if c.isQuietEnd(g) {
 			continue
 		}
 		if k := len(out) - 1; k >= 0 && g.Kind == nodes.GapHole && out[k].Kind == nodes.GapHole {
@@ -265,16 +270,22 @@ func (c *Report) reportableGaps(n *nodes.Node) []nodes.Gap {
 
 // isQuietEnd reports whether a gap at one end of a log needs no explanation. Logs that were exported one after the
 // other, or are often silent for as long, do not start and end at the same moment.
-func isQuietEnd(g nodes.Gap) bool {
+func (c *Report) isQuietEnd(g nodes.Gap) bool {
 	length := g.To.Sub(g.From)
 	n := g.Node
 	atEitherEnd := g.Kind == nodes.GapLate || g.Kind == nodes.GapEarly
 	if !atEitherEnd || length > event.Related && detectionClause(g) != "" {
 		return false
 	}
-	return 100*length < n.Last.Sub(n.First) || slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
-		return m.Silence > max(event.Settled, length/2)
-	})
+	if n.Quiet && !canRecognizeStartup(n) && length < c.longestLog { // or else it is from another period
+		return true
+	}
+	usualPause := max(event.Settled, length/2)
+	if n.Kind() == diagnosis.Tunneler && length < 24*time.Hour { // one that is ever idle may be so for a night
+		usualPause = event.Settled
+	}
+	return 100*length < n.Last.Sub(n.First) ||
+		slices.ContainsFunc(n.Matches, func(m *event.Match) bool { return m.Silence > usualPause })
 }
 
 func (c *Report) hasStuckStart(n *nodes.Node) bool {

@@ -24,8 +24,9 @@ const (
 
 // findGaps sets each node's gaps, in time order.
 func (c *Report) findGaps() {
-	begin, end := c.set.Begin(), c.set.End()
+	begin, end := c.set.Begin(), c.usualEnd()
 	for _, n := range c.set.Nodes {
+		c.longestLog = max(c.longestLog, n.Last.Sub(n.First))
 		if len(n.Lifetimes) == 0 {
 			continue
 		}
@@ -47,7 +48,7 @@ func (c *Report) findGaps() {
 			Kind:           nodes.GapEarly,
 			Node:           n,
 			From:           n.Last,
-			To:             end,
+			To:             event.Later(end, n.Last),
 			MissingEntries: p.MissedEntries,
 			PeerEvidence:   p.LostContact,
 		}
@@ -61,6 +62,17 @@ func (c *Report) findGaps() {
 			n.Gaps = append(n.Gaps, g)
 		}
 	}
+}
+
+// usualEnd returns when the logs end, apart from the latest tenth. One log that was collected later, or is in another
+// time zone, does not make all others incomplete.
+func (c *Report) usualEnd() time.Time {
+	outliers := len(c.set.Nodes) / 10
+	if outliers == 0 {
+		return c.set.End()
+	}
+	latestFirst := func(a, b *nodes.Node) int { return b.Last.Compare(a.Last) }
+	return slices.SortedFunc(slices.Values(c.set.Nodes), latestFirst)[outliers].Last
 }
 
 // normalSilence returns how long a node can log nothing while it runs. An idle client or router logs little, and so

@@ -131,14 +131,19 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 // nodeTime returns the time of o on the clock of the findings, on which a log without dates is not placed.
 func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.nodeOffset) }
 
-// Unrecovered returns the services of which the last dials failed, within an hour of the end of the logs.
+// Unrecovered returns the services of which the last dials failed, within an hour of the end of the logs or for
+// minutes.
 func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
+	const minLastingDials = 5
 	if !n.failed {
 		return nil
 	}
 	n.correlate()
 	for _, service := range textutil.SortedKeys(n.byService) {
 		from := end.Add(-maxIncidentAge)
+		if d := n.AnalyzeService(service); countDials(d.failing) >= minLastingDials && !d.twoBriefBursts() {
+			from = event.Earlier(from, d.Since())
+		}
 		for _, o := range n.outcomes(service) {
 			if o.ok {
 				from = event.Later(from, o.lastTime())

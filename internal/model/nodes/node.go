@@ -45,6 +45,9 @@ type Node struct {
 	// These need more than the node's own log, and are set while the history is built.
 	Gaps        []Gap        // in time order; see coverage.FindGaps
 	Connections health.Spans // see history.History.AttachConnections
+	// Quiet is set if its log has only warnings and errors, as packaged tunnelers before 1.6.0 write it. Such a log
+	// shows no successes, and ends with its last failure.
+	Quiet bool
 
 	baseName  string      // Name without the suffix that distinguishes clusters
 	lineTimes []time.Time // in order; cache for SilenceBounds

@@ -240,15 +240,23 @@ func (s *Set) OffsetOf(source, stream string) time.Duration {
 }
 
 // Period returns the start and the end on which most of the logs agree. It returns zero times unless there are three
-// logs, of which two end together.
+// logs, of which two end together. Quiet logs agree on the last outage, so they count only if the others end no later.
 func (s *Set) Period() (from, to time.Time) {
-	var spans [][2]time.Time
+	var all, verbose [][2]time.Time
 	for _, n := range s.Nodes {
-		if !n.First.IsZero() {
-			spans = append(spans, [2]time.Time{n.First, n.Last})
+		if n.First.IsZero() {
+			continue
+		}
+		all = append(all, [2]time.Time{n.First, n.Last})
+		if !n.Quiet {
+			verbose = append(verbose, all[len(all)-1])
 		}
 	}
-	return commonPeriod(spans)
+	from, to = commonPeriod(all)
+	if start, end := commonPeriod(verbose); end.After(to) {
+		return start, end
+	}
+	return from, to
 }
 
 func commonPeriod(spans [][2]time.Time) (from, to time.Time) {

@@ -1,16 +1,14 @@
 package analysis
 
 import (
-	"maps"
 	"time"
 
 	"zlog/internal/data/event"
 	"zlog/internal/model/history"
 )
 
-// findQuietNodes returns the nodes whose logs have only warnings and errors, as packaged tunnelers before 1.6.0 write
-// them. A missing success proves nothing there.
-func (sess *Session) findQuietNodes(hist *history.History) map[string]bool {
+// markQuietNodes sets nodes.Node.Quiet, and returns it by name.
+func (sess *Session) markQuietNodes(hist *history.History) map[string]bool {
 	quiet := map[string]bool{}
 	for _, p := range hist.Plan.Pieces {
 		node := hist.NodeOf(p.Source, p.ID)
@@ -18,7 +16,9 @@ func (sess *Session) findQuietNodes(hist *history.History) map[string]bool {
 			quiet[node] = (soFar || !seen) && sess.warnings[p.Key] >= p.Records
 		}
 	}
-	maps.DeleteFunc(quiet, func(_ string, is bool) bool { return !is })
+	for _, n := range hist.Nodes {
+		n.Quiet = quiet[n.Name]
+	}
 	return quiet
 }
 

@@ -19,7 +19,7 @@ func (sess *Session) buildScopes(
 	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
-	sess.quiet = sess.findQuietNodes(hist)
+	sess.quiet = sess.markQuietNodes(hist)
 	dials := sess.network.Facts(dial.NodeResolver{Node: hist.NodeOf, End: sess.observedUntil(hist)},
 		sess.analyzer.Service)
 	if len(parts) == 1 {

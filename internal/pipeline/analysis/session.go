@@ -34,7 +34,7 @@ type Session struct {
 	unknown  *rules.Unknowns
 	network  *dial.Network       // set by buildHistory
 	warnings map[streams.Key]int // number of warning, error and crash records
-	quiet    map[string]bool     // see findQuietNodes
+	quiet    map[string]bool     // see markQuietNodes
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	following  bool                    // the lines that were given up had been diagnosed before
