@@ -2,6 +2,7 @@ package link
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -19,7 +20,7 @@ func (n *network) isInterruption(g *group) bool {
 	if !isProvisional(g) || final(g.Lead()).Status == diagnosis.Resolved {
 		return false
 	}
-	if g.Status == diagnosis.Resolved {
+	if g.Status == diagnosis.Resolved || n.mayBeWaking(g) {
 		return true
 	}
 	passing := every(g.Members, func(f *finding.Failure) bool {
@@ -29,6 +30,21 @@ func (n *network) isInterruption(g *group) bool {
 	})
 	wasBrief := passing && g.last.Sub(g.start) <= event.Nearby
 	return wasBrief && n.End != nil && n.End("").Sub(g.last) > event.Related
+}
+
+// mayBeWaking reports whether one tunneler in the full logs of a network has had no DNS for a moment, as a laptop does
+// when it wakes. A log of warnings has no line for the recovery.
+func (n *network) mayBeWaking(g *group) bool {
+	observers := inventory.Set{}
+	for _, f := range g.Members {
+		if !isRequest(f) { // its routers also reject its expired API session
+			maps.Copy(observers, f.Observers)
+		}
+	}
+	isOneTunneler := len(observers) == 1 && len(observers.OfKind(inventory.Tunneler)) == 1
+	lacksDNS := slices.ContainsFunc(g.Members, func(f *finding.Failure) bool { return f.Class == rules.DNS })
+	isFull := len(n.Nodes) > 2 && n.Excerpt == nil && n.History != nil && g.start.Sub(n.History.Begin()) > time.Hour
+	return isOneTunneler && lacksDNS && isFull && g.last.Sub(g.start) <= event.Nearby
 }
 
 // isProvisional reports whether an incident alarms only because the logs end too soon to show that it is brief.
