@@ -48,3 +48,19 @@ func TestOutage_RouterRecoversWithItsFirstLink(t *testing.T) {
 		}
 	}
 }
+
+func TestOutage_RestartedRouterIsNotCalledStopped(t *testing.T) {
+	start := goLine("08:20:00", "info", "starting ziti router", "routerId", "rb")
+	for want, later := range map[string]string{"process-stopped": "", "process-restarted": start} {
+		logs := dialLogs{"er-b.log": goLine("07:00:00", "info", "starting ziti router", "routerId", "rb") +
+			goLine("08:00:00", "info", "shutting down ziti router") + later}
+		for i := range 80 {
+			logs[fmt.Sprint("host", i%2, ".log")] += cLine(secondsAfterEight(5+15*i), "ERROR",
+				"ch[0] failed to connect to ER[er-b] [-111/connection refused]")
+			logs.failDial(5+15*i, "ctrl1.log", "er-a.log", fmt.Sprint("host", i%2, ".log"))
+		}
+		if d := diagnoseFiles(t, logs).Diagnoses[0]; d.Fault != want || d.Status != diagnosis.Ongoing {
+			t.Errorf("got %s (%s), want %s: %s", d.Fault, d.Status, want, d.Headline)
+		}
+	}
+}

@@ -112,6 +112,17 @@ network:
         - do: Find out who or what stopped it at {time|that time}.
       resolved-steps:
         - do: Find out who or what stopped {place} at {time|that time}, and why it was not started again sooner.
+    - id: restarted # replaces `stopped` between the restart and the recovery
+      name: process-restarted
+      claim: '{place} was stopped'
+      headline: '{subject} shut down at {time} and restarted, but a full recovery is not logged yet'
+      resolved-headline: '{subject} shut down at {time}, and the failures lasted {duration}'
+      summary: >-
+        The log of {place} shows an orderly shutdown and a later startup. Routers and clients back off between attempts,
+        so they can take several minutes to reconnect.
+      steps:
+        - do: Collect the logs again in ten minutes, and check that the failures have stopped.
+        - do: Find out who or what stopped {place} at {time|that time}.
     - id: host-silent
       name: hosting-tunneler-silent
       claim: 'the hosting tunneler {place} was down'

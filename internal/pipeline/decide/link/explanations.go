@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -97,4 +98,18 @@ func (x *explanation) test(base hypothesis) *finding.Argument {
 		}
 	}
 	return argument
+}
+
+// noteRestart keeps an open incident from calling its nodes stopped once they run again. Their peers may still be
+// backing off.
+func (n *network) noteRestart(g *group) {
+	if g.Fault == nil || g.Fault.ID != "stopped" || g.Status == diagnosis.Resolved {
+		return
+	}
+	if every(g.Fault.Place.Names(), func(node string) bool {
+		stop := n.History.LastShutdown(node, n.History.EndOf(node).Add(event.Simultaneous))
+		return stop != nil && !n.History.NextStart(node, stop.At).IsZero()
+	}) {
+		g.Fault.ID = "restarted"
+	}
 }

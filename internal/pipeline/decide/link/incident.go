@@ -54,6 +54,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	separateFaults(incidents)
 	findSchedules(incidents)
 	for _, g := range incidents {
+		n.noteRestart(g)
 		for _, f := range g.Members {
 			if mine := in[f.Of]; len(mine) == 0 || mine[len(mine)-1] != g {
 				in[f.Of] = append(in[f.Of], g)

@@ -163,7 +163,8 @@ func loggedShutdown(h *hypothesis) answer {
 		if next := h.n.History.NextLine(node, stop.At.Add(event.Nearby)); next != nil && next.At.Before(half) {
 			return no.because(next, "%s was running again", node)
 		}
-		if start := h.n.History.NextStart(node, stop.At); !start.IsZero() && start.Before(half) {
+		if start := h.n.History.NextStart(node, stop.At); !start.IsZero() &&
+			(start.Before(half) || start.Sub(stop.At) <= event.Nearby) {
 			return no.because(stop, "%s was only restarted", node)
 		}
 		h.Trigger = stop

@@ -38,6 +38,7 @@ func TestLoggedShutdown(t *testing.T) {
 		{"long before", "a link 40-50 r1,r2>r3; r3 stops 9", "no"},
 		{"running again", linksFail + "; r3 stops 9; r3 logs 15", "no"},
 		{"only restarted", linksFail + "; r3 stops 9; r3 starts 9.5", "no"},
+		{"only restarted, after a single line", "a link 10 r1,r2>r3; r3 stops 10; r3 starts 10.1", "no"},
 		{"only one of two suspects", "a link 10-30 r1>r2,r3 refused; r2 logs 9; r3 stops 9", "no"},
 		{"both suspects", "a link 10-30 r1>r2,r3 refused; r2 stops 9; r3 stops 9", "yes"},
 	})
