@@ -82,7 +82,7 @@ func (l *Ledger) Observe(
 			x = &Incident{}
 			l.Incidents[d.ID] = x
 			events = append(events, x.markOpen(d))
-		case !x.Open && (explained || !latestEvidenceTime(d).After(x.Newest.Time)):
+		case !x.Open && (explained || x.endedAfter(d) || !latestEvidenceTime(d).After(x.Newest.Time)):
 			continue
 		case !x.Open && d.Role == diagnosis.Transient && !x.hasRecurred(d):
 			x.update(d)
@@ -122,25 +122,30 @@ func (l *Ledger) Observe(
 	return events, recheckAfter
 }
 
-// followExplanations moves each open incident to the finding that now leads it, if that is another one. The rule that
+// followExplanations moves each incident to the finding that now leads it, if that is another one. The rule that
 // explains an outage best changes as lines arrive, but the outage is the same.
 func (l *Ledger) followExplanations(ds []diagnosis.Diagnosis) {
-	for _, id := range l.openIDs() {
+	for _, id := range textutil.SortedKeys(l.Incidents) {
 		x := l.Incidents[id]
 		lead := x.currentLead(ds)
 		if lead == nil || lead.ID == id || !lead.Alarming() {
 			continue
 		}
-		if other := l.Incidents[lead.ID]; other == nil || !other.Open {
+		switch other := l.Incidents[lead.ID]; {
+		case other != nil && other.Open:
+		case x.Open:
 			x.OpenedAs = x.key()
 			l.Incidents[lead.ID] = x
 			delete(l.Incidents, id)
+		case x.endedAfter(lead) && (other == nil || !other.endedAfter(lead)): // x stays, in case its rule returns
+			l.Incidents[lead.ID] = &Incident{Last: *lead, OpenedAs: x.key(), Newest: x.Newest}
 		}
 	}
 }
 
 // currentLead returns the finding that explains the last one of inc or, if that is gone, that has taken its place: one
-// of its former consequences, or one with the same place and start. It returns nil if there is none.
+// of its former consequences, or one with the same start and the same place or services. It returns nil if there is
+// none.
 func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis {
 	was := &inc.Last
 	withID := func(id string) int {
@@ -149,7 +154,10 @@ func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis 
 	i := withID(was.ID)
 	if i < 0 {
 		i = slices.IndexFunc(ds, func(d diagnosis.Diagnosis) bool {
-			related := slices.Contains(was.Explains, d.ID) || textutil.Intersect(was.Place, d.Place)
+			sameServices := was.Impact != nil && d.Impact != nil && textutil.Intersect(was.Impact.Services, d.Impact.Services)
+			samePlace := textutil.Intersect(was.Place, d.Place) ||
+				len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
+			related := slices.Contains(was.Explains, d.ID) || samePlace || sameServices
 			return related && d.Alarming() && d.From.Sub(was.From.Time).Abs() <= event.Related
 		})
 	}
@@ -218,6 +226,12 @@ func (inc *Incident) markOpen(d *diagnosis.Diagnosis) Event {
 	inc.update(d)
 	inc.Newest.Time = later(inc.Newest.Time, latestEvidenceTime(d))
 	return Event{Event: Open, Incident: d.ID, Diagnosis: *d}
+}
+
+// endedAfter reports whether d is over and has no failure since inc was resolved. Its rule and the lines that it quotes
+// can still change.
+func (inc *Incident) endedAfter(d *diagnosis.Diagnosis) bool {
+	return d.Status == diagnosis.Resolved && !d.Last.IsZero() && d.Last.Sub(inc.Last.Until.Time) <= event.Simultaneous
 }
 
 // hasRecurred reports whether d has a newer line for a signature that was already evidence for inc. Lines of other

@@ -122,3 +122,42 @@ func TestLedger_IncidentOutlivesItsExplanation(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestLedger_OutageIsAnnouncedOnce(t *testing.T) {
+	outage := func(id, service string, quoted, until int) diagnosis.Diagnosis {
+		d := diagnosisAt(id, quoted)
+		d.From.Time, d.Impact = at(0), &diagnosis.Impact{Services: []string{service}}
+		if until > 0 {
+			d.Status, d.Last.Time, d.Until.Time = diagnosis.Resolved, at(until), at(until)
+		}
+		return d
+	}
+	over := outage("a", "crm", 50, 60)
+	killed, down := outage("a", "crm", 50, 0), outage("b", "wiki", 55, 60)
+	killed.Nodes, down.Place = []string{"ctrl1"}, []string{"ctrl1"}
+	for _, c := range []struct {
+		name        string
+		first, then diagnosis.Diagnosis
+		want        string
+	}{
+		{"another rule about its service", outage("a", "crm", 50, 0), outage("b", "crm", 55, 60), "open update resolved"},
+		{"another rule about its node", killed, down, "open update resolved"},
+		{"a later line is quoted after its end", over, outage("a", "crm", 55, 60), "open resolved"},
+		{"another rule after its end", over, outage("b", "crm", 55, 60), "open resolved"},
+		{"another service", over, outage("b", "wiki", 55, 60), "open resolved open resolved"},
+		{"it failed again", over, outage("b", "crm", 200, 200), "open resolved open resolved"},
+		{"it fails again", over, outage("a", "crm", 61, 0), "open resolved open"},
+	} {
+		l := NewLedger()
+		var got []string
+		for i, d := range []diagnosis.Diagnosis{c.first, c.then, c.then} {
+			events, _ := l.Observe(one(d), func(d *diagnosis.Diagnosis) string { return string(d.Status) }, at(i))
+			for _, e := range events {
+				got = append(got, e.Event)
+			}
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}

@@ -14,8 +14,8 @@ const maxSilence = 5 * time.Minute
 type silence struct{ logEnd, since time.Time }
 
 // withholdProvisional returns ds without the provisional diagnoses, because the next lines may show a recovery. It
-// keeps those that are already open or whose log has been silent for maxSilence. If recheckAfter is not zero, it is the
-// time until the next one is due.
+// keeps those that are already reported or whose log has been silent for maxSilence. If recheckAfter is not zero, it is
+// the time until the next one is due.
 func (l *Ledger) withholdProvisional(
 	ds []diagnosis.Diagnosis,
 	now time.Time,
@@ -23,7 +23,7 @@ func (l *Ledger) withholdProvisional(
 	waiting := map[string]silence{}
 	for i := range ds {
 		d := &ds[i]
-		if x := l.Incidents[d.ID]; d.ProvisionalAt.IsZero() || x != nil && x.Open {
+		if x := l.Incidents[d.ID]; d.ProvisionalAt.IsZero() || x != nil && (x.Open || x.endedAfter(d)) {
 			due = append(due, *d)
 			continue
 		}

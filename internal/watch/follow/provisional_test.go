@@ -49,3 +49,18 @@ func TestLedger_ProvisionalDiagnosis(t *testing.T) {
 		}
 	}
 }
+
+func TestLedger_ResolvedCauseKeepsExplainingItsConsequence(t *testing.T) {
+	cause, consequence := diagnosisAt("a", 1), diagnosisAt("b", 1)
+	cause.Status, cause.Last.Time, cause.Until.Time = diagnosis.Resolved, at(1), at(2)
+	consequence.Role, consequence.ExplainedBy = diagnosis.Consequence, "a"
+	l := NewLedger()
+	for i, want := range []int{2, 0} {
+		events, _ := l.Observe([]diagnosis.Diagnosis{cause, consequence},
+			func(*diagnosis.Diagnosis) string { return "recovered" }, at(i))
+		if len(events) != want {
+			t.Errorf("evaluation %d: %d events, want %d", i, len(events), want)
+		}
+		cause.ProvisionalAt = at(3)
+	}
+}
