@@ -20,6 +20,8 @@ import (
 // Collector collects the matches of one analysis. The zero value is not usable; see NewCollector.
 type Collector struct {
 	Record *record.Store
+	// Warnings counts the warnings, errors and crashes of each stream, matched or not.
+	Warnings map[streams.Key]int
 
 	streams      map[streams.Key]*Stream
 	order        []*Stream
@@ -63,6 +65,7 @@ func NewCollector(store *record.Store) *Collector {
 	return &Collector{
 		Record: store, streams: map[streams.Key]*Stream{}, commandIDs: map[string]int32{"": 0},
 		commandNames: []string{""}, applied: &appliedCounts{bySource: map[string]int{}},
+		Warnings: map[streams.Key]int{},
 	}
 }
 
@@ -189,6 +192,9 @@ func (c *Collector) Merge(fork *Collector) {
 		}
 		c.streams[s.Key] = s
 		c.order = append(c.order, s)
+	}
+	for key, n := range fork.Warnings {
+		c.Warnings[key] += n
 	}
 	c.Record.Merge(fork.Record)
 }

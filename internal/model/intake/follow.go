@@ -33,6 +33,12 @@ func (c *Collector) Rename(from, to string) bool {
 	if !c.Record.Rename(from, to) {
 		return false
 	}
+	for key, n := range maps.Clone(c.Warnings) {
+		if key.Source == from {
+			delete(c.Warnings, key)
+			c.Warnings[streams.Key{Source: to, Stream: key.Stream}] = n
+		}
+	}
 	for _, s := range c.order {
 		if s.Key.Source != from {
 			continue
@@ -61,7 +67,8 @@ func (c *Collector) Trim(hold func(source string, line int) bool) {
 
 // Saved is the serializable form of a Collector.
 type Saved struct {
-	Streams []SavedStream `json:"streams"`
+	Streams  []SavedStream             `json:"streams"`
+	Warnings map[string]map[string]int `json:"warnings,omitempty"` // by source and stream
 }
 
 // SavedStream is the serializable form of one stream.
@@ -86,7 +93,13 @@ type SavedApply struct {
 
 // Save returns the Collector's current contents. It includes only the last few hundred applied entries of each stream.
 func (c *Collector) Save() Saved {
-	out := Saved{Streams: []SavedStream{}}
+	out := Saved{Streams: []SavedStream{}, Warnings: map[string]map[string]int{}}
+	for key, n := range c.Warnings {
+		if out.Warnings[key.Source] == nil {
+			out.Warnings[key.Source] = map[string]int{}
+		}
+		out.Warnings[key.Source][key.Stream] = n
+	}
 	for _, s := range c.order {
 		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
 		v.Saved = c.Record.Log(s.Key).Save()
@@ -107,6 +120,11 @@ func (c *Collector) Save() Saved {
 
 // Restore loads saved contents into an empty Collector.
 func (c *Collector) Restore(v Saved) error {
+	for source, counts := range v.Warnings {
+		for stream, n := range counts {
+			c.Warnings[streams.Key{Source: source, Stream: stream}] = n
+		}
+	}
 	for _, sv := range v.Streams {
 		if err := c.Record.Restore(streams.Key{Source: sv.Source, Stream: sv.Name}, sv.Saved); err != nil {
 			return err

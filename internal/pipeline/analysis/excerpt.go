@@ -59,7 +59,7 @@ func (sess *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
 
 func (sess *Session) countWarnings(src *diagnosis.Source) (n int) {
 	for _, s := range src.Streams {
-		n += sess.warnings[streams.Key{Source: src.Name, Stream: s.ID}]
+		n += sess.History.Warnings[streams.Key{Source: src.Name, Stream: s.ID}]
 	}
 	return n
 }

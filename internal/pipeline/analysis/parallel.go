@@ -130,7 +130,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	f := &sessionFork{parent: parent, Session: Session{
 		analyzer: parent.analyzer, settled: parent.settled,
 		History: parent.History.Fork(j.share),
-		unknown: rules.NewUnknowns(), warnings: map[streams.Key]int{},
+		unknown: rules.NewUnknowns(),
 	}}
 	f.AddEvent = f.newEventHandler(w.matchers[set])
 	return f
@@ -142,9 +142,6 @@ func (sess *Session) merge(j *readJob) {
 	for _, f := range j.forks {
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
-		for source, n := range f.warnings {
-			f.parent.warnings[source] += n
-		}
 		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
 	maps.Copy(sess.commands, j.commands)

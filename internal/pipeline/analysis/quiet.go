@@ -13,7 +13,7 @@ func (sess *Session) markQuietNodes(hist *history.History) map[string]bool {
 	for _, p := range hist.Plan.Pieces {
 		node := hist.NodeOf(p.Source, p.ID)
 		if soFar, seen := quiet[node]; p.Records > 0 {
-			quiet[node] = (soFar || !seen) && sess.warnings[p.Key] >= p.Records
+			quiet[node] = (soFar || !seen) && sess.History.Warnings[p.Key] >= p.Records
 		}
 	}
 	for _, n := range hist.Nodes {

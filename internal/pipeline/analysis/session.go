@@ -13,6 +13,7 @@ import (
 	"zlog/internal/input/streams"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/intake"
+	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -30,11 +31,10 @@ type Session struct {
 
 	analyzer *Analyzer
 	settled
-	edges    streams.Edges
-	unknown  *rules.Unknowns
-	network  *dial.Network       // set by buildHistory
-	warnings map[streams.Key]int // number of warning, error and crash records
-	quiet    map[string]bool     // see markQuietNodes
+	edges   streams.Edges
+	unknown *rules.Unknowns
+	network *dial.Network   // set by buildHistory
+	quiet   map[string]bool // see markQuietNodes
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	following  bool                    // the lines that were given up had been diagnosed before
@@ -82,7 +82,6 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 		analyzer: a,
 		History:  intake.NewCollector(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
 		unknown:  rules.NewUnknowns(),
-		warnings: map[streams.Key]int{},
 		commands: map[string][]parser.Command{},
 		evidence: &evidence.Set{},
 	}
@@ -117,7 +116,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 	}
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
-			sess.warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
+			sess.History.Warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
 		}
 		afterRange := !sess.to.IsZero() && sess.commonTime(e).After(sess.to)
 		if afterRange || sess.overlaps.IsRepeat(e) || isProse(e) {
@@ -146,8 +145,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			if m.Capture("connection-type") != "" {
 				traced = append(traced, withEffect(m, effect.DialName))
 			}
-			// The process exits after a fatal line, whatever a rule says about the same text at another level.
-			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
+			explained = explained || explains(set, m)
 			sess.unfiltered = sess.unfiltered || m.Effect == effect.ServiceStarted
 			others = append(others, m)
 		}
@@ -162,6 +160,24 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			sess.unknown.Add(e)
 		}
 	}
+}
+
+// SaveUnknown returns the warnings and errors that matched no rule, which History does not hold.
+func (sess *Session) SaveUnknown() rules.SavedUnknowns { return sess.unknown.Save() }
+
+// RestoreUnknown loads what SaveUnknown returned, except the messages for which a rule has been added since.
+func (sess *Session) RestoreUnknown(saved rules.SavedUnknowns) {
+	set := sess.analyzer.Rules
+	sess.unknown.Restore(saved, func(text string) bool {
+		matches := set.Match(finding.Parse(text))
+		return slices.ContainsFunc(matches, func(m *event.Match) bool { return explains(set, m) })
+	})
+}
+
+// explains reports whether a match accounts for its line. The process exits after a fatal line, whatever a rule says
+// about the same text at another level.
+func explains(set *rules.Set, m *event.Match) bool {
+	return !record.IsTraced(m) && (m.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info)
 }
 
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.

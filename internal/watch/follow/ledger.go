@@ -154,7 +154,8 @@ func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis 
 	i := withID(was.ID)
 	if i < 0 {
 		i = slices.IndexFunc(ds, func(d diagnosis.Diagnosis) bool {
-			sameServices := was.Impact != nil && d.Impact != nil && textutil.Intersect(was.Impact.Services, d.Impact.Services)
+			sameServices := was.Impact != nil && d.Impact != nil &&
+				textutil.Intersect(was.Impact.Services, d.Impact.Services)
 			samePlace := textutil.Intersect(was.Place, d.Place) ||
 				len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
 			related := slices.Contains(was.Explains, d.ID) || samePlace || sameServices

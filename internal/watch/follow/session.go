@@ -132,10 +132,11 @@ func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 		}
 	}
 	s.sources.drainUnfollowedFiles()
-	s.finished = true
+	s.finished = ctx.Err() == nil || s.cfg.StateFile == "" // or else the next run decides what is provisional
 	if s.printErr == nil {
 		s.evaluate()
 	}
+	s.finished = true
 	s.save()
 	s.sources.endAll()
 	outcome := s.diagnose()

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/input/fileio"
 	"zlog/internal/model/intake"
 	"zlog/parser"
+	"zlog/rules"
 )
 
 const (
@@ -21,10 +22,11 @@ const (
 
 // state is the content of a state file.
 type state struct {
-	Schema  string          `json:"schema"`
-	Sources []*position     `json:"sources"`
-	History json.RawMessage `json:"story"` // an encoded intake.Saved, which unlike the value is a snapshot
-	Ledger  *Ledger         `json:"ledger"`
+	Schema  string              `json:"schema"`
+	Sources []*position         `json:"sources"`
+	History json.RawMessage     `json:"story"` // an encoded intake.Saved, which unlike the value is a snapshot
+	Ledger  *Ledger             `json:"ledger"`
+	Unknown rules.SavedUnknowns `json:"unknown,omitzero"`
 
 	// The events that Ledger has produced but that have not been delivered.
 	OutputEvents []Event `json:"undelivered_output,omitempty"`
@@ -93,6 +95,7 @@ func (s *Session) restore() error {
 	if err := s.reading.History.Restore(history); err != nil {
 		return fmt.Errorf("%s is damaged: %w; remove it to start over", s.cfg.StateFile, err)
 	}
+	s.reading.RestoreUnknown(st.Unknown)
 	s.sources.restore(st.Sources)
 	return nil
 }
@@ -137,6 +140,7 @@ func (s *Session) save() {
 	history := intake.Saved{Streams: []intake.SavedStream{}}
 	if s.cfg.Store == nil {
 		history, st.Sources = s.reading.History.Save(), s.sources.positions()
+		st.Unknown = s.reading.SaveUnknown()
 	}
 	var err error
 	if st.History, err = json.Marshal(history); err != nil {
