@@ -214,3 +214,14 @@ func TestImpact_LinkOutageAlarmsIfDialsHadNoPath(t *testing.T) {
 		}
 	}
 }
+
+func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
+	logs := workingNetwork()
+	for _, second := range []int{0, 20, 40, 290, 310, 330} {
+		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+	}
+	logs.continueWorking()
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Problem {
+		t.Errorf("no dial succeeded for five minutes: %s", describeDecision(r))
+	}
+}

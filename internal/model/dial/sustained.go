@@ -49,11 +49,7 @@ func (n *Network) sustained(dials []*observation, service string) []health.Outag
 		track.Successes = n.Successes(service, failures[0].From, failures[len(failures)-1].Last)
 	}
 	return slices.DeleteFunc(track.Outages(failures), func(o health.Outage) bool {
-		if !isLong(o) {
-			return true
-		}
-		d := Dial{failing: selectDials(dials, false, o.From, o.Last)}
-		return !hasDials(d.failing, minDials) || d.twoBriefBursts()
+		return !isLong(o) || !hasDials(selectDials(dials, false, o.From, o.Last), minDials)
 	})
 }
 
