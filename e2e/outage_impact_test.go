@@ -225,3 +225,15 @@ func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
 		t.Errorf("no dial succeeded for five minutes: %s", describeDecision(r))
 	}
 }
+
+func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
+	logs := workingNetwork()
+	for _, second := range []int{0, 60, 160, 180, 320, 380, 440, 500} {
+		logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+			"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: connection refused")
+	}
+	logs.continueWorking()
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Problem {
+		t.Errorf("the backend refused dials for eight minutes: %s", describeDecision(r))
+	}
+}

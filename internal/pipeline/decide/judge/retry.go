@@ -293,7 +293,7 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if !j.Rules.IsOnDemand(sig.Operation) && j.Rules.LayerOf(sig).IsConnection() {
 		return j.sustained
 	}
-	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig) != rules.DialLayer {
+	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
 		return nil
 	}
 	lines := j.Of(sig.ID)
