@@ -302,6 +302,9 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 		return i
 	}
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
+		if j.Rules.LayerOf(sig) == rules.BackendLayer && !j.Dials.FailureReasons(o.From, o.Last)["server"] {
+			return true // the dials failed before they reached a backend
+		}
 		during := lines[index(o.From.Add(-event.Simultaneous)):index(o.Last.Add(event.Simultaneous))]
 		return !slices.ContainsFunc(health.SplitAtGaps(health.Failures(during), defaultLimit),
 			func(s []health.Outage) bool { return s[len(s)-1].Last.Sub(s[0].From) > health.RetryGap })
