@@ -357,6 +357,7 @@ signatures:
       why: {shared: dial-why}
       service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
       client: {field: msg, regex: ' client\[(.*?)\]'}
+      socket: {field: msg, regex: 'client_src_addr\[tcp:(.*?)\]'} # the same in each attempt of one dial
       server: [{field: msg, regex: 'connect to (\S+) failed'}, {field: msg, regex: 'getaddrinfo\((?:(?:tcp|udp):)?([^,)]+)'}]
       error: {field: msg, regex: '(?:failed|protocol|address|port): (.*)$'}
     harmless-note: One failure is expected while the server restarts.

@@ -100,7 +100,7 @@ func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
 
 // inTracedKey is inKey for a traced match.
 func inTracedKey(capture string, level detail) bool {
-	identifiesDial := capture == "circuit" || capture == "conn"
+	identifiesDial := capture == "circuit" || capture == "conn" || capture == "socket"
 	return !identifiesDial && (capture != "error" || level < subjectOnly)
 }
 

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"hash/fnv"
 	"math"
 	"time"
@@ -32,13 +33,18 @@ func newTick(m *event.Match) tick {
 	}
 }
 
-// CircuitKey returns a number that stands for the circuit ID in a line about a dial, or 0 if it has none.
+// CircuitKey returns a number that stands for the circuit ID in a line about a dial, or 0 if it has none. A host
+// logs no circuit IDs, so the client's socket takes their place.
 func CircuitKey(m *event.Match) uint64 {
-	if m.Effect != effect.Dial || m.Capture("circuit") == "" {
+	if m.Effect != effect.Dial {
+		return 0
+	}
+	id := cmp.Or(m.Capture("circuit"), m.Capture("socket"))
+	if id == "" {
 		return 0
 	}
 	hash := fnv.New64a()
-	hash.Write([]byte(m.Capture("circuit")))
+	hash.Write([]byte(id))
 	return hash.Sum64()
 }
 

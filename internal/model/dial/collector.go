@@ -120,7 +120,7 @@ func Trace(store *record.Store) *Network {
 	n := emptyNetwork()
 	parts := make([]*Network, len(logs))
 	panics.Each(len(logs), len(logs), func() func(int) {
-		f := &folder{counted: map[sighting]bool{}}
+		f := &folder{counted: map[sighting]bool{}, began: map[socket]time.Time{}}
 		return func(i int) {
 			parts[i] = emptyNetwork()
 			recent := max(minRecentLines, maxRecentLines/len(logs))

@@ -228,7 +228,7 @@ func (n *Network) newFact(name string, logs NodeResolver, evidence func(yield fu
 
 // captures returns the values that a diagnosis of d can refer to.
 func (n *Network) captures(d *Dial) map[string]string {
-	internal := []string{"at", "went", "circuit", "conn", "service-id", "client-id", "peer", "event"}
+	internal := []string{"at", "went", "circuit", "conn", "socket", "service-id", "client-id", "peer", "event"}
 	all := map[string]string{}
 	for _, k := range slices.Backward(d.decisive) {
 		for _, c := range k.match.Captures {

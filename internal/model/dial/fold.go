@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -19,7 +20,14 @@ const (
 type folder struct {
 	pending []*observation
 	spare   []*observation
-	counted map[sighting]bool // scratch space
+	counted map[sighting]bool    // scratch space
+	began   map[socket]time.Time // the first attempt of each recent dial
+}
+
+// A socket is the source of a dial as a host logs it. A client reuses it later.
+type socket struct {
+	client string
+	key    uint64
 }
 
 // A sighting is the outcome of a circuit as one kind of log saw it.
@@ -43,9 +51,25 @@ func (f *folder) newObservation() *observation {
 
 // add adds the next observation of a log. It is folded if o.old is set.
 func (f *folder) add(o *observation) {
+	if o.loggedBy == "host" && o.circuit != 0 {
+		f.discountRetry(o)
+	}
 	f.pending = append(f.pending, o)
 	if len(f.pending) == 2*foldBatch {
 		f.flush(foldBatch)
+		maps.DeleteFunc(f.began, func(_ socket, t time.Time) bool { return o.time.Sub(t).Abs() >= routerWait })
+	}
+}
+
+// discountRetry counts a host's failure only if it is the first attempt of its dial. The controller tries again, and
+// the host logs each attempt as it would a new dial.
+func (f *folder) discountRetry(o *observation) {
+	from := socket{o.client, o.circuit}
+	o.circuit = 0
+	if first, ok := f.began[from]; ok && o.time.Sub(first).Abs() < routerWait {
+		o.dials--
+	} else {
+		f.began[from] = o.time
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/data/event"
 	"zlog/internal/input/record"
 )
 
@@ -30,5 +31,19 @@ func TestHostSuccesses_FoldedDialsKeepTheirTimes(t *testing.T) {
 	}
 	if got, _ := n.HostSuccesses("host", "wiki", timeOf(dials)); !slices.EqualFunc(got, want, time.Time.Equal) {
 		t.Errorf("the %d successes differ from the %d that were logged", len(got), len(want))
+	}
+}
+
+func TestTally_RetriedDialCountsOnceAtHost(t *testing.T) {
+	attempt := func(clock, client, port string) *event.Match {
+		return failedDial("host", 1, at(clock), "host", "server refused", "service wiki", "client "+client, "socket "+port)
+	}
+	n := newNetwork(
+		attempt("08:00:00", "anna", "40000"), attempt("08:00:00", "anna", "40001"), attempt("08:00:00", "bob", "40000"),
+		attempt("08:00:05", "anna", "40000"), // the retry
+		attempt("08:30:00", "anna", "40000"),
+	)
+	if got := n.Tally("wiki", at("08:00:00"), at("09:00:00")).Failed; got != 4 {
+		t.Errorf("%d dials, want 4", got)
 	}
 }
