@@ -8,15 +8,15 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-// ImpactStatement returns what d affects, unless that is only the services that its headline names.
+// ImpactStatement returns what d affects, unless that only repeats the services that its headline names.
 func ImpactStatement(d *diagnosis.Diagnosis) string {
 	if d.Impact == nil {
 		return ""
 	}
-	isPartial := func(t diagnosis.DialTally) bool { return t.Dials > t.Failed }
+	isCounted := func(t diagnosis.DialTally) bool { return t.Failed > 1 }
 	unnamed := func(service string) bool { return !strings.Contains(d.Headline, service) }
 	if s := d.Impact; len(s.Services) == 0 || slices.ContainsFunc(s.Services, unnamed) ||
-		strings.Contains(s.Statement, ". ") || slices.ContainsFunc(s.Dials, isPartial) {
+		strings.Contains(s.Statement, ". ") || slices.ContainsFunc(s.Dials, isCounted) {
 		return s.Statement
 	}
 	return ""
