@@ -10,7 +10,7 @@ signatures:
     program: controller
     operation: dial a service
     texts:
-      - {text: route attempt for circuit failed, generic: true} # controller/network/network.go
+      - {text: route attempt for circuit failed, generic: true, quote: route-attempt-failed} # controller/network/network.go
       - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true, quote: route-failed} # controller/network/routesender.go
       - {text: 'error creating route for [s/%s] on [r/%s] (%s)', generic: true} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
