@@ -80,7 +80,7 @@ func pathExists(path string) bool {
 
 // listDials lists the services that were dialed.
 func (e *env) listDials(outs []output, o *analysis.Outcome) error {
-	services := o.Network.ServiceSummaries()
+	services := o.Network.ServiceSummaries(o.Result)
 	switch {
 	case o.ReadFailed || len(services) == 0:
 		e.exitCode = exitError
@@ -95,7 +95,7 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 
 // reportDial reports on the dials of one service.
 func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcome) error {
-	d := o.Network.ServiceReport(a.Service)
+	d := o.Network.ServiceReport(a.Service, o.Result)
 	if d.Suggestion == "" {
 		d.Explain(o.Result)
 	}

@@ -308,3 +308,37 @@ func TestDial_CircuitEventsNeedThreeFinalFailures(t *testing.T) {
 		}
 	}
 }
+
+func TestDial_AgreesThatOutageIsResolved(t *testing.T) {
+	logs := workingNetwork()
+	for i := range 20 { // none of these clients dials again
+		logs["host.log"] += cLine(secondsAfterEight(30*i), "ERROR",
+			fmt.Sprintf("hosted_service[billing] client[u%d]: connect to 10.1.1.5:5432 failed: connection refused", i))
+	}
+	logs.continueWorking()
+	dir := logs.write(t, "")
+	for _, args := range [][]string{{"dial", dir}, {"dial", "billing", dir}} {
+		if code, out, _ := runZlog(t, "", args...); code != 0 || !strings.Contains(out, "recovered") {
+			t.Errorf("%v: exit status %d:\n%s", args, code, out)
+		}
+	}
+	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "20 of 20") {
+		t.Errorf("the answer does not count the dials:\n%s", out)
+	}
+}
+
+func TestDial_ResolvedOutageWithoutSuccessIsNoRecovery(t *testing.T) {
+	logs := dialLogs{}
+	for i := range 20 {
+		logs.failDial(30*i, "ctrl1.log", "unused", "unused")
+	}
+	logs["ctrl1.log"] += goLine("08:09:30", "warning", "route attempt for circuit failed", "serviceId", "sv1", "serviceName", "billing") +
+		goLine("09:00:00", "info", "still running")
+	dir := logs.write(t, "unused")
+	if _, out, _ := runZlog(t, "", "dial", dir); !strings.Contains(out, "● billing  20 of 20 dials failed earlier; no later success") {
+		t.Error(out)
+	}
+	if code, out, _ := runZlog(t, "", "dial", "billing", dir); code != 1 || !strings.HasPrefix(out, "●") {
+		t.Errorf("exit status %d:\n%s", code, out)
+	}
+}

@@ -38,9 +38,13 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 
 	why := d.Affected
 	var steps []diagnosis.Step
+	stepsTitle := "Next steps"
 	var a *summary.Answer
 	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
 		a = summary.ForFinding(r, f)
+		if d.Resolved {
+			stepsTitle = summary.StepsTitle(r, f)
+		}
 		if steps = a.StepsUpToFix(maxNextSteps); o.Verbose {
 			steps = f.Remediation
 		}
@@ -68,7 +72,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	if o.Verbose && a != nil {
 		t.sections(summary.CauseList("Possible causes, most likely first", unconfirmedCauses(a.Finding), true))
 	}
-	t.stepList("Next steps", steps)
+	t.stepList(stepsTitle, steps)
 	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || len(d.Incident.Place) == 0) {
 		t.blank()
 		for _, missing := range d.Missing {
@@ -88,6 +92,8 @@ func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
 		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s succeed", d.Service)
 	case d.Step == diagnosis.StepNone:
 		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s have recovered", d.Service)
+	case d.Resolved:
+		return summary.StatusResolved, summary.Title(cmp.Or(d.Incident, d.Diagnosis))
 	case d.Incident != nil:
 		return summary.StatusProblem, summary.Title(d.Incident)
 	case d.Why == "not-caught":
@@ -113,6 +119,8 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	}
 	var parts []string
 	switch {
+	case d.Resolved:
+		parts = append(parts, t.cite.Clock.When(cmp.Or(d.Incident, d.Diagnosis)))
 	case d.IncidentFailures > 0:
 		failed := textutil.Thousands(d.IncidentFailures) + " of " +
 			textutil.Count(d.IncidentDials, "dial", "dials") + " failed"
@@ -173,12 +181,12 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	var failing []string
 	for _, s := range services {
 		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
-		if s.IncidentFailures > 0 {
+		if s.IncidentFailures > 0 && !s.Resolved {
 			failing = append(failing, s.Service)
 		}
 	}
 	if o.Quiet {
-		mark, head := dialedServicesHeadline(len(services), failing)
+		mark, head := dialedServicesHeadline(services, failing)
 		p.quietHeadline(mark, head, "")
 		return p.flush(w, o)
 	}
@@ -188,6 +196,9 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 		switch {
 		case s.Failed == 0:
 			outcome = dials + ", no failures"
+		case s.Resolved:
+			mark = statusSymbols[summary.StatusResolved]
+			outcome += " earlier; no later success is logged"
 		case s.IncidentFailures == 0:
 			outcome += " earlier; recovered"
 		default:
@@ -210,11 +221,14 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 
 const noDialsHeadline = "The logs show no dials"
 
-func dialedServicesHeadline(dialed int, failing []string) (summary.Status, string) {
+func dialedServicesHeadline(services []diagnosis.DialSummary, failing []string) (summary.Status, string) {
 	const maxNamed = 3
+	dialed := len(services)
 	switch {
 	case dialed == 0:
 		return summary.StatusInconclusive, noDialsHeadline
+	case len(failing) == 0 && slices.ContainsFunc(services, func(s diagnosis.DialSummary) bool { return s.Resolved }):
+		return summary.StatusResolved, "Dials failed earlier, and no later success is logged"
 	case len(failing) == 0:
 		return summary.StatusHealthy, "Dials to " + textutil.Count(dialed, "service", "services") + " succeed"
 	case len(failing) > maxNamed:

@@ -1,6 +1,8 @@
 package diagnosis
 
-import "slices"
+import (
+	"slices"
+)
 
 // DialSchema identifies the JSON format of a Dial.
 const DialSchema = "zlog.dial/v1"
@@ -20,6 +22,8 @@ type Dial struct {
 	IncidentDials    int  `json:"among"`   // dials since the current incident began
 	First            Time `json:"first"`   // of the current incident, or of all dials if there is none
 	Last             Time `json:"last"`
+	// Resolved is set if the incident has ended, but no successful dial is logged after it.
+	Resolved bool `json:"resolved,omitempty"`
 
 	Step      string     `json:"step"`           // the failing step: StepNone if dials succeed, "" if undetermined
 	Why       string     `json:"why,omitempty"`  // the ID of the reason
@@ -36,6 +40,10 @@ type Dial struct {
 
 // Explain sets the diagnosis of the service and the incident that affects it, from the result for the same input.
 func (d *Dial) Explain(r *Result) {
+	past := r.ResolvedOutage(d.Service)
+	if past != nil && d.IncidentFailures == 0 && d.Why == "" { // its dials have recovered
+		return
+	}
 	for i := range r.Diagnoses {
 		if f := &r.Diagnoses[i]; f.Dial != nil && f.Dial.Service == d.Service && d.Diagnosis == nil {
 			d.Diagnosis = f
@@ -44,6 +52,9 @@ func (d *Dial) Explain(r *Result) {
 	if d.Step == StepNone || d.Diagnosis != nil && d.Diagnosis.ExplainedBy == "" {
 		return
 	}
+	if d.Resolved && past != d.Diagnosis {
+		d.Incident = past
+	}
 	current, _ := r.Incidents()
 	for _, f := range current {
 		if f.Impact != nil && slices.Contains(f.Impact.Services, d.Service) && f.Dial == nil {
@@ -51,6 +62,21 @@ func (d *Dial) Explain(r *Result) {
 			return
 		}
 	}
+}
+
+// ResolvedOutage returns the last resolved incident that affected a service, or nil if a current one affects it.
+func (r *Result) ResolvedOutage(service string) (last *Diagnosis) {
+	affects := func(f *Diagnosis) bool { return f.Impact != nil && slices.Contains(f.Impact.Services, service) }
+	current, earlier := r.Incidents()
+	if slices.ContainsFunc(current, affects) {
+		return nil
+	}
+	for _, f := range earlier {
+		if affects(f) && f.Status == Resolved && (last == nil || f.Until.After(last.Until.Time)) {
+			last = f
+		}
+	}
+	return last
 }
 
 // DialStep is one stage of a dial.
@@ -98,4 +124,5 @@ type DialSummary struct {
 	Failed           int    `json:"failed"`
 	IncidentFailures int    `json:"trouble"`
 	Step             string `json:"step"`
+	Resolved         bool   `json:"resolved,omitempty"`
 }

@@ -15,24 +15,19 @@ const (
 	maxListedServices = 10
 )
 
-// ServiceReport returns the report for a service, given by name or ID.
-func (n *Network) ServiceReport(service string) *diagnosis.Dial {
-	d := n.AnalyzeService(service)
+// ServiceReport returns the report for a service, given by name or ID. r is the result of the same input.
+func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.Dial {
+	d, resolved := n.analyzeWithResult(service, r)
 	suggestion, known := n.suggestOrResetIfUnknown(d)
 	out := &diagnosis.Dial{
 		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.Services.IDOf[d.Service],
-		Unknown: !known, Suggestion: suggestion,
+		Unknown: !known, Suggestion: suggestion, Resolved: resolved,
 		Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), IncidentDials: d.incidentDials,
 		Step: d.Step, Why: d.Why, Affected: d.scope, Path: n.path(d),
-		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: []diagnosis.Evidence{},
+		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: n.PrecedingChanges(d),
 	}
 	for _, m := range d.evidence() {
 		out.Evidence = append(out.Evidence, n.evidence(m))
-	}
-	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
-		e := n.evidence(c.match)
-		e.Label = c.description
-		out.Changed = append(out.Changed, e)
 	}
 	observations := d.failing
 	if len(observations) == 0 {
@@ -52,6 +47,17 @@ func (n *Network) ServiceReport(service string) *diagnosis.Dial {
 			s.Evidence = out.Evidence
 		}
 		out.Steps = append(out.Steps, s)
+	}
+	return out
+}
+
+// PrecedingChanges returns the last changes before the dials of d began to fail.
+func (n *Network) PrecedingChanges(d *Dial) []diagnosis.Evidence {
+	out := []diagnosis.Evidence{}
+	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
+		e := n.evidence(c.match)
+		e.Label = c.description
+		out = append(out, e)
 	}
 	return out
 }
@@ -80,12 +86,32 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 	return suggestion, false
 }
 
-// ServiceSummaries returns a row for each service that was dialed.
-func (n *Network) ServiceSummaries() []diagnosis.DialSummary {
+// analyzeWithResult analyzes a service whose outage r may have found to be over. Many clients do not dial again, so the
+// success of any then shows the recovery. Without one, the failures keep their analysis, and resolved is set.
+func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dial, resolved bool) {
+	d = n.AnalyzeService(service)
+	past := r.ResolvedOutage(d.Service)
+	if past == nil || len(d.failing) == 0 {
+		return d, false
+	}
+	until := past.Until.Add(routerWait)
+	last := d.lastFailure().lastTime()
+	follows := func(k *observation) bool { return k.lastTime().After(event.Earlier(last, until)) }
+	if slices.ContainsFunc(d.successes, follows) {
+		return n.analyzeSince(service, until), false
+	}
+	return d, !last.IsZero() && last.Before(until)
+}
+
+// ServiceSummaries returns a row for each service that was dialed. r is the result of the same input.
+func (n *Network) ServiceSummaries(r *diagnosis.Result) []diagnosis.DialSummary {
+	n.correlate()
 	out := []diagnosis.DialSummary{}
-	for _, d := range n.AnalyzeAllServices() {
+	for _, service := range textutil.SortedKeys(n.byService) {
+		d, resolved := n.analyzeWithResult(service, r)
 		out = append(out, diagnosis.DialSummary{
 			Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), Step: d.Step,
+			Resolved: resolved,
 		})
 	}
 	return out

@@ -13,8 +13,9 @@ import (
 // pause is often the only sign that an incident ended.
 const maxIncidentGap = 2 * time.Hour
 
-// currentFailures returns the incident at the end of the logs: the failures after each client's last success.
-func currentFailures(failures, successes []*observation) []*observation {
+// currentFailures returns the incident at the end of the logs: the failures after each client's last success, and
+// after the last outage that was resolved.
+func currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
 	lastSuccess := map[string]time.Time{} // by client; "" is any client
 	for _, k := range successes {
 		for _, client := range []string{k.clientKey, ""} {
@@ -29,9 +30,10 @@ func currentFailures(failures, successes []*observation) []*observation {
 		if isServiceWide(k.reason) {
 			client = ""
 		}
-		if t := k.firstTime(); t.IsZero() || !t.Before(lastSuccess[client]) {
+		from := event.Later(lastSuccess[client], resolved)
+		if t := k.firstTime(); t.IsZero() || !t.Before(from) {
 			since = append(since, k)
-		} else if rest := k.between(lastSuccess[client], k.lastTime()); rest != nil { // of a folded run
+		} else if rest := k.between(from, k.lastTime()); rest != nil { // of a folded run
 			since = append(since, rest)
 		}
 	}

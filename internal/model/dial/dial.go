@@ -42,7 +42,10 @@ type Dial struct {
 }
 
 // AnalyzeService analyzes the dials of a service, given by name or ID.
-func (n *Network) AnalyzeService(service string) *Dial {
+func (n *Network) AnalyzeService(service string) *Dial { return n.analyzeSince(service, time.Time{}) }
+
+// analyzeSince is AnalyzeService for a service whose failures before a time are known to be over.
+func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 	n.correlate()
 	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
@@ -59,7 +62,7 @@ func (n *Network) AnalyzeService(service string) *Dial {
 	}
 	d.Failed = countDials(failures)
 	d.Dials = d.Failed + countDials(d.successes)
-	d.failing = currentFailures(failures, d.successes)
+	d.failing = currentFailures(failures, d.successes, since)
 	if len(d.failing) == 0 {
 		n.classifyWithoutFailures(d)
 		return d
