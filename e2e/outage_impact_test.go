@@ -177,7 +177,7 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 	wake := func(second int) (log string) {
 		for i := range 4 {
 			log += cLine(secondsAfterEight(second+5*i), "WARN",
-				"ctrl[https://ctrl.example:1280] request[/version] failed: -3008(unknown node or service)")
+				"ctrl[https://ctrl.example:1280] request[/version] failed: -101(network is unreachable)")
 		}
 		return log
 	}

@@ -242,7 +242,7 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 		return false
 	}
 	isTunneler := j.sv.Node(j.node).Kind == diagnosis.Tunneler
-	if isTunneler && j.end.Sub(e.From) <= event.Nearby && j.common() {
+	if isTunneler && j.end.Sub(e.From) <= event.Nearby && (j.sv.waking[j.node] || j.common()) {
 		return false
 	}
 	end := j.end
@@ -250,24 +250,6 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 		end = event.Later(end, j.sv.networkEnd)
 	}
 	return j.once || end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
-}
-
-// isCommon reports whether several tunnelers logged a failure only for a moment, at unrelated times, and ran on.
-func (j *judge) isCommon(byNode map[string][]*event.Match) bool {
-	var brief []health.Outage
-	for node, lines := range byNode {
-		runs := health.SplitAtGaps(health.Failures(lines), seriesGap)
-		if len(runs) == 0 || j.Node(node).Kind != diagnosis.Tunneler {
-			continue
-		}
-		_, end := j.Span(node)
-		first := health.Merge(runs[0])
-		if first.Last.Sub(first.From) <= event.Nearby && end.Sub(first.Last) > seriesGap {
-			brief = append(brief, first)
-		}
-	}
-	slices.SortFunc(brief, health.ByStart)
-	return len(health.SplitAtGaps(brief, event.Related)) > familiarAfter
 }
 
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.

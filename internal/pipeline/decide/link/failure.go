@@ -111,7 +111,8 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
 		}
 		n.characterize(f)
-		if !f.OnDemand && !isClusterRule(c) && dropStrayLines(f) {
+		pausesAreExpected := c.Periodic || c.Pattern == diagnosis.Persistent || !hasSteadyDemand(f)
+		if (!f.OnDemand || !pausesAreExpected) && !isClusterRule(c) && dropStrayLines(f) {
 			n.characterize(f)
 		}
 	}

@@ -2,7 +2,6 @@ package link
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -20,7 +19,7 @@ func (n *network) isInterruption(g *group) bool {
 	if !isProvisional(g) || final(g.Lead()).Status == diagnosis.Resolved {
 		return false
 	}
-	if g.Status == diagnosis.Resolved || n.mayBeWaking(g) {
+	if g.Status == diagnosis.Resolved {
 		return true
 	}
 	passing := every(g.Members, func(f *finding.Failure) bool {
@@ -30,21 +29,6 @@ func (n *network) isInterruption(g *group) bool {
 	})
 	wasBrief := passing && g.last.Sub(g.start) <= event.Nearby
 	return wasBrief && n.End != nil && n.End("").Sub(g.last) > event.Related
-}
-
-// mayBeWaking reports whether one tunneler in the full logs of a network has had no DNS for a moment, as a laptop does
-// when it wakes. A log of warnings has no line for the recovery.
-func (n *network) mayBeWaking(g *group) bool {
-	observers := inventory.Set{}
-	for _, f := range g.Members {
-		if !isRequest(f) { // its routers also reject its expired API session
-			maps.Copy(observers, f.Observers)
-		}
-	}
-	isOneTunneler := len(observers) == 1 && len(observers.OfKind(inventory.Tunneler)) == 1
-	lacksDNS := slices.ContainsFunc(g.Members, func(f *finding.Failure) bool { return f.Class == rules.DNS })
-	isFull := len(n.Nodes) > 2 && n.Excerpt == nil && n.History != nil && g.start.Sub(n.History.Begin()) > time.Hour
-	return isOneTunneler && lacksDNS && isFull && g.last.Sub(g.start) <= event.Nearby
 }
 
 // isProvisional reports whether an incident alarms only because the logs end too soon to show that it is brief.
@@ -61,15 +45,17 @@ func isIncoming(f *finding.Failure) bool {
 func isRequest(f *finding.Failure) bool { return f.OnDemand || f.Vague || isIncoming(f) }
 
 func isFewRequests(f *finding.Failure) bool {
-	const maxRequests = 3
+	const maxRequests, maxLogins = 3, 6
 	isRetriedRequest := f.Of.Retried && isRequest(f) && !f.Own
 	recurs := f.Of.Periodic || f.Of.Pattern != ""
 	if !isRetriedRequest || recurs {
 		return false
 	}
 	// Dials that fail far apart can be an outage of a rarely used service. Rejected logins cannot.
-	areLogins := f.Layer == rules.APILayer && seenOnlyByControllers(f)
-	return (areLogins || f.Last.Sub(f.Start) <= event.Nearby) && len(health.Attempts(f.Lines)) <= maxRequests
+	if f.Layer == rules.APILayer && seenOnlyByControllers(f) {
+		return len(health.Attempts(f.Lines)) <= maxLogins
+	}
+	return f.Last.Sub(f.Start) <= event.Nearby && len(health.Attempts(f.Lines)) <= maxRequests
 }
 
 // isStray reports whether f is a few requests at the end of a long log, such as a mistyped password. They can be part
@@ -99,8 +85,8 @@ func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*findi
 	return rest, isolated
 }
 
-// dropLateStrays ends an incident before a few failed requests that follow its logged recovery, or that are to other
-// services. It reports whether there were any.
+// dropLateStrays ends an incident before a few failed requests that follow its logged recovery, that are to other
+// services, or that are one burst in a long silence. It reports whether there were any.
 func (n *network) dropLateStrays(g *group) bool {
 	var lines []*event.Match
 	for _, f := range datedMembers(g.Members) {
@@ -116,11 +102,15 @@ func (n *network) dropLateStrays(g *group) bool {
 	}
 	inBody := func(m *event.Match) bool { return m.At.Sub(body.last) <= event.Simultaneous }
 	failing := n.servicesIn(keep(lines, inBody))
-	late := n.servicesIn(keep(lines, func(m *event.Match) bool { return m.LastAt.Sub(body.last) > event.Simultaneous }))
+	strays := keep(lines, func(m *event.Match) bool { return m.LastAt.Sub(body.last) > event.Simultaneous })
+	late := n.servicesIn(strays)
 	unrelated := g.Lead().OnDemand && min(len(failing), len(late)) > 0 && !late.Meets(failing)
-	dialed, _ := n.servicesRecovered(&body)
+	dialed, awaited := n.servicesRecovered(&body)
 	recovery := cmp.Or(n.reconnectedAtEnd(&body), dialed)
-	if !unrelated && (recovery.IsZero() || !recovery.Before(g.last)) {
+	isBurst := every(strays, func(m *event.Match) bool { return g.last.Sub(m.At) <= event.Nearby })
+	isolated := isBurst && min(g.last.Sub(body.last), n.witnessedUntil(g).Sub(g.last)) > event.Settled &&
+		!awaited && slices.ContainsFunc(g.Members, hasSteadyDemand)
+	if !unrelated && !isolated && (recovery.IsZero() || !recovery.Before(g.last)) {
 		return false
 	}
 	g.last = body.last
@@ -131,6 +121,11 @@ func (n *network) dropLateStrays(g *group) bool {
 		}
 	}
 	return true
+}
+
+// hasSteadyDemand reports whether the requests of f are those of a network. A single user may give up for an hour.
+func hasSteadyDemand(f *finding.Failure) bool {
+	return len(f.Observers) > 1 || len(f.Observers.OfKind(inventory.Controller)) > 0
 }
 
 // servicesIn returns the services that some lines mention.

@@ -24,11 +24,6 @@ func TestRun_Interruptions(t *testing.T) {
 		{"dials fail for minutes", "a dial 10-13 t1> op=dial provisional" + later, "a"},
 		{"a router fails to accept a client", "a edge 10 r1> provisional" + later, "brief=a 0"},
 		{"a client fails to reach a router", "a edge 10 t1> provisional" + later, "a"},
-		{"a laptop wakes as the logs end", "a edge 90 t1> dns provisional" + long + later, "brief=a 0"},
-		{"a router rejects it", "a edge 90 t1>r1 dns provisional; z edge 90 r1> provisional" + long + later, "brief=a,z 0"},
-		{"two tunnelers lose DNS", "a edge 90 t1,t2> dns provisional" + long + later, "a"},
-		{"a laptop has no DNS for minutes", "a edge 90-93 t1> dns provisional" + long + later, "a"},
-		{"only the laptop's log", "a edge 90 t1> dns provisional; t1 logs 0", "a"},
 		{"a router fails to link", "a link 10 r1> provisional" + later, "a"},
 		{"a controller rejects a login", "a api 10 c1> op=login provisional" + later, "brief=a 0"},
 		{"a user's own login fails", "a api 10 t1> op=login provisional" + later, "a"},
@@ -43,8 +38,8 @@ func TestSplitIsolated(t *testing.T) {
 		_, isolated := s.net.splitIsolated(s.failures())
 		return list(isolated, func(f *finding.Failure) string { return f.Of.ID })
 	}, []row{
-		{"three logins", "a api 90-92 c1> op=login provisional" + long, "a"},
-		{"four logins", "a api 90-93 c1> op=login provisional" + long, ""},
+		{"six logins", "a api 90-95 c1> op=login provisional" + long, "a"},
+		{"seven logins", "a api 90-96 c1> op=login provisional" + long, ""},
 		{"a short log", login, ""},
 		{"a short log among long ones", login + "; r1 logs 0,90; r2 logs 0,90", "a"},
 		{"a confirmed failure", "a api 90 c1> op=login retried" + long, ""},
@@ -59,5 +54,19 @@ func TestSplitIsolated(t *testing.T) {
 		{"a login late in an outage", login + long + "; z link 10 r1> resolved=95", "a"},
 		{"a login just before an outage", login + long + "; z link 95 r1>", ""},
 		{"a login long before an outage", login + long + "; z link 120 r1>", "a"},
+	})
+}
+
+func TestDate_IsolatedDialDoesNotExtendOutage(t *testing.T) {
+	check(t, func(s *scenario) any { return course(s.incident().Occurrence) }, []row{
+		{"a late dial", "a dial 10-30,70 c1>s1 op=dial retried; c1 logs 100", "resolved 10-30"},
+		{"the log ends soon after it", "a dial 10-30,70 c1>s1 op=dial retried; c1 logs 75", "ongoing 10-"},
+		{"dials keep failing, but rarely", "a dial 10-30,70,80 c1>s1 op=dial retried; c1 logs 100", "ongoing 10-"},
+		{"one user tries again", "a dial 10-30,70 t1>s1 op=dial retried; t1 logs 100", "ongoing 10-"},
+		{"a success would be logged", "a dial 10-30,70 c1>s1 op=dial retried; c1 logs 100; t2 dials 5 s1", "ongoing 10-"},
+		{"an early dial", "a dial 10,60-80 c1>s1 op=dial retried", "ongoing 60-"},
+		{"one user's early dial", "a dial 10,60-80 t1>s1 op=dial retried", "ongoing 10-"},
+		{"no dial succeeded after the early one", "a dial 10,60-80 c1>s1 op=dial pattern=persistent", "ongoing 10-"},
+		{"the first run of a job", "a dial 10,60-80 c1>s1 op=dial periodic", "ongoing 10-"},
 	})
 }
