@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
@@ -79,7 +80,7 @@ func TestQuiet_LogsThatEndWithAnOutageDoNotEndTheInput(t *testing.T) {
 }
 
 func TestQuiet_GreenAnswerMentionsEarlierRunOfFailedDials(t *testing.T) {
-	for want, seconds := range [][]int{{0, 100}, {0, 130, 470, 490, 510, 530}} {
+	for want, seconds := range [][]int{{0, 100}, {0, 130, 770, 790, 810, 830}} {
 		logs := busyRouters(3, 4)
 		for _, second := range seconds {
 			logs["host.log"] += cLine(secondsAfterEight(3600+second), "ERROR",
@@ -87,6 +88,62 @@ func TestQuiet_GreenAnswerMentionsEarlierRunOfFailedDials(t *testing.T) {
 		}
 		if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || len(r.Unrecovered) != want {
 			t.Errorf("%sunrecovered: %+v", describeDecision(r), r.Unrecovered)
+		}
+	}
+}
+
+func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
+	noDNS := func(from, to int) (log string) {
+		for second := from; second <= to; second += 10 {
+			log += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
+		}
+		return log
+	}
+	const end = 4*3600 - 60
+	for name, c := range map[string]struct {
+		laptops []string
+		want    diagnosis.Status
+	}{
+		"one laptop":         {[]string{noDNS(end-20, end)}, diagnosis.Resolved},
+		"two at once":        {[]string{noDNS(end-20, end), noDNS(end-25, end)}, diagnosis.Ongoing},
+		"no DNS for minutes": {[]string{noDNS(end-180, end)}, diagnosis.Ongoing},
+	} {
+		logs := busyRouters(3, 4)
+		for second := end - 2400; second < end-960; second += 20 {
+			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
+		}
+		for i, log := range c.laptops {
+			logs[fmt.Sprint("laptop", i, ".log")] = strings.ReplaceAll(cLine("08:10:00", "ERROR", "ziti dial failed: connection is closed"),
+				"ziti-sdk:sdk.c", "tunnel-cbs:ziti_tunnel_cbs.c") + log
+		}
+		if r := diagnoseFiles(t, logs); r.Diagnoses[0].Status != c.want {
+			t.Errorf("%s: %s", name, describeDecision(r))
+		}
+	}
+}
+
+func TestQuiet_BriefLoginFailureIsNotBlamed(t *testing.T) {
+	for name, c := range map[string]struct {
+		logins          []string
+		failing, blamed bool
+	}{
+		"the service works":      {logins: []string{"07:29:00"}},
+		"logins failed long ago": {logins: []string{"07:02:00", "07:06:00"}},
+		"logins keep failing":    {logins: []string{"07:25:00", "07:29:00"}, blamed: true},
+		"during an outage":       {logins: []string{"08:05:00"}, failing: true},
+		"as an outage begins":    {logins: []string{"07:59:50"}, failing: true, blamed: true},
+	} {
+		logs := workingNetwork()
+		for second := 0; c.failing && second < 600; second += 30 {
+			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+			delete(logs, "host.log")
+		}
+		for _, at := range c.logins {
+			logs["quiet.log"] += cLine(at, "WARN", "ztx[a.json] failed to connect to controller due to failed to authenticate")
+		}
+		_, d := runJSON[diagnosis.Dial](t, "dial", "billing", logs.write(t, ""))
+		if strings.HasSuffix(d.Why, "not-logged-in") != c.blamed {
+			t.Errorf("%s: %q", name, d.Why)
 		}
 	}
 }

@@ -72,6 +72,7 @@ type processLog struct {
 	removed      map[string]*event.Match // the service was removed from the identity
 
 	authFailure *event.Match // authentication failed and has not succeeded since
+	authRetry   *event.Match // its last failure
 	exit        *event.Match // the process exited and has not restarted
 	// These are set by the lines that clear authFailure and exit, which may be those of an earlier piece of the log.
 	authenticated, ran bool
@@ -338,6 +339,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		if l.authFailure == nil || !l.verbose && m.Silence > event.Settled {
 			l.authFailure = m
 		}
+		l.authRetry = m
 		l.client = cmp.Or(l.client, get("client"))
 	case get("barred") != "":
 		if l.bindRejected[service] == nil {

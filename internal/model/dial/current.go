@@ -77,8 +77,10 @@ func (r run) continues(previous run) bool {
 		return true
 	case r.from.Sub(previous.last) > maxIncidentGap:
 		return false
+	case r.isBurst() != previous.isBurst() && slices.Equal(r.usualReasons(), []string{"no-router"}):
+		return false // a laptop has no router whenever it wakes
 	}
-	// A burst that fails in another way, such as that of a waking laptop, neither begins nor extends an outage.
+	// A burst that fails in another way neither begins nor extends an outage.
 	return !r.isBurst() && !previous.isBurst() || textutil.Intersect(r.usualReasons(), previous.usualReasons())
 }
 
@@ -100,11 +102,15 @@ func (r run) usualReasons() []string {
 }
 
 // isInterlude reports whether the failures with one reason are a burst, before and after which the same logs gave
-// another. A restart during an outage has that effect, and does not explain the outage.
+// another. A restart during an outage has that effect, and does not explain the outage. Nor does a client that
+// had no router for a moment, whichever logs show the outage.
 func isInterlude(some, all []*observation) bool {
 	runs := splitAtPauses(some)
 	if len(runs) != 1 || !runs[0].isBurst() {
 		return false
+	}
+	if some[0].reason == "no-router" && slices.ContainsFunc(splitAtPauses(all), run.isSustained) {
+		return true
 	}
 	logs := map[*processLog]bool{}
 	for _, k := range some {

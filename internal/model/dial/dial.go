@@ -367,7 +367,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 // service.
 func (n *Network) blameClientAccess(d *Dial) bool {
 	for _, l := range n.possibleClients() {
-		if _, hosts := l.hosts[d.Service]; l.authFailure != nil && !hosts {
+		if _, hosts := l.hosts[d.Service]; !hosts && n.isLoggedOut(d, l) {
 			d.Step = "client-login"
 			d.Why = "not-logged-in"
 			d.client = l

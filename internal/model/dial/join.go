@@ -76,5 +76,6 @@ func (l *processLog) continueWith(next *processLog) {
 	if next.authenticated || l.authFailure == nil {
 		l.authFailure = next.authFailure
 	}
+	l.authRetry = cmp.Or(next.authRetry, l.authRetry)
 	l.connections.Append(&next.connections)
 }

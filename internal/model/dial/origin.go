@@ -28,7 +28,7 @@ func (n *Network) traceRootCause(d *Dial) {
 	case "router-gone":
 		n.blameRouters(d, false)
 	case "no-router":
-		if l := d.decisive[0].log; l.authFailure != nil && l.steps["client"] && n.stillApplies(d, l.authFailure) {
+		if l := d.decisive[0].log; l.steps["client"] && n.isLoggedOut(d, l) {
 			d.blame("client-login", "not-logged-in", l.authFailure)
 		}
 	case "no-answer", "no-controller":
@@ -47,6 +47,24 @@ func (d *Dial) blame(step, why string, proof ...*event.Match) {
 	d.Why = why
 	d.Missing = nil
 	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
+}
+
+// isLoggedOut reports whether a tunneler's failure to authenticate can explain d. A log of warnings has no line for the
+// next login. There, a brief failure explains neither the dials that failed before it nor a service that works.
+func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
+	if l.authFailure == nil {
+		return false
+	}
+	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
+	holds := l.verbose || first.IsZero()
+	lasted := last.Sub(first) > maxBurst
+	if len(d.failing) == 0 {
+		isOld := slices.ContainsFunc(n.orderedLogs,
+			func(o *processLog) bool { return n.commonTime(o, o.latest).Sub(last) > event.Settled })
+		return holds || !isOld && (lasted || len(d.successes) == 0)
+	}
+	holds = holds || d.Since().IsZero() || lasted || first.Sub(d.Since()) <= routerWait
+	return holds && n.stillApplies(d, l.authFailure)
 }
 
 // stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
@@ -102,7 +120,7 @@ func (n *Network) blameHost(d *Dial) bool {
 		case host.exit != nil && n.stillApplies(d, host.exit):
 			d.blame("host", "host-stopped", host.exit)
 			d.captures["stopped"] = n.timeOfDay(host.exit)
-		case host.authFailure != nil && n.stillApplies(d, host.authFailure):
+		case n.isLoggedOut(d, host):
 			d.blame("host", "host-not-logged-in", host.authFailure)
 		default:
 			continue
@@ -145,7 +163,7 @@ func (n *Network) blameBind(d *Dial) bool {
 			d.blame("host", "host-barred", l.bindRejected[d.Service])
 		case slices.Contains(hosts, l) && l.removed[d.Service] != nil && !l.hasAccess[d.Service]:
 			d.blame("host", "host-barred", l.removed[d.Service])
-		case l.authFailure != nil && mayBeHost && n.stillApplies(d, l.authFailure):
+		case mayBeHost && n.isLoggedOut(d, l):
 			d.blame("host", "host-not-logged-in", l.authFailure)
 		default:
 			continue

@@ -9,16 +9,20 @@ import (
 	"zlog/internal/model/health"
 )
 
-// SustainedOutages returns the periods in which the dials of some service kept failing for minutes and none succeeded.
-// Each node may have seen too few of them to tell. observed is how long the logs are.
+// minPooledDials is how many dials must fail if they are not those of one subject.
+const minPooledDials = 10
+
+// SustainedOutages returns the periods in which the dials of a service or a client kept failing for minutes and none
+// succeeded. Each node may have seen too few of them to tell. observed is how long the logs are.
 func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {
 	if !n.failed {
 		return nil
 	}
 	n.correlate()
-	all := n.surges(observed)
+	var runs []run
 	for _, service := range textutil.SortedKeys(n.byService) {
-		all = append(all, n.sustained(n.outcomes(service), service)...)
+		successes := func(from, to time.Time) []time.Time { return n.Successes(service, from, to) }
+		runs = append(runs, unbrokenRuns(n.outcomes(service), successes)...)
 	}
 	byRouter := map[string][]*observation{} // the terminating router stands in for a service that no log names
 	for _, l := range n.orderedLogs {
@@ -29,28 +33,87 @@ func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {
 		}
 	}
 	for _, router := range textutil.SortedKeys(byRouter) {
-		sortByTime(byRouter[router])
-		all = append(all, n.sustained(byRouter[router], "")...)
+		runs = append(runs, unbrokenRuns(byRouter[router], nil)...)
+	}
+	// Services that fail at the same time, as those of one host do, count together if each is dialed too rarely.
+	together := joinOverlapping(slices.DeleteFunc(slices.Clone(runs), run.isSustained))
+	together = slices.DeleteFunc(together, func(r run) bool { return !hasDials(r.failures, minPooledDials) })
+	all := n.surges(observed)
+	for _, r := range slices.Concat(runs, together, n.clientRuns()) {
+		if r.isSustained() {
+			all = append(all, health.Outage{From: r.from, Last: r.last})
+		}
 	}
 	slices.SortStableFunc(all, health.ByStart)
 	return all
 }
 
-// sustained returns the long outages among the dials of one subject. service is "" if it is unknown.
-func (n *Network) sustained(dials []*observation, service string) []health.Outage {
-	const minDials = 6
+// clientRuns returns the runs of dials, to any services, that one client could not get to a router.
+func (n *Network) clientRuns() (runs []run) {
+	for _, l := range n.orderedLogs {
+		var own []*observation
+		for _, o := range l.observations {
+			if o.loggedBy == "client" && o.reason == "no-router" && !o.firstTime().IsZero() {
+				own = append(own, o)
+			}
+		}
+		runs = append(runs, unbrokenRuns(own, func(from, to time.Time) []time.Time {
+			ofOthers := func(o *observation) bool { return o.clientKey != own[0].clientKey }
+			succeeded := slices.DeleteFunc(selectDials(n.outcomes(""), true, from, to), ofOthers)
+			return timesOf(succeeded, true, (*observation).firstTime)
+		})...)
+	}
+	return runs
+}
+
+// unbrokenRuns returns the failures of one subject that continued for longer than a burst, without a success. A run
+// that is too short on its own is followed across a lull in demand. successes may be nil.
+func unbrokenRuns(dials []*observation, successes func(from, to time.Time) []time.Time) (runs []run) {
 	failures := health.FailuresAt(timesOf(dials, false, (*observation).firstTime))
 	track := health.Track{Gap: minIncidentDuration}
-	isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > minIncidentDuration }
+	isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > maxBurst }
 	if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
 		return nil
 	}
-	if service != "" {
-		track.Successes = n.Successes(service, failures[0].From, failures[len(failures)-1].Last)
+	if successes != nil {
+		track.Successes = successes(failures[0].From, failures[len(failures)-1].Last)
 	}
-	return slices.DeleteFunc(track.Outages(failures), func(o health.Outage) bool {
-		return !isLong(o) || !hasDials(selectDials(dials, false, o.From, o.Last), minDials)
-	})
+	runOf := func(o health.Outage) run { return run{selectDials(dials, false, o.From, o.Last), o.From, o.Last} }
+	parts := track.Outages(failures)
+	track.Gap = event.Related
+	for _, o := range track.Outages(parts) {
+		count, _ := slices.BinarySearchFunc(parts, health.Outage{From: o.Last.Add(1)}, health.ByStart)
+		var long []run
+		for _, part := range parts[:count] {
+			if isLong(part) {
+				long = append(long, runOf(part))
+			}
+		}
+		if len(long) > 0 && !slices.ContainsFunc(long, run.isSustained) {
+			long = []run{runOf(o)}
+		}
+		runs = append(runs, long...)
+		parts = parts[count:]
+	}
+	return runs
+}
+
+func joinOverlapping(runs []run) (joined []run) {
+	slices.SortStableFunc(runs, func(a, b run) int { return a.from.Compare(b.from) })
+	for _, r := range runs {
+		if len(joined) == 0 || r.from.After(joined[len(joined)-1].last) {
+			joined = append(joined, run{from: r.from})
+		}
+		to := &joined[len(joined)-1]
+		to.failures = append(to.failures, r.failures...)
+		to.last = event.Later(to.last, r.last)
+	}
+	return joined
+}
+
+func (r run) isSustained() bool {
+	const minDials = 6
+	return r.last.Sub(r.from) > minIncidentDuration && hasDials(r.failures, minDials)
 }
 
 // hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart
@@ -70,7 +133,7 @@ func hasDials(failures []*observation, atLeast int) bool {
 // surges returns the periods in which dials failed all over the network, far more often than in the rest of the logs,
 // which cover observed. Many lines name no service, so that no one service may account for enough of them.
 func (n *Network) surges(observed time.Duration) []health.Outage {
-	const minDials, rateFactor = 10, 8
+	const rateFactor = 8
 	var failures []*observation
 	for _, l := range n.orderedLogs {
 		for _, o := range l.observations {
@@ -92,6 +155,6 @@ func (n *Network) surges(observed time.Duration) []health.Outage {
 		count := countDials(during)
 		usual := float64(total-count) * span.Hours() / (observed - span).Hours()
 		unnamed := slices.DeleteFunc(during, func(o *observation) bool { return o.service != "" })
-		return float64(count) < max(minDials, rateFactor*usual) || 4*countDials(unnamed) < count
+		return float64(count) < max(minPooledDials, rateFactor*usual) || 4*countDials(unnamed) < count
 	})
 }

@@ -2,6 +2,7 @@ package dial
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -44,6 +45,35 @@ func TestSustainedOutages_Surge(t *testing.T) {
 		"attempts that may have retries": {failedDials("controller", "unsure route-error", "peer pc7", surge...), 5 * time.Hour, 0},
 	} {
 		if got := newNetwork(c.lines...).SustainedOutages(c.observed); len(got) != c.want {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
+
+func TestSustainedOutages_RarelyDialedServices(t *testing.T) {
+	unhosted := func(service string, minutes ...int) []*event.Match {
+		return failedDials("controller", "host nobody-hosts", "service "+service, minutes...)
+	}
+	var stranded []*event.Match
+	for minute := range 8 {
+		stranded = append(stranded, failedDials("client", "ingress-router no-router", fmt.Sprint("service s", minute), minute)...)
+	}
+	success := func(place string) []*event.Match {
+		return []*event.Match{successfulDial(place, 450, at("08:04:30"), place, "service wiki")}
+	}
+	for name, c := range map[string]struct {
+		lines []*event.Match
+		want  int
+	}{
+		"two services at once":        {slices.Concat(unhosted("wiki", 0, 1, 2, 3, 4), unhosted("crm", 3, 4, 5, 6, 7)), 1},
+		"one after the other":         {slices.Concat(unhosted("wiki", 0, 1, 2, 3, 4), unhosted("crm", 5, 6, 7, 8, 9)), 0},
+		"a lull in demand":            {unhosted("wiki", 0, 1, 2, 3, 10, 11), 1},
+		"a success in the lull":       {slices.Concat(unhosted("wiki", 0, 1, 2, 3, 10, 11), success("host")), 0},
+		"three restarts":              {unhosted("wiki", 0, 1, 8, 9, 16, 17), 0},
+		"a client without a router":   {slices.Concat(stranded, success("host")), 1},
+		"the client connects between": {slices.Concat(stranded[:5], success("client"), stranded[5:]), 0},
+	} {
+		if got := newNetwork(c.lines...).SustainedOutages(time.Hour); len(got) != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
