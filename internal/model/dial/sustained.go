@@ -131,14 +131,18 @@ func hasDials(failures []*observation, atLeast int) bool {
 }
 
 // surges returns the periods in which dials failed all over the network, far more often than in the rest of the logs,
-// which cover observed. Many lines name no service, so that no one service may account for enough of them.
+// which cover observed. No one service may account for enough of them, and many lines name none.
 func (n *Network) surges(observed time.Duration) []health.Outage {
 	const rateFactor = 8
 	var failures []*observation
 	for _, l := range n.orderedLogs {
 		for _, o := range l.observations {
-			// Later steps also log attempts that are retried.
-			if !o.ok && !o.firstTime().IsZero() && stepIndex(o.loggedBy) < stepIndex("controller") {
+			if o.ok || o.firstTime().IsZero() {
+				continue
+			}
+			// A line from or about the terminating router is about one attempt, which may be retried.
+			isFinal := o.loggedBy == "controller" && o.capture("egress") == ""
+			if isFinal || stepIndex(o.loggedBy) < stepIndex("controller") {
 				failures = append(failures, o)
 			}
 		}
@@ -151,10 +155,8 @@ func (n *Network) surges(observed time.Duration) []health.Outage {
 		if span <= minIncidentDuration || observed < 2*span {
 			return true
 		}
-		during := selectDials(failures, false, run.From, run.Last)
-		count := countDials(during)
+		count := countDials(selectDials(failures, false, run.From, run.Last))
 		usual := float64(total-count) * span.Hours() / (observed - span).Hours()
-		unnamed := slices.DeleteFunc(during, func(o *observation) bool { return o.service != "" })
-		return float64(count) < max(minPooledDials, rateFactor*usual) || 4*countDials(unnamed) < count
+		return float64(count) < max(minPooledDials, rateFactor*usual)
 	})
 }

@@ -41,8 +41,9 @@ func TestSustainedOutages_Surge(t *testing.T) {
 		"too brief":                      {unnamed(1, 1, 2, 2, 3, 3, 4, 4, 5, 5), 5 * time.Hour, 0},
 		"they often fail":                {unnamed(append(surge, minuteRange(120, 300, 3)...)...), 5 * time.Hour, 0},
 		"nothing to compare with":        {unnamed(surge...), 15 * time.Minute, 0},
-		"each service is judged alone":   {ofManyServices, 5 * time.Hour, 0},
-		"attempts that may have retries": {failedDials("controller", "unsure route-error", "peer pc7", surge...), 5 * time.Hour, 0},
+		"each of another service":        {ofManyServices, 5 * time.Hour, 1},
+		"attempts that may have retries": {failedDials("controller", "unsure route-error", "egress r1", surge...), 5 * time.Hour, 0},
+		"the controller gives up":        {failedDials("controller", "unsure route-error", "router r1", surge...), 5 * time.Hour, 1},
 	} {
 		if got := newNetwork(c.lines...).SustainedOutages(c.observed); len(got) != c.want {
 			t.Errorf("%s: %v", name, got)
@@ -73,7 +74,7 @@ func TestSustainedOutages_RarelyDialedServices(t *testing.T) {
 		"a client without a router":   {slices.Concat(stranded, success("host")), 1},
 		"the client connects between": {slices.Concat(stranded[:5], success("client"), stranded[5:]), 0},
 	} {
-		if got := newNetwork(c.lines...).SustainedOutages(time.Hour); len(got) != c.want {
+		if got := newNetwork(c.lines...).SustainedOutages(0); len(got) != c.want { // no surge without a baseline
 			t.Errorf("%s: %v", name, got)
 		}
 	}
