@@ -55,7 +55,7 @@ func isFewRequests(f *finding.Failure) bool {
 	if f.Layer == rules.APILayer && seenOnlyByControllers(f) {
 		return len(health.Attempts(f.Lines)) <= maxLogins
 	}
-	return f.Last.Sub(f.Start) <= event.Nearby && len(health.Attempts(f.Lines)) <= maxRequests
+	return f.Last.Sub(f.Start) <= together && len(health.Attempts(f.Lines)) <= maxRequests
 }
 
 // isStray reports whether f is a few requests at the end of a long log, such as a mistyped password. They can be part
@@ -71,7 +71,8 @@ func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*findi
 	lasting := keep(all, func(f *finding.Failure) bool { return !isFewRequests(f) })
 	for _, f := range all {
 		during := func(o *finding.Failure) bool {
-			if f.Layer != rules.DialLayer && f.Start.Sub(o.Start) > together { // too late to be its cause
+			mayBeCause := f.Start.Sub(o.Start) <= together && o.Start.Sub(f.Start) <= lag
+			if f.Layer != rules.DialLayer && !mayBeCause {
 				return false
 			}
 			return o.Start.Sub(f.Last) <= lag && f.Start.Sub(event.Later(o.Last, final(o).Until.Time)) <= together

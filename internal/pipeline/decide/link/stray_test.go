@@ -48,11 +48,13 @@ func TestSplitIsolated(t *testing.T) {
 		{"an error about the node itself", login + " memory" + long, ""},
 		{"a schedule", login + " periodic" + long, ""},
 		{"a pattern", login + " pattern=frequent" + long, ""},
+		{"two dials", "a dial 87,90 c1> op=dial provisional" + long, "a"},
 		{"dials far apart", "a dial 80,90 c1> op=dial provisional" + long, ""},
 		{"a dial during an outage", dial + long + "; z link 10 r1> resolved=89", ""},
 		{"a dial after an outage", dial + long + "; z link 10 r1> resolved=80", "a"},
 		{"a login late in an outage", login + long + "; z link 10 r1> resolved=95", "a"},
 		{"a login just before an outage", login + long + "; z link 95 r1>", ""},
+		{"logins long before and during it", "a api 60,100 c1> op=login provisional; z link 95-105 r1>" + long, "a"},
 		{"a login long before an outage", login + long + "; z link 120 r1>", "a"},
 	})
 }
