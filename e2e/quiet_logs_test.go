@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -113,8 +114,7 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
 		}
 		for i, log := range c.laptops {
-			logs[fmt.Sprint("laptop", i, ".log")] = strings.ReplaceAll(cLine("08:10:00", "ERROR", "ziti dial failed: connection is closed"),
-				"ziti-sdk:sdk.c", "tunnel-cbs:ziti_tunnel_cbs.c") + log
+			logs[fmt.Sprint("laptop", i, ".log")] = log
 		}
 		if r := diagnoseFiles(t, logs); r.Diagnoses[0].Status != c.want {
 			t.Errorf("%s: %s", name, describeDecision(r))
@@ -145,5 +145,16 @@ func TestQuiet_BriefLoginFailureIsNotBlamed(t *testing.T) {
 		if strings.HasSuffix(d.Why, "not-logged-in") != c.blamed {
 			t.Errorf("%s: %q", name, d.Why)
 		}
+	}
+}
+
+func TestQuiet_WakingLaptopDoesNotBeginOutage(t *testing.T) {
+	logs := busyRouters(3, 4)
+	logs["laptop.log"] = cLine("09:52:00", "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
+	for second := 7200; second < 8400; second += 20 {
+		logs["laptop.log"] += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
+	}
+	if r := diagnoseFiles(t, logs); r.Diagnoses[0].From.Format(time.TimeOnly) != "10:00:00" {
+		t.Error(describeDecision(r))
 	}
 }

@@ -46,7 +46,18 @@ func currentFailures(failures, successes []*observation, resolved time.Time) []*
 		}
 		current = append(current, r.failures...)
 	}
-	return current
+	return withoutWaking(current)
+}
+
+// withoutWaking drops the first of some failures if a client had no router for a moment, minutes before an outage.
+func withoutWaking(failures []*observation) []*observation {
+	i := slices.IndexFunc(failures, func(k *observation) bool {
+		return k.reason != "no-router" || k.lastTime().Sub(failures[0].firstTime()) > event.Nearby
+	})
+	if i > 0 && failures[i].reason != "no-router" && failures[i].firstTime().Sub(failures[i-1].lastTime()) > maxBurst {
+		return failures[i:]
+	}
+	return failures
 }
 
 // isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.

@@ -38,6 +38,7 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		"an earlier dial of the same kind": {append(outage(), client(refused, 0)...), "host-refused since 08:00"},
 		"a laptop woke earlier":            {client(noRouter, 0, 60, 62, 64), "no-router since 09:00"},
 		"a laptop wakes during the outage": {append(client(refused, 60, 62, 64, 66, 68, 70), client(noRouter, 71)...), "host-refused since 09:00"},
+		"a laptop woke minutes before":     {append(outage(), client(noRouter, 53)...), "host-refused since 09:00"},
 		"two lasting runs":                 {append(outage(), client(gone, 100, 110)...), "router-gone since 09:00"},
 		"a very long pause":                {append(outage(), client(refused, 240)...), "host-refused since 12:00"},
 		"a restart during the outage":      {append(outage(), client(gone, 66)...), "host-refused since 09:00"},

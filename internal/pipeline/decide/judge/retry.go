@@ -181,6 +181,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	episodes := slices.DeleteFunc(tl.Outages(health.Failures(parts)),
 		func(e health.Outage) bool { return j.expected(&e) })
 	total := len(episodes)
+	episodes, brief = j.splitWaking(episodes)
 	if total >= minPersistentEpisodes {
 		if successes, logged := j.requestSuccesses(ms, tl.Successes); logged {
 			problems, episodes = j.findPersistent(episodes, successes)
@@ -195,6 +196,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 		problems = append(problems, found...)
 		brief = append(brief, rest...)
 	}
+	slices.SortStableFunc(brief, health.ByStart)
 	slow, brief := j.findLongTerm(brief)
 	problems = append(problems, slow...)
 	slices.SortStableFunc(problems, func(a, b problem) int { return health.ByStart(a.Outage, b.Outage) })
@@ -242,7 +244,7 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 		return false
 	}
 	isTunneler := j.sv.Node(j.node).Kind == diagnosis.Tunneler
-	if isTunneler && j.end.Sub(e.From) <= event.Nearby && (j.sv.waking[j.node] || j.common()) {
+	if isTunneler && j.end.Sub(e.From) <= event.Nearby && j.common() {
 		return false
 	}
 	end := j.end

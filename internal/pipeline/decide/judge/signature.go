@@ -74,10 +74,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	sig := c.Signature
 	policy := newRetryPolicy(j.Rules, c.Signature)
 	var p problems
-	byNode := map[string][]*event.Match{}
-	for _, m := range lines {
-		byNode[m.Node] = append(byNode[m.Node], m)
-	}
+	byNode := groupByNode(lines)
 	if policy != nil {
 		policy.outages = j.sustainedOutagesOf(sig)
 		policy.common = sync.OnceValue(func() bool { return j.isCommon(byNode) })
@@ -117,6 +114,14 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	}
 	j.judgeBugs(c)
 	return true
+}
+
+func groupByNode(lines []*event.Match) map[string][]*event.Match {
+	byNode := map[string][]*event.Match{}
+	for _, m := range lines {
+		byNode[m.Node] = append(byNode[m.Node], m)
+	}
+	return byNode
 }
 
 // addFatal adds failures on one node that are not retried.

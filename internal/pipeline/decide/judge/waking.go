@@ -1,8 +1,6 @@
 package judge
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -13,35 +11,63 @@ import (
 	"zlog/rules"
 )
 
-// findWaking returns the nodes whose logs end with a DNS failure that no other log ends with at that time, as a
-// laptop's does when it wakes. A log of warnings has no line for the recovery. It needs an hour of a network's logs.
-func (j *judge) findWaking(all []*finding.Judged) map[string]bool {
-	if len(j.Nodes) <= 2 || j.History == nil {
+// findWakings returns, by node, the moments at which a client alone lacked DNS, as a waking laptop does. A log of
+// warnings has no line for the recovery. It needs an hour of a network's logs.
+func (j *judge) findWakings(all []*finding.Judged) map[string][]health.Outage {
+	if len(j.Nodes) <= 2 || j.History == nil || j.End("").Sub(j.History.Begin()) <= time.Hour {
 		return nil
 	}
-	ends := map[string]time.Time{}
-	for i := range j.Nodes {
-		_, ends[j.Nodes[i].Name] = j.Span(j.Nodes[i].Name)
+	var spells []health.Outage
+	for _, episodes := range j.dnsEpisodes(all) {
+		slices.SortFunc(episodes, health.ByStart)
+		for _, series := range health.SplitAtGaps(episodes, event.Settled) {
+			spells = append(spells, health.Merge(series))
+		}
 	}
-	lacksDNS := map[string]bool{}
+	spells = slices.DeleteFunc(spells, func(e health.Outage) bool { return e.Last.Sub(e.From) > event.Nearby })
+	slices.SortFunc(spells, health.ByStart)
+	wakings := map[string][]health.Outage{}
+	for _, atOnce := range health.SplitAtGaps(spells, event.Simultaneous) {
+		if node := atOnce[0].Lines[0].Node; len(atOnce) == 1 {
+			wakings[node] = append(wakings[node], atOnce[0])
+		}
+	}
+	return wakings
+}
+
+// dnsEpisodes returns, by client, the episodes of failing connections that begin with a DNS error.
+func (j *judge) dnsEpisodes(all []*finding.Judged) map[string][]health.Outage {
+	found := map[string][]health.Outage{}
 	for _, c := range all {
-		for _, m := range c.Lines {
-			if ends[m.Node].Sub(m.LastAt) <= event.Nearby && !lacksDNS[m.Node] {
-				lacksDNS[m.Node] = cmp.Or(c.ReasonIn(m), &rules.Reason{}).Class == rules.DNS
+		if !j.Rules.LayerOf(c.Signature).IsConnection() {
+			continue
+		}
+		for node, lines := range groupByNode(c.Lines) {
+			if kind := j.Node(node).Kind; kind == diagnosis.Controller || kind == diagnosis.Router {
+				continue
+			}
+			for _, e := range (&health.Track{Gap: health.RetryGap}).Outages(health.Failures(lines)) {
+				if r := c.ReasonIn(e.Lines[0]); r != nil && r.Class == rules.DNS {
+					found[node] = append(found[node], e)
+				}
 			}
 		}
 	}
-	maps.DeleteFunc(ends, func(node string, _ time.Time) bool { return !lacksDNS[node] })
-	waking := map[string]bool{}
-	for node, end := range ends {
-		waking[node] = end.Sub(j.History.Begin()) > time.Hour
-		for other, its := range ends {
-			if other != node && its.Sub(end).Abs() <= event.Nearby {
-				waking[node] = false
-			}
+	return found
+}
+
+// splitWaking separates the brief episodes, without a logged recovery, within a minute of the node waking.
+func (j *retryJudge) splitWaking(episodes []health.Outage) (rest, waking []health.Outage) {
+	all := j.sv.wakings[j.node]
+	rest = slices.DeleteFunc(episodes, func(e health.Outage) bool {
+		i, _ := slices.BinarySearchFunc(all, health.Outage{From: e.From.Add(event.Nearby)}, health.ByStart)
+		woke := i > 0 && e.Last.Sub(all[i-1].Last) <= event.Nearby && e.End != health.Success && !j.isLasting(&e)
+		if woke {
+			waking = append(waking, e)
 		}
-	}
-	return waking
+		return woke
+	})
+	return rest, waking
 }
 
 // isCommon reports whether several tunnelers logged a failure only for a moment, at unrelated times, and ran on.
