@@ -174,26 +174,17 @@ func TestOutage_RouterThatLogsNoRedials(t *testing.T) {
 }
 
 func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
-	wake := func(second int) (log string) {
-		for i := range 4 {
-			log += cLine(secondsAfterEight(second+5*i), "WARN",
-				"ctrl[https://ctrl.example:1280] request[/version] failed: -101(network is unreachable)")
-		}
-		return log
+	logs := workingNetwork()
+	logs.continueWorking()
+	for i := range 4 {
+		logs["client.log"] += cLine(secondsAfterEight(9000+5*i), "WARN",
+			"ctrl[https://ctrl.example:1280] request[/version] failed: -3008(unknown node or service)")
 	}
-	for others, want := range map[int]diagnosis.Verdict{0: diagnosis.Problem, 3: diagnosis.Healthy} {
-		logs := workingNetwork()
-		for i := range others {
-			logs[fmt.Sprintf("laptop%d.log", i)] = strings.ReplaceAll(logs["client.log"], "anna", fmt.Sprint("user", i)) + wake(1200*i)
-		}
-		logs.continueWorking()
-		logs["client.log"] += wake(9000)
-		for name, text := range logs {
-			logs[name] = strings.ReplaceAll(text, "INFO ziti-sdk:sdk.c", "INFO tunnel-cbs:ziti_tunnel_ctrl.c")
-		}
-		if r := diagnoseFiles(t, logs); r.Verdict != want {
-			t.Errorf("after %d others recovered: %s", others, describeDecision(r))
-		}
+	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
+		t.Errorf("in a network: %s", describeDecision(r))
+	}
+	if r := diagnoseFiles(t, dialLogs{"client.log": logs["client.log"]}); r.Verdict != diagnosis.Problem {
+		t.Errorf("alone: %s", describeDecision(r))
 	}
 }
 

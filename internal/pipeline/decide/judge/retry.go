@@ -34,7 +34,6 @@ type retryPolicy struct {
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
-	common   func() bool              // many tunnelers have it briefly, as laptops do when they wake up
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
 
@@ -243,12 +242,8 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 	if e.End != health.Open || j.familiar {
 		return false
 	}
-	isTunneler := j.sv.Node(j.node).Kind == diagnosis.Tunneler
-	if isTunneler && j.end.Sub(e.From) <= event.Nearby && j.common() {
-		return false
-	}
 	end := j.end
-	if j.onDemand || isTunneler { // it logs nothing while all is well
+	if j.onDemand || j.sv.Node(j.node).Kind == diagnosis.Tunneler { // it logs nothing while all is well
 		end = event.Later(end, j.sv.networkEnd)
 	}
 	return j.once || end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))

@@ -9,7 +9,6 @@ import (
 )
 
 func TestRun_Episodes(t *testing.T) {
-	const laptops = "refused@t2 0; ok@t2 200; refused@t3 30; ok@t3 200;"
 	outage := failedDials("10 16 1", "host~nobody-hosts")
 	check(t, []row{
 		{"within the limit", judged("refused 0 5 1; ok 60"), ""},
@@ -36,9 +35,6 @@ func TestRun_Episodes(t *testing.T) {
 		{"a controller is not", standing("refused 1; ok 3", longerNetwork), "refused"},
 		{"a log of warnings would show a retry", standing("refused 1; ok 3", longerNetwork, warningsOnly), ""},
 		{"an excerpt would not", standing("refused 1; ok 3", longerNetwork, warningsOnly, excerpt), "refused"},
-		{"common among tunnelers", standing(laptops + "refused@t4 60; ok@t4 200; refused@t1 200"), ""},
-		{"routers do not make it common", standing(laptops + "refused@r1 60; ok@r1 200; refused@t1 200"), "refused"},
-		{"nor are they excused", standing(laptops + "refused@t4 60; ok@t4 200; refused@r1 200"), "refused"},
 		{"a share of a sustained outage", judged("no-host 11 14 1; no-host 200; ok 500", outage), "no-host over 11-14"},
 		{"one failure only coincides", standing("no-host 11; ok 500", outage), ""},
 		{"a backend has no share", standing("no-backend 11 14 1; ok 500", outage), ""},

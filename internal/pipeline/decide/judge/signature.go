@@ -3,7 +3,6 @@ package judge
 import (
 	"cmp"
 	"slices"
-	"sync"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -77,7 +76,6 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	byNode := groupByNode(lines)
 	if policy != nil {
 		policy.outages = j.sustainedOutagesOf(sig)
-		policy.common = sync.OnceValue(func() bool { return j.isCommon(byNode) })
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match

@@ -69,21 +69,3 @@ func (j *retryJudge) splitWaking(episodes []health.Outage) (rest, waking []healt
 	})
 	return rest, waking
 }
-
-// isCommon reports whether several tunnelers logged a failure only for a moment, at unrelated times, and ran on.
-func (j *judge) isCommon(byNode map[string][]*event.Match) bool {
-	var brief []health.Outage
-	for node, lines := range byNode {
-		runs := health.SplitAtGaps(health.Failures(lines), seriesGap)
-		if len(runs) == 0 || j.Node(node).Kind != diagnosis.Tunneler {
-			continue
-		}
-		_, end := j.Span(node)
-		first := health.Merge(runs[0])
-		if first.Last.Sub(first.From) <= event.Nearby && end.Sub(first.Last) > seriesGap {
-			brief = append(brief, first)
-		}
-	}
-	slices.SortFunc(brief, health.ByStart)
-	return len(health.SplitAtGaps(brief, event.Related)) > familiarAfter
-}

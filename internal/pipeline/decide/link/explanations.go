@@ -22,9 +22,8 @@ type explanation struct {
 type mark int
 
 const (
-	markPlace       mark = iota // the nodes at fault
-	markPorts                   // the ports that the failing connections lead to
-	markConnections             // only those connections
+	markPlace mark = iota // the nodes at fault
+	markPorts             // the ports that the failing connections lead to
 )
 
 // marks has the faults that are not within the nodes that they name.

@@ -237,7 +237,7 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 		reason = lead.Reason
 	}
 	switch {
-	case g.Fault != nil && (g.Fault.Observation || marks[g.Fault.ID] == markConnections):
+	case g.Fault != nil && g.Fault.Observation:
 	case g.Fault != nil && marks[g.Fault.ID] == markPorts:
 		for _, e := range g.Fault.Edges {
 			m.add(e.Observer, diagnosis.MapAffected)
