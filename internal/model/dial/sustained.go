@@ -2,6 +2,7 @@ package dial
 
 import (
 	"slices"
+	"sync"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -50,6 +51,13 @@ func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {
 
 // clientRuns returns the runs of dials, to any services, that one client could not get to a router.
 func (n *Network) clientRuns() (runs []run) {
+	byClient := sync.OnceValue(func() map[string][]*observation {
+		all := map[string][]*observation{}
+		for _, o := range n.outcomes("") {
+			all[o.clientKey] = append(all[o.clientKey], o)
+		}
+		return all
+	})
 	for _, l := range n.orderedLogs {
 		var own []*observation
 		for _, o := range l.observations {
@@ -57,10 +65,8 @@ func (n *Network) clientRuns() (runs []run) {
 				own = append(own, o)
 			}
 		}
-		runs = append(runs, unbrokenRuns(own, func(from, to time.Time) []time.Time {
-			ofOthers := func(o *observation) bool { return o.clientKey != own[0].clientKey }
-			succeeded := slices.DeleteFunc(selectDials(n.outcomes(""), true, from, to), ofOthers)
-			return timesOf(succeeded, true, (*observation).firstTime)
+		runs = append(runs, unbrokenRuns(own, func(_, _ time.Time) []time.Time {
+			return timesOf(byClient()[own[0].clientKey], true, (*observation).firstTime)
 		})...)
 	}
 	return runs
