@@ -106,6 +106,8 @@ func TestDate_LateStrays(t *testing.T) {
 		{"a vague line is left out", outage + "z dial 45 t1> symptom", "30"},
 		{"a request after a successful dial is left out", "a dial 10-30,45 t1>s1 op=dial; t2 dials 32 s1", "30"},
 		{"a tunneler that woke up is left out", outage + "z edge 45 t2>r1 resolved", "30"},
+		{"a scanner's handshake is left out", outage + "z trust 45 c1>", "30"},
+		{"a peer's certificate counts", outage + "z trust 45 c1>c2", "45"},
 		{"a tunneler that still fails counts", outage + "z edge 45 t2>r1", "45"},
 		{"a router's failure counts", outage + "z bind 45 r1> resolved", "45"},
 		{"a request without a recovery counts", "a dial 10-30,45 t1>s1 op=dial", "45"},

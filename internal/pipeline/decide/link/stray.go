@@ -97,7 +97,8 @@ func (n *network) dropLateStrays(g *group) bool {
 	body.last = health.LastSteadyFailure(lines)
 	if body.last.IsZero() || slices.ContainsFunc(g.Members, func(f *finding.Failure) bool {
 		woke := final(f).Status == diagnosis.Resolved && len(f.Observers.OfKind(inventory.Tunneler)) == len(f.Observers)
-		return !isRequest(f) && !woke && f.Last.Sub(body.last) > event.Simultaneous
+		mayBeScan := f.Layer == rules.TrustLayer && seenOnlyByControllers(f) && len(f.Targets) == 0 && !f.Own
+		return !isRequest(f) && !woke && !mayBeScan && f.Last.Sub(body.last) > event.Simultaneous
 	}) {
 		return false
 	}
