@@ -103,7 +103,7 @@ func (g *group) explains(effect *group) int {
 	if cause.Displaced || lead.Displaced {
 		return byEntity * btoi(shared)
 	}
-	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together {
+	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together || outlasts(lead, cause) {
 		return 0
 	}
 	if g.hasOriginOf(effect) {
@@ -155,6 +155,14 @@ func (g *group) dependence(effect *group, shared bool) int {
 		return 0
 	}
 	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
+}
+
+// outlasts reports whether the retries of a connection still fail long after the cluster recovered from cause. Quorum
+// returns without every member.
+func outlasts(effect, cause *finding.Failure) bool {
+	recovered := fromHistory(cause) && final(cause).Status == diagnosis.Resolved
+	stillRetries := effect.Of.Retried && len(effect.Edges) > 0 && final(effect).Status == diagnosis.Ongoing
+	return recovered && stillRetries && effect.Last.Sub(final(cause).Until.Time) > event.Related
 }
 
 // cameAndWent reports whether a failure that names no target began more than a day into g, and ended while g went on.

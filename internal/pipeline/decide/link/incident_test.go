@@ -162,3 +162,13 @@ func TestRun_SeparatesFaults(t *testing.T) {
 			"a: none; refusing r2; z:"},
 	})
 }
+
+func TestRun_MemberStaysDownAfterQuorumReturns(t *testing.T) {
+	const quorum = "a raft 10 c3>c1,c2 history resolved=11; "
+	check(t, func(s *scenario) any {
+		return s.report(func(c *finding.Linked) string { return words(c.ID, status(c.Status)) })
+	}, []row{
+		{"retries go on", quorum + "z control 10-30 r1>c1 refused retried", "a resolved; z ongoing"},
+		{"retries end with it", quorum + "z control 10-12 r1>c1 refused retried", "a resolved; z resolved"},
+	})
+}
