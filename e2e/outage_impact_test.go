@@ -228,3 +228,21 @@ func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
 		t.Errorf("the backend refused dials for eight minutes: %s", describeDecision(r))
 	}
 }
+
+func TestImpact_ReconnectToOneControllerLeavesAnotherDown(t *testing.T) {
+	channel := func(id string) string { return "u{reconnecting}->i{" + id + "/a1} @tls:" + id + ".example:6262" }
+	log := goLine("07:00:01", "info", "starting ziti router", "routerId", "ra") +
+		goLine("08:00:00", "error", "rx error. closed peer and starting reconnection process", "_context", channel("ctrl3"), "error", "EOF")
+	for second := 5; second <= 900; second += 5 {
+		log += goLine(secondsAfterEight(second), "error",
+			"reconnection attempt [#1] failed (dial tcp 192.0.2.3:6262: connect: connection refused)", "_context", channel("ctrl3"))
+	}
+	for id, want := range map[string]diagnosis.Status{"ctrl2": diagnosis.Ongoing, "ctrl3": diagnosis.Resolved} {
+		r := diagnoseFiles(t, dialLogs{"router.log": log + goLine("08:15:01", "info", "reconnected", "_context", channel(id)) +
+			goLine("08:15:01", "info", "resending link states after reconnect", "ctrlId", id) +
+			goLine("08:15:01", "info", "received server hello, replying")})
+		if r.Diagnoses[0].Status != want {
+			t.Errorf("reconnected to %s: %s", id, describeDecision(r))
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -133,10 +134,13 @@ func (n *network) awaitsSuccess(f *finding.Failure, earliest time.Time) bool {
 	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
 }
 
-// isStillDown reports whether a control channel that a router was dialing during f has not come up since. The success
+// isStillDown reports whether a control channel that a router lost or dialed during f has not come up. The success
 // line for one controller ends the failures toward all, because not every line names its controller.
 func (n *network) isStillDown(f *finding.Failure) bool {
-	isDialed := func(s *health.Span) bool { return s.Until.IsZero() && len(s.Attempts) > 0 && !s.Time.After(f.Last) }
+	isDialed := func(s *health.Span) bool {
+		lostAtOnset := s.State == connection.Down && s.Time.Sub(f.Start).Abs() <= event.Nearby
+		return s.Until.IsZero() && (len(s.Attempts) > 0 || lostAtOnset) && !s.Time.After(f.Last)
+	}
 	return n.History != nil && slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
 		node := n.History.Node(name)
 		return node != nil && slices.ContainsFunc(node.Connections.OfKind(diagnosis.ControlChannel), isDialed)
