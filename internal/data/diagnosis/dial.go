@@ -1,8 +1,6 @@
 package diagnosis
 
-import (
-	"slices"
-)
+import "slices"
 
 // DialSchema identifies the JSON format of a Dial.
 const DialSchema = "zlog.dial/v1"

@@ -144,8 +144,8 @@ func (l *Ledger) followExplanations(ds []diagnosis.Diagnosis) {
 }
 
 // currentLead returns the finding that explains the last one of inc or, if that is gone, that has taken its place: one
-// of its former consequences, or one with the same start and the same place or services. It returns nil if there is
-// none.
+// of its former consequences, or one with the same place or services that began with or during it. It returns nil if
+// there is none.
 func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis {
 	was := &inc.Last
 	withID := func(id string) int {
@@ -159,7 +159,8 @@ func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis 
 			samePlace := textutil.Intersect(was.Place, d.Place) ||
 				len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
 			related := slices.Contains(was.Explains, d.ID) || samePlace || sameServices
-			return related && d.Alarming() && d.From.Sub(was.From.Time).Abs() <= event.Related
+			beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
+			return related && d.Alarming() && (beganWithin || d.From.Sub(was.From.Time).Abs() <= event.Related)
 		})
 	}
 	if i < 0 {

@@ -134,6 +134,8 @@ func TestLedger_OutageIsAnnouncedOnce(t *testing.T) {
 	}
 	over := outage("a", "crm", 50, 60)
 	killed, down := outage("a", "crm", 50, 0), outage("b", "wiki", 55, 60)
+	early, late := outage("a", "crm", 3000, 0), outage("b", "crm", 3500, 3600)
+	early.Last.Time, late.From.Time = at(3000), at(2400)
 	killed.Nodes, down.Place = []string{"ctrl1"}, []string{"ctrl1"}
 	for _, c := range []struct {
 		name        string
@@ -142,6 +144,7 @@ func TestLedger_OutageIsAnnouncedOnce(t *testing.T) {
 	}{
 		{"another rule about its service", outage("a", "crm", 50, 0), outage("b", "crm", 55, 60), "open update resolved"},
 		{"another rule about its node", killed, down, "open update resolved"},
+		{"another rule dates it later", early, late, "open update resolved"},
 		{"a later line is quoted after its end", over, outage("a", "crm", 55, 60), "open resolved"},
 		{"another rule after its end", over, outage("b", "crm", 55, 60), "open resolved"},
 		{"another service", over, outage("b", "wiki", 55, 60), "open resolved open resolved"},
