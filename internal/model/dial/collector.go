@@ -23,6 +23,8 @@ import (
 
 // Network holds what a set of logs says about dials. Use Trace to create one.
 type Network struct {
+	Wakings health.Wakings
+
 	logs        map[logKey]*processLog
 	orderedLogs []*processLog
 	last        *processLog // the log that received the previous match

@@ -7,15 +7,12 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 )
-
-// maxIncidentGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer
-// pause is often the only sign that an incident ended.
-const maxIncidentGap = 2 * time.Hour
 
 // currentFailures returns the incident at the end of the logs: the failures after each client's last success, and
 // after the last outage that was resolved.
-func currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
+func (n *Network) currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
 	lastSuccess := map[string]time.Time{} // by client; "" is any client
 	for _, k := range successes {
 		for _, client := range []string{k.clientKey, ""} {
@@ -37,6 +34,9 @@ func currentFailures(failures, successes []*observation, resolved time.Time) []*
 			since = append(since, rest)
 		}
 	}
+	if rest := slices.DeleteFunc(slices.Clone(since), n.isWaking); len(rest) > 0 {
+		since = rest
+	}
 	sortByTime(since)
 	var current []*observation
 	runs := splitAtPauses(since)
@@ -46,18 +46,35 @@ func currentFailures(failures, successes []*observation, resolved time.Time) []*
 		}
 		current = append(current, r.failures...)
 	}
-	return withoutWaking(current)
+	return n.withoutIsolated(current)
 }
 
-// withoutWaking drops the first of some failures if a client had no router for a moment, minutes before an outage.
-func withoutWaking(failures []*observation) []*observation {
-	i := slices.IndexFunc(failures, func(k *observation) bool {
-		return k.reason != "no-router" || k.lastTime().Sub(failures[0].firstTime()) > event.Nearby
-	})
-	if i > 0 && failures[i].reason != "no-router" && failures[i].firstTime().Sub(failures[i-1].lastTime()) > maxBurst {
-		return failures[i:]
+// isWaking reports whether a client logged a failure as it woke.
+func (n *Network) isWaking(k *observation) bool {
+	return len(n.Wakings) > 0 && k.loggedBy == "client" &&
+		n.Wakings[n.nodeOf(k.log.source, k.log.stream)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
+}
+
+// withoutIsolated drops the bursts that are no part of the outage that some failures of a service show.
+func (n *Network) withoutIsolated(failures []*observation) []*observation {
+	s := health.Series{
+		Attempts: health.AttemptsAt(timesOf(failures, false, (*observation).firstTime)), Source: health.Requests,
+		OneUser: !slices.ContainsFunc(failures, func(k *observation) bool {
+			return k.log != failures[0].log || k.loggedBy == "controller"
+		}),
+		Sample: func(o health.Outage) (sample []health.Failure) {
+			for _, k := range selectDials(failures, false, o.From, o.Last) {
+				sample = append(sample, slices.Repeat([]health.Failure{{Service: k.service, Error: k.reason}}, 1+len(k.repeats))...)
+			}
+			return sample
+		},
+		Successes: n.Successes,
 	}
-	return failures
+	for _, l := range n.orderedLogs {
+		s.End = event.Later(s.End, n.commonTime(l, l.latest))
+	}
+	isolated := s.Isolated()
+	return slices.DeleteFunc(failures, func(k *observation) bool { return isolated.Contain(k.firstTime(), k.lastTime()) })
 }
 
 // isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
@@ -86,10 +103,8 @@ func (r run) continues(previous run) bool {
 	switch {
 	case r.failures[0].event && previous.failures[0].event: // circuit events would show a success
 		return true
-	case r.from.Sub(previous.last) > maxIncidentGap:
+	case r.from.Sub(previous.last) > health.MaxLull:
 		return false
-	case r.isBurst() != previous.isBurst() && slices.Equal(r.usualReasons(), []string{"no-router"}):
-		return false // a laptop has no router whenever it wakes
 	}
 	// A burst that fails in another way neither begins nor extends an outage.
 	return !r.isBurst() && !previous.isBurst() || textutil.Intersect(r.usualReasons(), previous.usualReasons())
@@ -113,15 +128,11 @@ func (r run) usualReasons() []string {
 }
 
 // isInterlude reports whether the failures with one reason are a burst, before and after which the same logs gave
-// another. A restart during an outage has that effect, and does not explain the outage. Nor does a client that
-// had no router for a moment, whichever logs show the outage.
+// another. A restart during an outage has that effect, and does not explain the outage.
 func isInterlude(some, all []*observation) bool {
 	runs := splitAtPauses(some)
 	if len(runs) != 1 || !runs[0].isBurst() {
 		return false
-	}
-	if some[0].reason == "no-router" && slices.ContainsFunc(splitAtPauses(all), run.isSustained) {
-		return true
 	}
 	logs := map[*processLog]bool{}
 	for _, k := range some {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 )
 
 // failedDials returns a failure at each of some minutes after 08:00, in a log that is named after its place.
@@ -36,9 +37,10 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		"an earlier burst of another kind": {append(outage(), client(noRouter, 0)...), "host-refused since 09:00"},
 		"a later burst of another kind":    {append(outage(), client(noRouter, 120)...), "no-router since 10:00"},
 		"an earlier dial of the same kind": {append(outage(), client(refused, 0)...), "host-refused since 08:00"},
-		"a laptop woke earlier":            {client(noRouter, 0, 60, 62, 64), "no-router since 09:00"},
+		"a laptop woke earlier":            {client(noRouter, 1, 60, 62, 64), "no-router since 09:00"},
 		"a laptop wakes during the outage": {append(client(refused, 60, 62, 64, 66, 68, 70), client(noRouter, 71)...), "host-refused since 09:00"},
 		"a laptop woke minutes before":     {append(outage(), client(noRouter, 53)...), "host-refused since 09:00"},
+		"an isolated dial":                 {failedDials("controller", refused, "service wiki", append(minuteRange(60, 80, 1), 0)...), "host-refused since 09:00"},
 		"two lasting runs":                 {append(outage(), client(gone, 100, 110)...), "router-gone since 09:00"},
 		"a very long pause":                {append(outage(), client(refused, 240)...), "host-refused since 12:00"},
 		"a restart during the outage":      {append(outage(), client(gone, 66)...), "host-refused since 09:00"},
@@ -46,7 +48,10 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		"a short log knows more":           {append(outage(), failedDials("host", "server refused", "service wiki", 66)...), "refused since 09:00"},
 	} {
 		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
-		d := newNetwork(c.lines...).AnalyzeService("wiki")
+		n := newNetwork(c.lines...)
+		n.SetNodeNameLookup(func(_, _ string) string { return "laptop" })
+		n.Wakings = health.Wakings{"laptop": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
+		d := n.AnalyzeService("wiki")
 		if got := d.Why + d.Since().Format(" since 15:04"); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}

@@ -62,7 +62,7 @@ func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 	}
 	d.Failed = countDials(failures)
 	d.Dials = d.Failed + countDials(d.successes)
-	d.failing = currentFailures(failures, d.successes, since)
+	d.failing = n.currentFailures(failures, d.successes, since)
 	if len(d.failing) == 0 {
 		n.classifyWithoutFailures(d)
 		return d

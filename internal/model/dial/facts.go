@@ -49,7 +49,7 @@ func (d *Dial) isWorthReporting(logs NodeResolver) bool {
 	last := d.lastFailure()
 	lasted := last.lastTime().Sub(d.Since())
 	end := logs.End(logs.Node(last.log.source, last.log.stream))
-	if logs.End("").Sub(last.lastTime()) >= event.Settled && d.twoBriefBursts() { // a laptop's log may end with them
+	if max(lasted, logs.End("").Sub(last.lastTime())) >= event.Settled && d.twoBriefBursts() {
 		return false
 	}
 	return lasted >= minIncidentDuration && end.Sub(last.lastTime()) <= max(maxIncidentAge, lasted)

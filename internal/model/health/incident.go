@@ -49,7 +49,8 @@ const (
 	lateFailure = 3 * time.Minute
 	// minSilence is longer than the slowest steady retries, which are five minutes apart.
 	minSilence  = 8 * time.Minute
-	minAttempts = 8 // that establish a pace
+	minAttempts = 8  // that establish a pace
+	missedTurns = 10 // after which failures at a steady pace have stopped
 )
 
 // Outcome returns the status of an incident and, if it is resolved, its end.
@@ -110,7 +111,7 @@ func (in *Incident) end() time.Time {
 // isLooping reports whether a process keeps failing, as in a crash loop. A loop recovers at every turn, and is over
 // only when it has missed several.
 func (in *Incident) isLooping(s Symptom) bool {
-	const minTurns, missedTurns = 3, 2.5
+	const minTurns, maxMissed = 3, 2.5
 	if !s.Own || s.Status != diagnosis.Resolved {
 		return false
 	}
@@ -121,7 +122,7 @@ func (in *Incident) isLooping(s Symptom) bool {
 		return isSteady && in.ObservedUntil.Sub(p.last) < p.longest
 	}
 	period := s.Last.Sub(turns[0][0].From) / time.Duration(len(turns)-1)
-	return float64(in.ObservedUntil.Sub(s.Last.Time)) < missedTurns*float64(period)
+	return float64(in.ObservedUntil.Sub(s.Last.Time)) < maxMissed*float64(period)
 }
 
 // mayStillRetry reports whether the logs end before a retry of s would be overdue. Its pauses may be doubling.
@@ -172,19 +173,6 @@ func (in *Incident) hasFallenSilent() bool {
 	return quiet > p.overdue()
 }
 
-// LastSteadyFailure returns the last failure before a few that follow much later, or the zero time if none do.
-func LastSteadyFailure(lines []*event.Match) time.Time {
-	const maxStrays, missedTurns = 4, 10
-	times := Attempts(lines)
-	for n := max(minAttempts, len(times)-maxStrays); n < len(times); n++ {
-		mean := times[n-1].Sub(times[0]) / time.Duration(n-1)
-		if times[n].Sub(times[n-1]) > max(event.Related/2, missedTurns*mean) {
-			return times[n-1]
-		}
-	}
-	return time.Time{}
-}
-
 // A pace is the rhythm of some failures.
 type pace struct {
 	attempts      int
@@ -197,13 +185,13 @@ func (p pace) isSteady() bool { return p.attempts >= minAttempts && p.span >= Re
 
 // overdue returns the silence after which steady failures have stopped.
 func (p pace) overdue() time.Duration {
-	const missedTurns = 10
 	return max(minSilence, missedTurns*p.mean, 2*p.longest)
 }
 
-func paceOf(lines []*event.Match) pace {
+func paceOf(lines []*event.Match) pace { return paceAt(Attempts(lines)) }
+
+func paceAt(times []time.Time) pace {
 	const recentAttempts = 30
-	times := Attempts(lines)
 	if len(times) == 0 {
 		return pace{}
 	}
@@ -228,6 +216,11 @@ func Attempts(lines []*event.Match) []time.Time {
 		}
 	}
 	slices.SortFunc(times, time.Time.Compare)
+	return AttemptsAt(times)
+}
+
+// AttemptsAt reduces the sorted times of some lines to one for each attempt.
+func AttemptsAt(times []time.Time) []time.Time {
 	var last time.Time
 	return slices.DeleteFunc(times, func(at time.Time) bool {
 		if at.Sub(last) <= event.Simultaneous {

@@ -59,10 +59,6 @@ func TestIncident_Outcome(t *testing.T) {
 			t.Errorf("%s: %s until %v", tc.name, status, until)
 		}
 	}
-	stray := &event.Match{At: last.Add(time.Hour), LastAt: last.Add(time.Hour)}
-	if got := LastSteadyFailure(append(dials.Lines, stray)); !got.Equal(last) || !LastSteadyFailure(fast.Lines).IsZero() {
-		t.Errorf("the last steady failure is at %v, want %v", got, last)
-	}
 }
 
 func TestIncident_OutcomeAndEnd(t *testing.T) {

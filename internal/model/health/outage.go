@@ -3,6 +3,7 @@
 package health
 
 import (
+	"iter"
 	"slices"
 	"time"
 
@@ -45,6 +46,7 @@ type Track struct {
 	Successes []time.Time
 	Restarts  []time.Time                            // only for a state that is held in memory
 	Asleep    func(from, to time.Time) time.Duration // how long the host slept; nil if that does not matter
+	Wakings   Periods                                // of the host
 	End       time.Time                              // of the log
 	Gap       time.Duration                          // the silence that separates outages; 0 if silence means nothing
 	Limit     time.Duration                          // how long a retried failure may last; 0 for other failures
@@ -98,6 +100,9 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 	case e.End == Open && !loggedOnce:
 		e.Until = e.Last
 		e.End = Silence
+	}
+	if e.End == Success && b.Wakings.Contain(e.Until, e.Until) { // the fault ended while the host slept
+		e.Until = e.Last
 	}
 	endUnobservable := loggedOnce && b.NeverSucceeds
 	if e.End == Open && endUnobservable && quiet > e.requiredSilence(event.Unrelated) {
@@ -221,6 +226,26 @@ func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Tim
 		out = append(out, e.Occurrence())
 	}
 	return out
+}
+
+// Turns yields the separate outages of a failure that keeps returning, with their lines. The last one ends as the whole
+// does, unless the failure is periodic and the logs, which end at end, continue into its next pause.
+func Turns(
+	lines []*event.Match, whole diagnosis.Occurrence, periodic bool, end time.Time,
+) iter.Seq2[diagnosis.Occurrence, []*event.Match] {
+	return func(yield func(diagnosis.Occurrence, []*event.Match) bool) {
+		track := Track{Gap: 4 * event.Related}
+		for _, e := range track.Outages(Failures(lines)) {
+			o := whole
+			o.From.Time, o.Last.Time = e.From, e.Last
+			if e.End == Silence || periodic && end.Sub(e.Last) > track.Gap {
+				o.Status, o.Until = diagnosis.Resolved, o.Last
+			}
+			if !yield(o, e.Lines) {
+				return
+			}
+		}
+	}
 }
 
 // CountedStatus returns the status of an error whose lines were only counted, in a log from begin to end. It is ongoing

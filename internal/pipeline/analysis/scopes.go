@@ -20,6 +20,7 @@ func (sess *Session) buildScopes(
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
 	sess.quiet = sess.markQuietNodes(hist)
+	sess.network.Wakings = findWakings(hist, sess.analyzer.Rules)
 	dials := sess.network.Facts(dial.NodeResolver{Node: hist.NodeOf, End: sess.observedUntil(hist)},
 		sess.analyzer.Service)
 	if len(parts) == 1 {
@@ -69,7 +70,7 @@ func (sess *Session) newScope(
 			Missing: h.Coverage.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
 		}),
 		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
-		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted,
+		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted, Wakings: sess.network.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/health"
 	"zlog/internal/model/history"
 	"zlog/parser"
 	"zlog/rules"
@@ -26,7 +27,8 @@ type Scope struct {
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
 	Dials     *dial.Network // of all clusters; may be nil
-	Since     time.Time     // the start of the requested time range
+	Wakings   health.Wakings
+	Since     time.Time // the start of the requested time range
 
 	// The quality of the input, which limits what can be concluded from it.
 	Excerpt *diagnosis.Excerpt // set if it is only a fragment of a log

@@ -26,7 +26,6 @@ type judge struct {
 
 	networkEnd time.Time // when most logs end; zero if there are too few
 	sustained  []health.Outage
-	wakings    map[string][]health.Outage // see findWakings
 }
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
@@ -40,7 +39,6 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, 
 	if s.Dials != nil {
 		j.sustained = s.Dials.SustainedOutages(j.longestLog())
 	}
-	j.wakings = j.findWakings(finding.OfKind(all, finding.Signature))
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.expected = newExpectedEventWindows(j, found)
 	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))

@@ -26,6 +26,7 @@ attempts:
 repeated: {attempts: [dial, serve], on-demand: [dial, serve]}
 reasons:
   - {id: no-space, summary: disk full, owner: self, class: resource, texts: [no space left], meaning: The disk is full.}
+  - {id: distrust, summary: distrust, owner: pki, class: trust, texts: [bad certificate], meaning: It is not trusted.}
 signatures:
   - {id: refused, FAILURE, operation: connect, retried: {subject: [peer]}}
   - {id: lost, FAILURE, operation: connect, retried: {subject: [peer], once: true}}
@@ -61,6 +62,8 @@ signatures:
   - {id: vote, INFO}
   - {id: unlink, INFO}
   - {id: hint, INFO}
+  - {id: alert, INFO}
+  - {id: handshake, INFO}
 diagnoses:
   - id: outage
     title: Outage
@@ -75,6 +78,7 @@ diagnoses:
       - {confidence: certain, severity: critical, blame: [it.peer], steps: [{see: dead, at: node, as: it}]}
   - {id: disk, FAULT, program: any, suppresses: [outage], when: [{confidence: likely, steps: [{see: full}]}]}
   - {id: stalled, FAULT, SEE(stall), retried: {limit: 2m}, resolved-by: [{see: up}]}
+  - {id: distrusted, FAULT, SEE(alert), program: any, layer: trust, retried: {}, evidence: [alert, handshake]}
   - {id: vague, FAULT, SEE(hint), symptom: true, evidence: [shown]}
   - {id: failover, RULE, kind: transient, severity: info, layer: raft, SEE(vote), evidence: [shown], resolved-by: [{see: up}]}
   - {id: relink, RULE, kind: transient, severity: info, layer: link, SEE(unlink), resolved-by: [{see: up}]}

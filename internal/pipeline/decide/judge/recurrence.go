@@ -234,7 +234,8 @@ func (j *retryJudge) findRateIncrease(episodes []health.Outage) int {
 		before := episodes[i].From.Sub(j.begin)
 		after := episodes[len(episodes)-1].Last.Sub(episodes[i].From)
 		lacksBaseline := before <= 0 || j.onDemand && before < demandBaseline
-		if lacksBaseline || after <= time.Hour {
+		isOneBurst := episodes[len(episodes)-1].Last.Sub(episodes[(i+len(episodes))/2].From) <= j.limit
+		if lacksBaseline || after <= time.Hour || isOneBurst {
 			continue
 		}
 		n := float64(len(episodes) - i)

@@ -30,6 +30,7 @@ type retryPolicy struct {
 	once     bool
 	onDemand bool
 	outages  []health.Outage          // those of the whole network in which it keeps failing dials
+	isolated func(*event.Match) bool  // see findIsolated
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
@@ -135,14 +136,17 @@ func (p retryPolicy) judge(
 ) ([][]problem, []health.Outage) {
 	j := &retryJudge{retryPolicy: &p, sv: sv, node: ms[0].Node, expected: expected}
 	j.begin, j.end = sv.Span(j.node)
-	// A log reduced to warnings and errors has no success lines, so silence has to do.
 	j.minSilence = p.limit
-	if p.once && sv.HidesSuccesses(j.node) {
+	if sv.HidesSuccesses(j.node) { // silence has to stand in for a success line
+		switch isNetwork := !sv.networkEnd.IsZero() && !p.onDemand; {
+		case isNetwork && p.once: // its failed retries will alarm, if there are any
+			j.minSilence = 0
+		case isNetwork: // it would have retried by then
+			j.minSilence = event.Nearby
+		case p.once:
+			j.minSilence = event.Settled
+		}
 		p.once = false
-		j.minSilence = event.Settled
-	}
-	if sv.HidesSuccesses(j.node) && !sv.networkEnd.IsZero() && !p.onDemand { // it would have retried by then
-		j.minSilence = event.Nearby
 	}
 	j.familiar = len(health.SplitAtGaps(health.Failures(ms), seriesGap)) > familiarAfter
 	j.excess = j.aboveNoise(ms, j.familiar)
@@ -177,10 +181,8 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	for _, m := range ms {
 		parts = m.AppendSplit(parts, tl.Successes)
 	}
-	episodes := slices.DeleteFunc(tl.Outages(health.Failures(parts)),
-		func(e health.Outage) bool { return j.expected(&e) })
-	total := len(episodes)
-	episodes, brief = j.splitWaking(episodes)
+	episodes, brief := j.findEpisodes(tl, parts)
+	total := len(episodes) + len(brief)
 	if total >= minPersistentEpisodes {
 		if successes, logged := j.requestSuccesses(ms, tl.Successes); logged {
 			problems, episodes = j.findPersistent(episodes, successes)
@@ -204,6 +206,30 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 		tl.Conclude(&problems[i].Outage, problems[i].pattern)
 	}
 	return problems, brief
+}
+
+// findEpisodes returns the unexpected episodes of one subject: those to be judged, and those of isolated failures.
+func (j *retryJudge) findEpisodes(tl *health.Track, ms []*event.Match) (episodes, isolated []health.Outage) {
+	failures := health.Failures(ms)
+	if slices.ContainsFunc(ms, j.isolated) {
+		runs := health.SplitAtGaps(failures, health.RetryGap)
+		failures = nil
+		for _, run := range runs {
+			own := tl.Outages(run)
+			if slices.ContainsFunc(own, j.goesOn) {
+				failures = append(failures, run...)
+			} else {
+				isolated = append(isolated, own...)
+			}
+		}
+	}
+	isExpected := func(e health.Outage) bool { return j.expected(&e) }
+	return slices.DeleteFunc(tl.Outages(failures), isExpected), slices.DeleteFunc(isolated, isExpected)
+}
+
+// goesOn reports whether e is more than an isolated failure.
+func (j *retryJudge) goesOn(e health.Outage) bool {
+	return j.runningTime(&e) > j.limit || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return !j.isolated(m) })
 }
 
 // judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
@@ -275,16 +301,11 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
 		return nil
 	}
-	lines := j.Of(sig.ID)
-	index := func(t time.Time) int {
-		i, _ := slices.BinarySearchFunc(lines, t, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
-		return i
-	}
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
 		if j.Rules.LayerOf(sig) == rules.BackendLayer && !j.Dials.FailureReasons(o.From, o.Last)["server"] {
 			return true // the dials failed before they reached a backend
 		}
-		during := lines[index(o.From.Add(-event.Simultaneous)):index(o.Last.Add(event.Simultaneous))]
+		during := linesBetween(j.Of(sig.ID), o.From.Add(-event.Simultaneous), o.Last.Add(event.Simultaneous))
 		return !slices.ContainsFunc(health.SplitAtGaps(health.Failures(during), defaultLimit),
 			func(s []health.Outage) bool { return s[len(s)-1].Last.Sub(s[0].From) > health.RetryGap })
 	})
@@ -311,6 +332,7 @@ func (j *retryJudge) runningTime(e *health.Outage) time.Duration {
 func (j *retryJudge) track() *health.Track {
 	t := &health.Track{
 		End: j.end, Limit: j.limit, OnDemand: j.onDemand, NeverSucceeds: len(j.sv.Times(j.success, nil)[j.node]) == 0,
+		Wakings: j.sv.Wakings[j.node],
 	}
 	if j.once {
 		t.Restarts = j.sv.lifecycle(j.node).starts

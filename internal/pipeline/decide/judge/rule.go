@@ -27,6 +27,7 @@ func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
 }
 
 func (j *judge) judgeRule(c *finding.Judged) {
+	evidence := j.findEvidence(c)
 	c.SetOccurrences(ruleOccurrences(c)...)
 	c.Status = cmp.Or(c.Status, diagnosis.UnknownStatus) // no line has a time
 	sols := solutions(c)
@@ -50,7 +51,7 @@ func (j *judge) judgeRule(c *finding.Judged) {
 	}
 	c.Lines = event.Logged(required...)
 	c.SummarizeLines()
-	j.collectSupport(c)
+	j.collectSupport(c, evidence)
 	interruptsLayer := c.Transient && c.Rule.Layer != ""
 	if interruptsLayer && (j.keptFailing(c.Supporting) || j.leftNoPath(c)) {
 		c.Transient = false
@@ -150,7 +151,7 @@ func (j *judge) suppress(all []*finding.Judged) {
 	for _, c := range all {
 		for _, other := range all {
 			if len(c.Subjects) > 0 && slices.Contains(c.Rule.Suppresses, other.ID) {
-				removeSolutions(other, when[c], j.involvedNodes(c))
+				removeSolutions(other, occursAt(when[c], j.involvedNodes(c)))
 			}
 		}
 	}
@@ -184,18 +185,22 @@ func (j *judge) involvedNodes(c *finding.Judged) map[string]bool {
 	return out
 }
 
-// removeSolutions removes the solutions of c at the given times on the given nodes.
-func removeSolutions(c *finding.Judged, times []diagnosis.Occurrence, nodes map[string]bool) {
+// occursAt returns a test for the solutions at the given times on the given nodes.
+func occursAt(times []diagnosis.Occurrence, nodes map[string]bool) func(*solve.Solution) bool {
+	return func(a *solve.Solution) bool {
+		from, to := a.Span()
+		there := func(m *event.Match) bool { return nodes[m.Node] }
+		onNodes := len(a.Evidence) == 0 || slices.ContainsFunc(a.Evidence, there)
+		return onNodes &&
+			(from.IsZero() || diagnosis.AnyOverlaps(times, from.Add(-event.Related), to.Add(event.Related)))
+	}
+}
+
+func removeSolutions(c *finding.Judged, remove func(*solve.Solution) bool) {
 	for i, subject := range c.Subjects {
 		p := *subject // the candidate keeps its own
 		c.Subjects[i] = &p
-		p.Solutions = slices.DeleteFunc(slices.Clone(p.Solutions), func(a *solve.Solution) bool {
-			from, to := a.Span()
-			there := func(m *event.Match) bool { return nodes[m.Node] }
-			onNodes := len(a.Evidence) == 0 || slices.ContainsFunc(a.Evidence, there)
-			return onNodes &&
-				(from.IsZero() || diagnosis.AnyOverlaps(times, from.Add(-event.Related), to.Add(event.Related)))
-		})
+		p.Solutions = slices.DeleteFunc(slices.Clone(p.Solutions), remove)
 	}
 	c.Subjects = slices.DeleteFunc(c.Subjects, func(p *solve.Subject) bool { return len(p.Solutions) == 0 })
 }
@@ -302,7 +307,7 @@ func (j *judge) blamedNodes(sols []*solve.Solution) []string {
 
 // collectSupport finds the lines that ended the occurrences of c, and those during them that its rule lists as
 // evidence. Lines that another node logged about an unaffected peer are left out.
-func (j *judge) collectSupport(c *finding.Judged) {
+func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 	for _, o := range c.Occurrences {
 		for _, p := range c.Subjects {
 			ended := func(m *event.Match) bool { return !o.Until.IsZero() && m.At.Equal(o.Until.Time) }
@@ -312,14 +317,12 @@ func (j *judge) collectSupport(c *finding.Judged) {
 			}
 		}
 	}
-	for _, id := range c.Rule.Evidence {
-		for _, m := range j.Of(id) {
-			if len(diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))) == 0 {
-				continue
-			}
-			if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
-				c.Supporting = append(c.Supporting, m)
-			}
+	for _, m := range evidence {
+		if len(diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))) == 0 {
+			continue
+		}
+		if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
+			c.Supporting = append(c.Supporting, m)
 		}
 	}
 	c.Recoveries = event.Logged(c.Recoveries...)

@@ -76,6 +76,11 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	byNode := groupByNode(lines)
 	if policy != nil {
 		policy.outages = j.sustainedOutagesOf(sig)
+		source := health.OwnRetries
+		if policy.onDemand || c.Symptom {
+			source = health.Requests
+		}
+		policy.isolated = j.findIsolated(lines, source)
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match

@@ -1,7 +1,6 @@
 package link
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -123,9 +122,7 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *findin
 	fault = &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
 	fault.Edges = keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Observer] && !place[e.Target] })
 	outbound = len(fault.Edges) > 0 && class != "" && class != rules.Refused
-	if outbound {
-		fault.Edges = withoutBriefClients(fault.Edges)
-	} else {
+	if !outbound {
 		fault.Edges = slices.Concat(
 			keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Target] }),
 			keep(edges, func(e finding.Edge) bool {
@@ -141,23 +138,6 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *findin
 		fault.Others.Add(other)
 	}
 	return fault, outbound
-}
-
-// withoutBriefClients drops the connections of tunnelers that failed only for a moment, as a waking laptop does, if
-// those of another node failed for minutes.
-func withoutBriefClients(edges []finding.Edge) []finding.Edge {
-	first, lasted := map[*inventory.Entity]time.Time{}, map[*inventory.Entity]time.Duration{}
-	for _, e := range edges {
-		first[e.Observer] = event.Earlier(cmp.Or(first[e.Observer], e.Line.At), e.Line.At)
-	}
-	var longest time.Duration
-	for _, e := range edges {
-		lasted[e.Observer] = max(lasted[e.Observer], e.Line.LastAt.Sub(first[e.Observer]))
-		longest = max(longest, lasted[e.Observer])
-	}
-	return keep(edges, func(e finding.Edge) bool {
-		return e.Observer.Kind != inventory.Tunneler || lasted[e.Observer] > event.Nearby || longest <= together
-	})
 }
 
 // layersAt returns the layers at which connections to or from some nodes fail.

@@ -137,7 +137,6 @@ func TestLocate(t *testing.T) {
 	}, []row{
 		{"many observers blame the target", "a link 10 r1,r2>r3 silence", "r3 from r1,r2"},
 		{"many targets blame the observer", "a link 10 r1>r2,r3 silence", "r1 to r2,r3"},
-		{"a waking laptop is not blamed too", "a edge 10-30 t1>r1,r2,r3 dns; a edge 20 t2>r1,r2,r3 dns", "t1 to r1,r2,r3"},
 		{"two lasting failures are", "a edge 10-30 t1>r1,r2,r3 dns; a edge 20-30 t2>r1,r2,r3 dns", "t1,t2 to r1,r2,r3"},
 		{"and so are two brief ones", "a edge 10 t1,t2>r1,r2,r3 dns", "t1,t2 to r1,r2,r3"},
 		{"the target wins a tie", "a link 10 r1>r2 silence", "r2 from r1"},

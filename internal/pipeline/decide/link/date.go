@@ -18,10 +18,6 @@ import (
 // date sets the start, the end and the status of an incident. It starts with its first failure, and ends when any log
 // shows or implies that all of them have stopped.
 func (n *network) date(g *group) {
-	if n.dropLateStrays(g) { // the fault and the impact were found with them
-		g.Fault = n.blame(g)
-		n.findImpact(g)
-	}
 	in := n.observe(g)
 	g.From.Time = g.start
 	for _, f := range datedMembers(g.Members) { // they are displaced only if all are

@@ -29,7 +29,6 @@ func TestDate_RecoveryBySilence(t *testing.T) {
 		{"a timestamp far beyond the other logs proves nothing", retries + "r1 logs 900; t1 logs 30; t2 logs 30", "ongoing 10-"},
 		{"unless its log agrees on the incident", "a control 10-30 r1,r2,r3>c1 retried; r1 logs 900", "resolved 10-30"},
 		{"a loss in an excerpt stays in doubt", "a control 10,11 c1> retried once unconfirmed unclear; c1 logs 90", "unknown 10-"},
-		{"a late dial of another service", dials + "z dial 75 t1>s2 op=dial; t1 logs 80", "resolved 10-30"},
 		{"a late dial of the same service", dials + "z dial 75 t1>s1 op=dial; t1 logs 80", "ongoing 10-"},
 		{"a log that ends with the others counts", retries + "r1 logs 50; t1 logs 50; t2 logs 50", "resolved 10-30"},
 		{"the host of a service is a witness", dials + "s1 needs t2; t2 logs 45", "resolved 10-30"},
@@ -96,21 +95,5 @@ func TestDate_RecoveryByRestartOrClock(t *testing.T) {
 		{"a restart fixes no other error", "a host 10 r1>; r1 starts 15; r1 logs 60", "ongoing 10-"},
 		{"a corrected clock gives the true times", "a api 110-120 t1>; t1 jumps 121 21; c1 logs 0", "resolved 10-20"},
 		{"a displaced failure does not date others", "a api 110-120 t1>; t1 jumps 121 21; z api 12 c1>", "ongoing 12-"},
-	})
-}
-
-func TestDate_LateStrays(t *testing.T) {
-	const outage = "a edge 10-30 t1>r1 resolved=31; "
-	check(t, func(s *scenario) any { return clock(s.incident().Last.Time) }, []row{
-		{"a request after the reconnect is left out", outage + "z dial 45 t1>s1 op=dial", "30"},
-		{"a vague line is left out", outage + "z dial 45 t1> symptom", "30"},
-		{"a request after a successful dial is left out", "a dial 10-30,45 t1>s1 op=dial; t2 dials 32 s1", "30"},
-		{"a tunneler that woke up is left out", outage + "z edge 45 t2>r1 resolved", "30"},
-		{"a scanner's handshake is left out", outage + "z trust 45 c1>", "30"},
-		{"a peer's certificate counts", outage + "z trust 45 c1>c2", "45"},
-		{"a tunneler that still fails counts", outage + "z edge 45 t2>r1", "45"},
-		{"a router's failure counts", outage + "z bind 45 r1> resolved", "45"},
-		{"a request without a recovery counts", "a dial 10-30,45 t1>s1 op=dial", "45"},
-		{"a request before the recovery counts", "a dial 10-30,45 t1>s1 op=dial; t2 dials 47 s1", "45"},
 	})
 }

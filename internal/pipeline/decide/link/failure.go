@@ -24,8 +24,9 @@ const (
 // A network is what is known about the entities and the period of one cluster's logs.
 type network struct {
 	*finding.Scope
-	from, to time.Time // the period that most logs cover; zero if there are too few
-	readings map[*event.Match]*reading
+	from, to  time.Time // the period that most logs cover; zero if there are too few
+	hasOutage bool      // some failure went on for minutes
+	readings  map[*event.Match]*reading
 }
 
 // A reading is what one line says about a failure.
@@ -46,6 +47,7 @@ func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
 	var sample []*event.Match
 	for _, c := range all {
 		lines := slices.Concat(c.Lines, c.Supporting)
+		n.hasOutage = n.hasOutage || c.ProvisionalAt.IsZero() && c.Duration() > event.Related/2
 		for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesRead {
 			sample = append(sample, lines[i])
 		}
@@ -85,15 +87,7 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 		f.Occurrences = append(f.Occurrences, o)
 		f.Last = event.Later(f.Last, o.Last.Time)
 	}
-	supporting := c.Supporting
-	if c.Kind == finding.Rule && c.Rule.Layer == rules.TrustLayer { // probes fail their handshakes all day
-		supporting = keep(supporting, func(m *event.Match) bool {
-			r := cmp.Or(n.readings[m], &reading{})
-			mayBeProbe := r.class == "" || r.class == rules.TLS && len(r.refs) == 0
-			return !m.At.After(c.Last.Time) || !mayBeProbe
-		})
-	}
-	for _, m := range slices.Concat(c.Lines, supporting) {
+	for _, m := range slices.Concat(c.Lines, c.Supporting) {
 		i, _ := slices.BinarySearchFunc(runs, m.At,
 			func(f *finding.Failure, t time.Time) int { return f.Last.Add(lag).Compare(t) })
 		f := runs[min(i, len(runs)-1)]
@@ -111,46 +105,8 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
 		}
 		n.characterize(f)
-		pausesAreExpected := c.Periodic || c.Pattern == diagnosis.Persistent || !hasSteadyDemand(f)
-		if (!f.OnDemand || !pausesAreExpected) && !isClusterRule(c) && dropStrayLines(f) {
-			n.characterize(f)
-		}
 	}
 	return runs
-}
-
-// dropStrayLines removes the first few lines of a failure if they precede its steady retries by a long time, and
-// reports whether it did. Several attempts in a row are not stray: they are retries, too.
-func dropStrayLines(f *finding.Failure) bool {
-	const minGaps, strayShare, strayGap, maxStrayAttempts = 8, 5, 10, 3
-	var gaps []time.Duration
-	mayDrop := 0
-	for i := 1; i < len(f.Lines); i++ {
-		if gap := f.Lines[i].At.Sub(f.Lines[i-1].LastAt); gap > event.Simultaneous {
-			gaps = append(gaps, gap)
-			if len(gaps) <= maxStrayAttempts {
-				mayDrop = i
-			}
-		}
-	}
-	slices.Sort(gaps)
-	if len(gaps) < minGaps {
-		return false
-	}
-	for i := min(mayDrop, len(f.Lines)/strayShare); i > 0; i-- {
-		first := f.Lines[i].At
-		if first.Sub(f.Lines[i-1].LastAt) > max(lag, strayGap*gaps[len(gaps)/2]) && first.After(f.Start) {
-			f.Start = first
-			f.Lines = f.Lines[i:]
-			f.Occurrences = slices.Clone(f.Occurrences)
-			for len(f.Occurrences) > 1 && f.Occurrences[0].Last.Before(first) {
-				f.Occurrences = f.Occurrences[1:]
-			}
-			f.Occurrences[0].From.Time = event.Later(f.Occurrences[0].From.Time, first)
-			return true
-		}
-	}
-	return false
 }
 
 // characterize sets the layer, the error, the observers, the targets and the edges of a failure.

@@ -17,14 +17,6 @@ func TestFailures_Runs(t *testing.T) {
 		{"evidence prolongs an ongoing failure", "a api 10 t1> rule; a api 20 t1> supporting", "10-20 2 lines in 1"},
 		{"not a resolved one", "a api 10 t1> rule resolved; a api 20 t1> supporting", "10-10 2 lines in 1"},
 		{"not a conclusion of the history", "a raft 10 c1> history; a raft 20 c1> supporting", "10-10 2 lines in 1"},
-		{"a probe's TLS error is no evidence", "a trust 10 c1> rule; a trust 20 c1> tls supporting", "10-10 1 lines in 1"},
-		{"a peer's TLS error is", "a trust 10 c1> rule; a trust 20 c1>c2 tls supporting", "10-20 2 lines in 1"},
-		{"later probes are no evidence", "a trust 10 c1> rule; a trust 9,20 c1> supporting", "10-10 2 lines in 1"},
-		{"later rejections are", "a trust 10 c1> rule; a trust 20 c1> supporting trust", "10-20 2 lines in 1"},
-		{"an early stray occurrence is dropped", "a api 10 t1>; a api 40-45 t1>; a api 46-49 t1>", "40-49 10 lines in 2"},
-		{"a few retries make nothing stray", "a api 10,40-44 t1>", "10-44 6 lines in 1"},
-		{"an early request is not stray", "a api 10,40-49 t1> op=login", "10-49 11 lines in 1"},
-		{"the history has no strays", "a raft 10,40-49 c1> history", "10-49 11 lines in 1"},
 	})
 }
 

@@ -1,7 +1,6 @@
 package link
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -156,24 +155,6 @@ func TestNewGroup_LateFailureDoesNotLead(t *testing.T) {
 	g := newGroup(parseFailures("a link 0-90 r1>r2; z link 60-90 r1>r2 rule")...)
 	if got := describeGroups([]*group{g}); got != "a+z" {
 		t.Errorf("got %q", got)
-	}
-}
-
-func TestDropStrayLines(t *testing.T) {
-	for _, tc := range []struct {
-		first, attempts int // before the steady retries from minute 60
-		want            string
-	}{{0, 1, "60"}, {0, 3, "60"}, {55, 1, "55"}, {0, 5, "0"}} {
-		f := parseFailures(fmt.Sprintf("a edge %d-90 t1>r1", tc.first))[0]
-		f.Lines[0].LastAt = f.Start
-		for m := tc.first + 1; m <= 90; m++ {
-			if at := minute(strconv.Itoa(m)); m < tc.first+tc.attempts || m >= 60 {
-				f.Lines = append(f.Lines, &event.Match{At: at, LastAt: at})
-			}
-		}
-		if dropStrayLines(f); !f.Start.Equal(minute(tc.want)) {
-			t.Errorf("%+v: starts at %v", tc, f.Start)
-		}
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -35,29 +34,15 @@ func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 	return out
 }
 
-// turnsOf splits a retried failure where its lines pause. A recent last turn has the status of the whole.
-// It returns nil for any other failure.
+// turnsOf returns the turns of a retried failure, and nil for any other.
 func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
-	if !f.Of.Retried {
+	if !f.Of.Retried || n.End == nil {
 		return nil
 	}
-	for _, m := range f.Lines {
-		if len(turns) == 0 || m.At.Sub(turns[len(turns)-1].Last) > 2*lag {
-			turns = append(turns, &finding.Failure{Of: f.Of, Start: m.At})
-		}
-		turn := turns[len(turns)-1]
-		turn.Lines = append(turn.Lines, m)
-		turn.Last = event.Later(turn.Last, m.LastAt)
-	}
-	for i, turn := range turns {
-		o := final(f)
-		o.From.Time, o.Last.Time = turn.Start, turn.Last
-		if i < len(turns)-1 || f.Of.Periodic && n.End("").Sub(turn.Last) > 2*lag {
-			ended := health.Outage{From: turn.Start, Last: turn.Last, Until: turn.Last, End: health.Silence}
-			o = ended.Occurrence()
-			o.Nodes = final(f).Nodes
-		}
-		turn.Occurrences = []diagnosis.Occurrence{o}
+	for o, lines := range health.Turns(f.Lines, final(f), f.Of.Periodic, n.End("")) {
+		turns = append(turns, &finding.Failure{
+			Of: f.Of, Lines: lines, Occurrences: []diagnosis.Occurrence{o}, Start: o.From.Time, Last: o.Last.Time,
+		})
 	}
 	return turns
 }

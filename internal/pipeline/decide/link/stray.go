@@ -1,7 +1,6 @@
 package link
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -52,7 +51,7 @@ func isFewRequests(f *finding.Failure) bool {
 		return false
 	}
 	// Dials that fail far apart can be an outage of a rarely used service. Rejected logins cannot.
-	if f.Layer == rules.APILayer && seenOnlyByControllers(f) {
+	if f.Layer == rules.APILayer && seenOnlyByControllers(f) || isIncoming(f) {
 		return len(health.Attempts(f.Lines)) <= maxLogins
 	}
 	return f.Last.Sub(f.Start) <= together && len(health.Attempts(f.Lines)) <= maxRequests
@@ -63,7 +62,7 @@ func isFewRequests(f *finding.Failure) bool {
 func (n *network) isStray(f *finding.Failure) bool {
 	from, to := n.Span(f.Lines[0].Node)
 	isLong := n.to.Sub(n.from) > time.Hour || to.Sub(from) > time.Hour && n.Excerpt == nil
-	return isLong && !f.Of.ProvisionalAt.IsZero() && isFewRequests(f)
+	return (isLong || n.hasOutage) && !f.Of.ProvisionalAt.IsZero() && isFewRequests(f)
 }
 
 // splitIsolated separates the stray failures during which nothing else fails, so that they reopen no incident.
@@ -75,7 +74,7 @@ func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*findi
 			if f.Layer != rules.DialLayer && !mayBeCause {
 				return false
 			}
-			return o.Start.Sub(f.Last) <= lag && f.Start.Sub(event.Later(o.Last, final(o).Until.Time)) <= together
+			return o.Start.Sub(f.Last) <= lag && f.Last.Sub(event.Later(o.Last, final(o).Until.Time)) <= together
 		}
 		if n.isStray(f) && !slices.ContainsFunc(lasting, during) {
 			isolated = append(isolated, f)
@@ -84,59 +83,4 @@ func (n *network) splitIsolated(all []*finding.Failure) (rest, isolated []*findi
 		}
 	}
 	return rest, isolated
-}
-
-// dropLateStrays ends an incident before a few failed requests that follow its logged recovery, that are to other
-// services, or that are one burst in a long silence. It reports whether there were any.
-func (n *network) dropLateStrays(g *group) bool {
-	var lines []*event.Match
-	for _, f := range datedMembers(g.Members) {
-		lines = append(lines, f.Lines...)
-	}
-	body := *g
-	body.last = health.LastSteadyFailure(lines)
-	if body.last.IsZero() || slices.ContainsFunc(g.Members, func(f *finding.Failure) bool {
-		woke := final(f).Status == diagnosis.Resolved && len(f.Observers.OfKind(inventory.Tunneler)) == len(f.Observers)
-		mayBeScan := f.Layer == rules.TrustLayer && seenOnlyByControllers(f) && len(f.Targets) == 0 && !f.Own
-		return !isRequest(f) && !woke && !mayBeScan && f.Last.Sub(body.last) > event.Simultaneous
-	}) {
-		return false
-	}
-	inBody := func(m *event.Match) bool { return m.At.Sub(body.last) <= event.Simultaneous }
-	failing := n.servicesIn(keep(lines, inBody))
-	strays := keep(lines, func(m *event.Match) bool { return m.LastAt.Sub(body.last) > event.Simultaneous })
-	late := n.servicesIn(strays)
-	unrelated := g.Lead().OnDemand && min(len(failing), len(late)) > 0 && !late.Meets(failing)
-	dialed, awaited := n.servicesRecovered(&body)
-	recovery := cmp.Or(n.reconnectedAtEnd(&body), dialed)
-	isBurst := every(strays, func(m *event.Match) bool { return g.last.Sub(m.At) <= event.Nearby })
-	isolated := isBurst && min(g.last.Sub(body.last), n.witnessedUntil(g).Sub(g.last)) > event.Settled &&
-		!awaited && slices.ContainsFunc(g.Members, hasSteadyDemand)
-	if !unrelated && !isolated && (recovery.IsZero() || !recovery.Before(g.last)) {
-		return false
-	}
-	g.last = body.last
-	for _, f := range datedMembers(g.Members) {
-		if kept := keep(f.Lines, inBody); len(kept) > 0 {
-			f.Lines = kept
-			n.characterize(f)
-		}
-	}
-	return true
-}
-
-// hasSteadyDemand reports whether the requests of f are those of a network. A single user may give up for an hour.
-func hasSteadyDemand(f *finding.Failure) bool {
-	return len(f.Observers) > 1 || len(f.Observers.OfKind(inventory.Controller)) > 0
-}
-
-// servicesIn returns the services that some lines mention.
-func (n *network) servicesIn(lines []*event.Match) inventory.Set {
-	found := inventory.Set{}
-	for _, m := range lines {
-		for _, e := range cmp.Or(n.readings[m], &reading{}).entities {
-			found.Add(e.Resolve())
-		}
-	}
-	return found.OfKind(inventory.Service)
 }

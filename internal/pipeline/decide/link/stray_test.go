@@ -42,6 +42,9 @@ func TestSplitIsolated(t *testing.T) {
 		{"seven logins", "a api 90-96 c1> op=login provisional" + long, ""},
 		{"a short log", login, ""},
 		{"a short log among long ones", login + "; r1 logs 0,90; r2 logs 0,90", "a"},
+		{"a short log with an outage", "a dial 40 c1> op=dial provisional; z trust 10-20 c1>", "a"},
+		{"incoming connections far apart", "a edge 80,90 r1> provisional; r1 logs 0", "a"},
+		{"they outlast an outage", "a edge 80,90 r1> provisional; r1 logs 0; z edge 80 t1> resolved", "a"},
 		{"a confirmed failure", "a api 90 c1> op=login retried" + long, ""},
 		{"not a request", "a api 90 c1> provisional" + long, ""},
 		{"an incoming connection", "a edge 90 r1> provisional; r1 logs 0", "a"},
@@ -56,19 +59,5 @@ func TestSplitIsolated(t *testing.T) {
 		{"a login just before an outage", login + long + "; z link 95 r1>", ""},
 		{"logins long before and during it", "a api 60,100 c1> op=login provisional; z link 95-105 r1>" + long, "a"},
 		{"a login long before an outage", login + long + "; z link 120 r1>", "a"},
-	})
-}
-
-func TestDate_IsolatedDialDoesNotExtendOutage(t *testing.T) {
-	check(t, func(s *scenario) any { return course(s.incident().Occurrence) }, []row{
-		{"a late dial", "a dial 10-30,70 c1>s1 op=dial retried; c1 logs 100", "resolved 10-30"},
-		{"the log ends soon after it", "a dial 10-30,70 c1>s1 op=dial retried; c1 logs 75", "ongoing 10-"},
-		{"dials keep failing, but rarely", "a dial 10-30,70,80 c1>s1 op=dial retried; c1 logs 100", "ongoing 10-"},
-		{"one user tries again", "a dial 10-30,70 t1>s1 op=dial retried; t1 logs 100", "ongoing 10-"},
-		{"a success would be logged", "a dial 10-30,70 c1>s1 op=dial retried; c1 logs 100; t2 dials 5 s1", "ongoing 10-"},
-		{"an early dial", "a dial 10,60-80 c1>s1 op=dial retried", "ongoing 60-"},
-		{"one user's early dial", "a dial 10,60-80 t1>s1 op=dial retried", "ongoing 10-"},
-		{"no dial succeeded after the early one", "a dial 10,60-80 c1>s1 op=dial pattern=persistent", "ongoing 10-"},
-		{"the first run of a job", "a dial 10,60-80 c1>s1 op=dial periodic", "ongoing 10-"},
 	})
 }

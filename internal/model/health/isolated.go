@@ -1,0 +1,165 @@
+package health
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// MaxLull is the longest pause between the failed requests of one outage. Many clients log no successes, so a longer
+// pause is often the only sign that it ended.
+const MaxLull = 2 * time.Hour
+
+// A Series is the failures of one operation on all nodes.
+type Series struct {
+	Attempts []time.Time // see Attempts
+	End      time.Time   // of the logs
+	Source   Source
+	OneUser  bool // one client makes them all, and may give up for an hour
+	// Sample describes the failures in a period.
+	Sample func(Outage) []Failure
+	// Successes returns the times, in order, at which a service worked in and around a period.
+	Successes func(service string, from, to time.Time) []time.Time
+}
+
+// A Source is what sets the pace of a Series.
+type Source int
+
+// The sources.
+const (
+	OwnRetries  Source = iota // of the node that logs them
+	PeerRetries               // as a server sees them, among the failures of strangers
+	Requests
+)
+
+// A Failure is what tells one failed attempt from another. Either field may be empty.
+type Failure struct{ Service, Error string }
+
+// Periods are disjoint and in order.
+type Periods []Outage
+
+// Contain reports whether one of the periods covers the time between from and to.
+func (p Periods) Contain(from, to time.Time) bool {
+	i, _ := slices.BinarySearchFunc(p, Outage{From: from.Add(1)}, ByStart)
+	return i > 0 && !to.After(p[i-1].Last)
+}
+
+// A run is the attempts of a Series between two pauses.
+type run struct {
+	Outage
+	pace
+	sample func() []Failure
+}
+
+// Isolated returns the bursts before and after a steady outage that are no part of it.
+func (s *Series) Isolated() Periods {
+	found := slices.Concat(s.isolatedAmong(s.runs(backoffGap)), s.isolatedAmong(s.runs(event.Settled))) // or it flaps
+	slices.SortFunc(found, ByStart)
+	return slices.CompactFunc(found, func(a, b Outage) bool { return a.From.Equal(b.From) })
+}
+
+func (s *Series) isolatedAmong(runs []*run) (found Periods) {
+	isolated := map[*run]bool{}
+	for i, outage := range runs {
+		if !outage.isSteady() {
+			continue
+		}
+		near := slices.Concat(neighbors(runs, i, -1), neighbors(runs, i, 1))
+		for _, r := range near {
+			soFar, seen := isolated[r]
+			isolated[r] = (soFar || !seen) && r.span <= RetryGap && !s.belongs(r, outage, near)
+		}
+	}
+	for _, r := range runs {
+		if isolated[r] {
+			found = append(found, r.Outage)
+		}
+	}
+	return found
+}
+
+func (s *Series) runs(gap time.Duration) (runs []*run) {
+	start := 0
+	for i, at := range s.Attempts {
+		if i+1 == len(s.Attempts) || s.Attempts[i+1].Sub(at) > gap {
+			period := Outage{From: s.Attempts[start], Last: at.Add(event.Simultaneous)}
+			sample := sync.OnceValue(func() []Failure { return s.Sample(period) })
+			runs = append(runs, &run{period, paceAt(s.Attempts[start : i+1]), sample})
+			start = i + 1
+		}
+	}
+	return runs
+}
+
+// neighbors returns the runs on one side of runs[i], up to the next steady one or MaxLull.
+func neighbors(runs []*run, i, step int) (found []*run) {
+	for k := i + step; k >= 0 && k < len(runs); k += step {
+		if runs[k].isSteady() || runs[k].distance(runs[i]) > MaxLull {
+			break
+		}
+		found = append(found, runs[k])
+	}
+	return found
+}
+
+// belongs reports whether a burst may be part of an outage, or of a pattern among the runs near it.
+func (s *Series) belongs(burst, outage *run, near []*run) bool {
+	const minPattern, maxEarlyRetries = 3, 3
+	alike := slices.DeleteFunc(slices.Clone(near), func(r *run) bool { return r == burst || !burst.resembles(r) })
+	follows := burst.From.After(outage.From)
+	pause := burst.distance(outage)
+	recovered, awaited := s.recoveredBetween(burst, outage)
+	switch {
+	case 1+len(alike) >= minPattern, !recovered && pause <= missedTurns*outage.mean:
+		return true
+	case s.Source == OwnRetries: // they back off, and may begin only after a TCP timeout
+		return follows || burst.attempts > maxEarlyRetries || pause <= 2*event.Related
+	case recovered || !burst.resembles(outage):
+		return false
+	}
+	patience := max(event.Nearby, missedTurns*outage.mean)
+	if s.Source == Requests { // demand comes and goes
+		patience = max(patience, event.Settled)
+	}
+	mayGoOn := follows && (awaited || s.End.Sub(burst.Last) <= patience)
+	recurs := len(alike) > 0 && alike[0].From.After(outage.From) == follows
+	return mayGoOn || recurs || s.OneUser || pause <= patience
+}
+
+// recoveredBetween reports whether a service of a burst worked between it and an outage and, if not, whether that would
+// have been logged.
+func (s *Series) recoveredBetween(burst, outage *run) (recovered, awaited bool) {
+	i := slices.IndexFunc(burst.sample(), func(f Failure) bool { return f.Service != "" })
+	if i < 0 || s.Successes == nil {
+		return false, false
+	}
+	from, to := event.Earlier(burst.Last, outage.Last), event.Later(burst.From, outage.From)
+	times := s.Successes(burst.sample()[i].Service, from, to)
+	_, recovered = FirstBetween(times, from, to)
+	return recovered, !recovered && len(times) > 0
+}
+
+func (r *run) distance(other *run) time.Duration {
+	return max(r.From.Sub(other.Last), other.From.Sub(r.Last))
+}
+
+// resembles reports whether at least half of the failures of r have a usual error of another run and, if that is about
+// a single service, its service.
+func (r *run) resembles(other *run) bool {
+	const usualShare = 10
+	errors, services := map[string]int{}, map[string]bool{}
+	for _, f := range other.sample() {
+		errors[f.Error]++
+		services[f.Service] = true
+	}
+	matches := 0
+	for _, f := range r.sample() {
+		sameService := f.Service == "" || len(services) > 1 || services[""] || services[f.Service]
+		if sameService && usualShare*errors[f.Error] >= len(other.sample()) {
+			matches++
+		}
+	}
+	return 2*matches >= len(r.sample())
+}

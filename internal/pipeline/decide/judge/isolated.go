@@ -1,0 +1,107 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// findIsolated returns a function that reports whether one of some lines, which must be in order, is an isolated
+// failure: that of a waking client, or of a burst apart from their outages.
+func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*event.Match) bool {
+	s := health.Series{
+		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
+		Sample: func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
+	}
+	byNode := groupByNode(lines)
+	for node := range byNode {
+		_, end := j.Span(node)
+		s.End = event.Later(s.End, end)
+		s.OneUser = len(byNode) == 1 && j.Node(node).Kind != diagnosis.Controller
+	}
+	if j.Dials != nil {
+		s.Successes = j.Dials.Successes
+	}
+	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool { // other lines show that dials kept failing
+		return slices.ContainsFunc(j.sustained, func(o health.Outage) bool { return e.From.After(o.From) && e.From.Before(o.Last) })
+	})
+	return func(m *event.Match) bool {
+		return bursts.Contain(m.At, m.LastAt) || j.Wakings[m.Node].Contain(m.At, m.LastAt)
+	}
+}
+
+// findEvidence returns the lines of the signatures that a rule lists as evidence. For a rule about connections or dials,
+// it leaves out isolated failures, and removes the solutions that end in one.
+func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
+	for _, id := range c.Rule.Evidence {
+		lines = append(lines, j.Of(id)...)
+	}
+	if c.Rule.Layer == rules.TrustLayer {
+		lines = j.withoutProbes(c, lines)
+	}
+	if c.Rule.Program != "any" {
+		return lines
+	}
+	source := health.Requests
+	if c.Rule.Retried != nil {
+		source = health.PeerRetries
+	}
+	isolated := j.findIsolated(slices.SortedStableFunc(slices.Values(lines), event.ByTime), source)
+	endsIsolated := func(a *solve.Solution) bool { return len(a.Required) > 0 && isolated(a.Required[len(a.Required)-1]) }
+	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
+		removeSolutions(c, endsIsolated)
+	}
+	return slices.DeleteFunc(lines, isolated)
+}
+
+// withoutProbes drops the failed handshakes that follow the lines of a rule, and name neither a certificate error nor a
+// peer. Health checks and scanners cause them all day.
+func (j *judge) withoutProbes(c *finding.Judged, lines []*event.Match) []*event.Match {
+	var last time.Time
+	for _, a := range solutions(c) {
+		_, to := a.Span()
+		last = event.Later(last, to)
+	}
+	return slices.DeleteFunc(lines, func(m *event.Match) bool {
+		sig := j.Rules.Signature(m.Signature)
+		if sig == nil || m.At.Sub(last) <= event.Simultaneous {
+			return false
+		}
+		text := j.Read(m)[0]
+		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
+		return class == "" || class == rules.TLS && len(text.References) == 0
+	})
+}
+
+// linesBetween returns the lines, which must be in order, that begin in [from, to).
+func linesBetween(lines []*event.Match, from, to time.Time) []*event.Match {
+	index := func(t time.Time) int {
+		i, _ := slices.BinarySearchFunc(lines, t, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
+		return i
+	}
+	return lines[index(from):index(to)]
+}
+
+// sample returns the service and the error of evenly spaced lines.
+func (j *judge) sample(lines []*event.Match) (failures []health.Failure) {
+	const maxLines = 200
+	for i := 0; i < len(lines); i += 1 + len(lines)/maxLines {
+		text := j.Read(lines[i])[0]
+		f := health.Failure{Error: cmp.Or(text.Reason, &rules.Reason{}).ID}
+		for _, ref := range text.References {
+			if ref.Kind == string(inventory.Service) {
+				f.Service = cmp.Or(ref.Name, ref.ID)
+			}
+		}
+		failures = append(failures, f)
+	}
+	return failures
+}

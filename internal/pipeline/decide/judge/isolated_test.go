@@ -1,0 +1,27 @@
+package judge
+
+import (
+	"testing"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+func TestRun_IsolatedFailures(t *testing.T) {
+	woke := func(s *finding.Scope) { s.Wakings = health.Wakings{"t1": {{From: minute(39), Last: minute(41)}}} }
+	outage := failedDials("0 60 1", "host~nobody-hosts")
+	check(t, []row{
+		{"a late dial", judged("no-host 10 30 1; no-host 70; ok 500"), "no-host over 10-30"},
+		{"an early dial", judged("no-host 10; no-host 60 80 1"), "no-host ongoing 60-"},
+		{"one user's late dial", judged("no-host@t1 10 30 1; no-host@t1 70; ok@t1 500"), "no-host over 10-70"},
+		{"another error at the end", first("no-host 10 30 1; no-host 70 | no space left").Count, 21},
+		{"other dials fail meanwhile", first("no-host 10 30 1; no-host 55; ok 500", outage).Count, 22},
+		{"a laptop wakes after an outage", judged("refused@t1 10 30 1; refused@t1 40; ok@t1 99", woke), "refused over 10-30"},
+		{"it wakes into one", judged("refused@t1 40 50 1", woke), "refused ongoing 40-"},
+		{"it never reconnects", judged("up@t1 0; lost@t1 40; ok@t1 99", woke), "lost ongoing 40-"},
+		{"it slept through the recovery", judged("lost@t1 10 20 10; lost@t1 40; up@t1 40.5", woke), "lost over 10-20"},
+		{"a scanner follows a certificate error", since(first("alert 10 20 0.1; alert 27; ok 30").Last.Time), "20"},
+		{"a later probe is no evidence", len(first("alert 10; handshake 20").Supporting), 1},
+		{"a later rejection is", len(first("alert 10; handshake 20 | bad certificate").Supporting), 2},
+		{"one burst is no rise", standing("ok 0; lost 5000; up 5000.1; lost 5100 5103 0.1; up 5100.05 5103.1 0.1; ok 5500"), ""},
+	})
+}
