@@ -104,26 +104,28 @@ func neighbors(runs []*run, i, step int) (found []*run) {
 	return found
 }
 
-// belongs reports whether a burst may be part of an outage, or of a pattern among the runs near it.
+// belongs reports whether a burst may be part of an outage, of a pattern among the runs near it, or of a new outage.
 func (s *Series) belongs(burst, outage *run, near []*run) bool {
 	const minPattern, maxEarlyRetries = 3, 3
 	alike := slices.DeleteFunc(slices.Clone(near), func(r *run) bool { return r == burst || !burst.resembles(r) })
 	follows := burst.From.After(outage.From)
-	pause := burst.distance(outage)
+	pause, silence := burst.distance(outage), s.End.Sub(burst.Last)
 	recovered, awaited := s.recoveredBetween(burst, outage)
+	patience := missedTurns * outage.mean
 	switch {
-	case 1+len(alike) >= minPattern, !recovered && pause <= missedTurns*outage.mean:
+	case !recovered && pause <= patience:
+		return true
+	case s.Source == PeerRetries:
+		return burst.attempts >= minAttempts
+	case 1+len(alike) >= minPattern, silence <= event.Settled && (s.OneUser || burst.attempts >= minAttempts):
 		return true
 	case s.Source == OwnRetries: // they back off, and may begin only after a TCP timeout
 		return follows || burst.attempts > maxEarlyRetries || pause <= 2*event.Related
 	case recovered || !burst.resembles(outage):
 		return false
 	}
-	patience := max(event.Nearby, missedTurns*outage.mean)
-	if s.Source == Requests { // demand comes and goes
-		patience = max(patience, event.Settled)
-	}
-	mayGoOn := follows && (awaited || s.End.Sub(burst.Last) <= patience)
+	patience = max(patience, event.Settled) // demand comes and goes
+	mayGoOn := follows && (awaited || silence <= patience)
 	recurs := len(alike) > 0 && alike[0].From.After(outage.From) == follows
 	return mayGoOn || recurs || s.OneUser || pause <= patience
 }
@@ -145,21 +147,24 @@ func (r *run) distance(other *run) time.Duration {
 	return max(r.From.Sub(other.Last), other.From.Sub(r.Last))
 }
 
-// resembles reports whether at least half of the failures of r have a usual error of another run and, if that is about
-// a single service, its service.
+// resembles reports whether most failures of r have a usual error of another run and, if both name services, whether
+// they have one in common.
 func (r *run) resembles(other *run) bool {
-	const usualShare = 10
+	const usualShare = 30
 	errors, services := map[string]int{}, map[string]bool{}
 	for _, f := range other.sample() {
 		errors[f.Error]++
 		services[f.Service] = true
 	}
-	matches := 0
+	delete(services, "")
+	var usual int
+	var named, shared bool
 	for _, f := range r.sample() {
-		sameService := f.Service == "" || len(services) > 1 || services[""] || services[f.Service]
-		if sameService && usualShare*errors[f.Error] >= len(other.sample()) {
-			matches++
+		named = named || f.Service != "" && len(services) > 0
+		shared = shared || services[f.Service]
+		if usualShare*errors[f.Error] >= len(other.sample()) {
+			usual++
 		}
 	}
-	return 2*matches >= len(r.sample())
+	return 2*usual > len(r.sample()) && named == shared
 }

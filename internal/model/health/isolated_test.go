@@ -34,6 +34,8 @@ func TestSeries_Isolated(t *testing.T) {
 		{"another pattern", requests, bursts{150: otherError, 170: otherError, 190: otherError}, 0},
 		{"more than a burst", requests, bursts{170: otherError, 173: otherError}, 0},
 		{"one user tries again", Series{Source: Requests, OneUser: true}, bursts{50: same, 170: same}, 0},
+		{"one user gets another error", Series{Source: Requests, OneUser: true}, bursts{195: otherError}, 0},
+		{"scanners form no pattern", Series{Source: PeerRetries}, bursts{150: same, 170: same, 190: same}, 3},
 		{"an early retry", Series{}, bursts{50: same}, 1},
 		{"a TCP timeout and a backoff", Series{}, bursts{84: otherError, 170: same}, 0},
 	} {

@@ -38,6 +38,36 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*e
 	}
 }
 
+// findIsolatedDials is findIsolated for all failed dials together. One dial leaves several messages, of which some say
+// too little to tell it from another.
+func (j *judge) findIsolatedDials(all []*finding.Judged) func(*event.Match) bool {
+	var lines []*event.Match
+	for _, c := range all {
+		if j.isDial(c.Signature) {
+			lines = append(lines, c.Lines...)
+		}
+	}
+	slices.SortFunc(lines, event.ByTime)
+	return j.findIsolated(lines, health.Requests)
+}
+
+func (j *judge) isDial(sig *rules.Signature) bool {
+	layer := cmp.Or(j.Rules.LayerOf(sig), rules.DialLayer)
+	return (sig.Symptom || j.Rules.IsOnDemand(sig.Operation)) && layer.Depth() >= rules.BackendLayer.Depth()
+}
+
+// findIsolatedOf is findIsolated for the lines of a signature.
+func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) func(*event.Match) bool {
+	isIncoming := sig.Program == string(diagnosis.Router) && j.Rules.LayerOf(sig) == rules.EdgeLayer
+	switch {
+	case j.isDial(sig):
+		return j.isIsolatedDial
+	case j.Rules.IsOnDemand(sig.Operation), isIncoming:
+		return j.findIsolated(lines, health.Requests)
+	}
+	return j.findIsolated(lines, health.OwnRetries)
+}
+
 // findEvidence returns the lines of the signatures that a rule lists as evidence. For a rule about connections or dials,
 // it leaves out isolated failures, and removes the solutions that end in one.
 func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
@@ -95,7 +125,7 @@ func (j *judge) sample(lines []*event.Match) (failures []health.Failure) {
 	const maxLines = 200
 	for i := 0; i < len(lines); i += 1 + len(lines)/maxLines {
 		text := j.Read(lines[i])[0]
-		f := health.Failure{Error: cmp.Or(text.Reason, &rules.Reason{}).ID}
+		f := health.Failure{Error: lines[i].Signature + " " + cmp.Or(text.Reason, &rules.Reason{}).ID}
 		for _, ref := range text.References {
 			if ref.Kind == string(inventory.Service) {
 				f.Service = cmp.Or(ref.Name, ref.ID)

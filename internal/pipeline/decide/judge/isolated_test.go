@@ -14,6 +14,7 @@ func TestRun_IsolatedFailures(t *testing.T) {
 		{"an early dial", judged("no-host 10; no-host 60 80 1"), "no-host ongoing 60-"},
 		{"one user's late dial", judged("no-host@t1 10 30 1; no-host@t1 70; ok@t1 500"), "no-host over 10-70"},
 		{"another error at the end", first("no-host 10 30 1; no-host 70 | no space left").Count, 21},
+		{"another message of the same dial differs", first("no-host 10 30 1; no-host 70; no-backend 70").Count, 21},
 		{"other dials fail meanwhile", first("no-host 10 30 1; no-host 55; ok 500", outage).Count, 22},
 		{"a laptop wakes after an outage", judged("refused@t1 10 30 1; refused@t1 40; ok@t1 99", woke), "refused over 10-30"},
 		{"it wakes into one", judged("refused@t1 40 50 1", woke), "refused ongoing 40-"},

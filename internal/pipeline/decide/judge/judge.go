@@ -24,8 +24,9 @@ type judge struct {
 	restarts   []time.Time                   // cache for restartTimes
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
 
-	networkEnd time.Time // when most logs end; zero if there are too few
-	sustained  []health.Outage
+	networkEnd     time.Time // when most logs end; zero if there are too few
+	sustained      []health.Outage
+	isIsolatedDial func(*event.Match) bool
 }
 
 // Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief

@@ -21,6 +21,7 @@ const staleAfter = day
 // in their context.
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := newAttribution(found)
+	j.isIsolatedDial = j.findIsolatedDials(all)
 	var out, dismissed []*finding.Judged
 	for _, c := range all {
 		lines := c.Lines
@@ -76,11 +77,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	byNode := groupByNode(lines)
 	if policy != nil {
 		policy.outages = j.sustainedOutagesOf(sig)
-		source := health.OwnRetries
-		if policy.onDemand || c.Symptom {
-			source = health.Requests
-		}
-		policy.isolated = j.findIsolated(lines, source)
+		policy.isolated = j.findIsolatedOf(sig, lines)
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match

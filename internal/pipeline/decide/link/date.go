@@ -159,7 +159,7 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 		}
 		at = event.Later(at, successes[i])
 	}
-	if at.Sub(g.last) > lag { // the recovery was not noticed for a long time
+	if at.Sub(g.last) > event.Related/2 { // the recovery was not noticed for a long time
 		at = g.last
 	}
 	return at, false
@@ -206,7 +206,11 @@ func (n *network) restorations(edges []finding.Edge) (times []time.Time) {
 		lastFailure[between] = event.Later(lastFailure[between], e.Line.LastAt)
 	}
 	for between, last := range lastFailure {
-		times = append(times, n.History.NextConnect(between.from.Name, between.to.Name, last))
+		at := n.History.NextConnect(between.from.Name, between.to.Name, last)
+		if n.Wakings[between.from.Name].Contain(at, at) { // the fault ended while the laptop slept
+			at = last
+		}
+		times = append(times, at)
 	}
 	return times
 }

@@ -1,6 +1,9 @@
 package link
 
-import "testing"
+import (
+	"testing"
+	"zlog/internal/model/health"
+)
 
 func dated(s *scenario) any { return course(s.incident().Occurrence) }
 
@@ -9,7 +12,7 @@ func TestDate_RecoveryBySuccessfulDial(t *testing.T) {
 	check(t, dated, []row{
 		{"a successful dial ends it", dials + "t2 dials 16 s1", "resolved 10-16"},
 		{"the first success counts", dials + "t2 dials 5,16,18 s1", "resolved 10-16"},
-		{"a much later success does not prolong it", dials + "t2 dials 60 s1", "resolved 10-14"},
+		{"a much later success does not prolong it", dials + "t2 dials 25 s1", "resolved 10-14"},
 		{"an earlier success proves nothing", dials + "t2 dials 5 s1", "ongoing 10-"},
 		{"another service proves nothing", dials + "t2 dials 16 s2", "ongoing 10-"},
 		{"an intermittent failure outlasts a success", dials + "t2 dials 13.5,16 s1", "ongoing 10-"},
@@ -96,4 +99,12 @@ func TestDate_RecoveryByRestartOrClock(t *testing.T) {
 		{"a corrected clock gives the true times", "a api 110-120 t1>; t1 jumps 121 21; c1 logs 0", "resolved 10-20"},
 		{"a displaced failure does not date others", "a api 110-120 t1>; t1 jumps 121 21; z api 12 c1>", "ongoing 12-"},
 	})
+}
+
+func TestDate_WakingLaptopDoesNotDateRecovery(t *testing.T) {
+	s := newScenario(t, "a edge 10-30 t1>r1; t1 connects 60 r1")
+	s.Wakings = health.Wakings{"t1": health.FailuresAt(times("60"))}
+	if got := words(dated(s)); got != "resolved 10-30" {
+		t.Errorf("got %q, want it resolved at minute 30", got)
+	}
 }

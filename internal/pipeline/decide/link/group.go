@@ -176,7 +176,9 @@ func (g *group) cameAndWent(effect *group) bool {
 func (g *group) end() time.Time {
 	end := g.last
 	for _, f := range g.Members {
-		if o := f.Occurrences[len(f.Occurrences)-1]; o.Status == diagnosis.Ongoing {
+		// Requests log no recovery of their own, and end with their cause.
+		endedWithLead := isRequest(f) && final(g.Lead()).Status == diagnosis.Resolved
+		if o := final(f); o.Status == diagnosis.Ongoing && !endedWithLead {
 			return end.AddDate(100, 0, 0)
 		} else if !f.Displaced {
 			end = event.Later(end, o.End())

@@ -263,6 +263,7 @@ func TestGroupFailures_Order(t *testing.T) {
 	check(t, func(s *scenario) any { return describeGroups(groupFailures(s.failures())) }, []row{
 		{"the stronger reason wins", "a control 10 r1>; b control 30 r2>; z dial 50 r2> op=dial", "a b+z"},
 		{"a merge makes a group explain more", "a control 10 r1>; b api 30 r2>; z link 30 r1>", "a+b+z"},
+		{"requests end with their cause", "a control 10 r1> resolved=20; b dial 10-20 r1> op=dial; z dial 70 t1> op=dial", "a+b z"},
 		{"a displaced failure joins any period", "a api 900 t1>; z edge 10 t1> resolved" + threeLogs, "a+z"},
 	})
 }
