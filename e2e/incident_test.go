@@ -455,3 +455,15 @@ func TestSignatures_UnconfirmedBugIsNotStatedAsAFact(t *testing.T) {
 		t.Errorf("signatures: %+v", r.Signatures)
 	}
 }
+
+func TestIncident_ControlChannelIsNotALink(t *testing.T) {
+	const endpoint = "tls:ctrl1.example:6262"
+	r := diagnoseFiles(t, dialLogs{"router.log": goLine("08:00:00", "info", "starting ziti router", "routerId", "ra") +
+		goLine("08:00:01", "error", "unable to connect controller", "endpoint", endpoint, "error", "connection refused") +
+		goLine("08:03:00", "info", "successfully connected to controller", "endpoint", endpoint)})
+	for _, d := range r.Diagnoses {
+		if strings.HasPrefix(d.ID, "link-") {
+			t.Error(describeDecision(r))
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
@@ -32,7 +33,8 @@ func (n *Network) findLinkEnds() {
 	best := map[string]int{}
 	for _, l := range n.orderedLogs {
 		for _, e := range l.connections.Events() {
-			if e.Instance == "" || e.State != connection.Up {
+			isLink := e.Kind == diagnosis.RouterLink || e.Kind == connection.ReportedLink
+			if !isLink || e.Instance == "" || e.State != connection.Up {
 				continue
 			}
 			from, to := cmp.Or(e.Origin, l.router), cmp.Or(e.Peer, l.router)
