@@ -73,6 +73,7 @@ func TestBlame(t *testing.T) {
 		{"routers are lost with an error", "a control 10 c1>r1,r2,r3 eof; t1 logs 0", "none"},
 		{"a controller reports links", "a link 10 c1>r1,r2,r3; t1 logs 0", "none"},
 		{"a connection comes and goes", "a link 10-30 r1>r2 silence; r1 connects 15 r2; r2 connects 20 r1", "unstable r2 observed"},
+		{"a controller does not dial a router", "a control 10-30 c1>r1 silence; t1 logs 0", "none"},
 		{"either end may be at fault", "a link 10-30 r1>r2 silence; t1 logs 0", "cannot-connect r1 observed"},
 		{"no other node tries the targets", "a link 10-30 r1>r2,r3 silence; t1 logs 0", "cannot-connect r1 observed"},
 		{"one log yields no observation", "a link 10-30 r1>r2 silence", "none"},

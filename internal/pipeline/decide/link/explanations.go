@@ -57,7 +57,7 @@ var explanations = []explanation{
 var observations = []explanation{
 	{"lost-routers", losingController, ask(lostSeveral), nil},
 	{"unstable", eitherSide, ask(failsWith(rules.Silence), namesPeers, reconnected), nil},
-	{"cannot-connect", dialers, ask(failsWith(rules.Silence), namesPeers), nil},
+	{"cannot-connect", dialers, ask(failsWith(rules.Silence), namesPeers, dialsPeers), nil},
 }
 
 func ask(questions ...question) []question { return questions }

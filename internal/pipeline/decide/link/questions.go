@@ -138,6 +138,11 @@ func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len
 
 func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }
 
+// dialsPeers asks whether the node opens the failing connections. By default, routers dial their controllers.
+func dialsPeers(h *hypothesis) answer {
+	return plainly(len(h.Place.OfKind(inventory.Controller)) == 0 || len(h.Others.OfKind(inventory.Router)) == 0)
+}
+
 // beganLate asks whether the connections to the place failed only in the second half of the incident.
 func beganLate(h *hypothesis) answer {
 	half := h.g.start.Add(max(together, h.g.last.Sub(h.g.start)/2))
