@@ -284,11 +284,13 @@ func (j *retryJudge) isConfirmedProblem(e health.Outage) bool {
 // isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
 func (j *retryJudge) isLasting(e *health.Outage) bool {
 	return j.runningTime(e) > j.limit || slices.ContainsFunc(j.outages, func(o health.Outage) bool {
-		if !j.onDemand { // a connection that was down throughout
-			return e.From.Sub(o.From) < event.Nearby && o.Last.Sub(event.Later(e.Last, e.Until)) < event.Nearby &&
-				j.runningTime(e) > o.Last.Sub(o.From)/2
+		if j.onDemand {
+			return !e.Last.Before(o.From) && !e.From.After(o.Last)
 		}
-		return !e.Last.Before(o.From) && !e.From.After(o.Last)
+		// The connection was down from the start. Dials can outlast it while links back off.
+		end := event.Later(e.Last, e.Until)
+		lasted := o.Last.Sub(end) < event.Nearby || end.Sub(o.From) > defaultLimit
+		return e.From.Sub(o.From) < event.Nearby && lasted && j.runningTime(e) > o.Last.Sub(o.From)/2
 	})
 }
 

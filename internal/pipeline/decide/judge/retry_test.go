@@ -40,6 +40,7 @@ func TestRun_Episodes(t *testing.T) {
 		{"one failure only coincides", standing("no-host 11; ok 500", outage), ""},
 		{"a backend has no share", standing("no-backend 11 14 1; ok 500", outage), ""},
 		{"a connection down throughout", standing("refused 10.5 15.5 1; ok 500", outage), "refused"},
+		{"dials outlast it", standing("refused 10.5 15.5 1; ok 500", failedDials("10 19 1", "host~nobody-hosts")), "refused"},
 		{"a connection lost late", standing("refused 12 16 1; ok 500", outage), ""},
 		{"a connection restored early", standing("refused 10 14 1; ok 500", outage), ""},
 		{"provisional within the limit", since(first("refused 0 2 1").ProvisionalAt), "2"},
