@@ -154,7 +154,8 @@ func (n *Network) surges(observed time.Duration) []health.Outage {
 		}
 	}
 	total := countDials(failures)
-	track := health.Track{Gap: health.RetryGap}
+	// Of ten random dials in five minutes, two are often two minutes apart, and rarely three.
+	track := health.Track{Gap: 3 * time.Minute}
 	runs := track.Outages(health.FailuresAt(timesOf(failures, false, (*observation).firstTime)))
 	return slices.DeleteFunc(runs, func(run health.Outage) bool {
 		span := run.Last.Sub(run.From)

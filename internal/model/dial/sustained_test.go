@@ -37,6 +37,7 @@ func TestSustainedOutages_Surge(t *testing.T) {
 		want     int
 	}{
 		"dials fail for minutes":         {unnamed(surge...), 5 * time.Hour, 1},
+		"a lull":                         {unnamed(1, 2, 3, 4, 5, 8, 9, 10, 11, 12), 5 * time.Hour, 1},
 		"too few":                        {unnamed(minuteRange(100, 112, 2)...), 5 * time.Hour, 0},
 		"too brief":                      {unnamed(1, 1, 2, 2, 3, 3, 4, 4, 5, 5), 5 * time.Hour, 0},
 		"they often fail":                {unnamed(append(surge, minuteRange(120, 300, 3)...)...), 5 * time.Hour, 0},
