@@ -64,7 +64,9 @@ func (n *Network) withoutIsolated(failures []*observation) []*observation {
 		}),
 		Sample: func(o health.Outage) (sample []health.Failure) {
 			for _, k := range selectDials(failures, false, o.From, o.Last) {
-				sample = append(sample, slices.Repeat([]health.Failure{{Service: k.service, Error: k.reason}}, 1+len(k.repeats))...)
+				for range 1 + len(k.repeats) {
+					sample = append(sample, health.Failure{Service: k.service, Error: k.reason})
+				}
 			}
 			return sample
 		},
@@ -74,7 +76,9 @@ func (n *Network) withoutIsolated(failures []*observation) []*observation {
 		s.End = event.Later(s.End, n.commonTime(l, l.latest))
 	}
 	isolated := s.Isolated()
-	return slices.DeleteFunc(failures, func(k *observation) bool { return isolated.Contain(k.firstTime(), k.lastTime()) })
+	return slices.DeleteFunc(failures, func(k *observation) bool {
+		return isolated.Contain(k.firstTime(), k.lastTime())
+	})
 }
 
 // isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.

@@ -53,9 +53,10 @@ type run struct {
 	sample func() []Failure
 }
 
-// Isolated returns the bursts before and after a steady outage that are no part of it.
+// Isolated returns the bursts before and after a steady outage that are no part of it. An outage that flaps is steady
+// only across longer pauses, so it looks at both scales.
 func (s *Series) Isolated() Periods {
-	found := slices.Concat(s.isolatedAmong(s.runs(backoffGap)), s.isolatedAmong(s.runs(event.Settled))) // or it flaps
+	found := slices.Concat(s.isolatedAmong(s.runs(backoffGap)), s.isolatedAmong(s.runs(event.Settled)))
 	slices.SortFunc(found, ByStart)
 	return slices.CompactFunc(found, func(a, b Outage) bool { return a.From.Equal(b.From) })
 }

@@ -27,13 +27,14 @@ func FindWakings(failures [][]*event.Match, until time.Time, lacksDNS func(*even
 			spells = append(spells, Merge(series))
 		}
 	}
-	spells = slices.DeleteFunc(spells, func(e Outage) bool { return e.Last.Sub(e.From) > event.Nearby || e.Last.After(until) })
+	spells = slices.DeleteFunc(spells, func(e Outage) bool { return e.Last.Sub(e.From) > event.Nearby })
 	slices.SortFunc(spells, ByStart)
 	wakings := Wakings{}
 	for _, atOnce := range SplitAtGaps(spells, event.Simultaneous) {
-		if e := atOnce[0]; len(atOnce) == 1 {
+		if e := atOnce[0]; len(atOnce) == 1 && !e.Last.After(until) {
 			node := e.Lines[0].Node
-			wakings[node] = append(wakings[node], Outage{From: e.From.Add(-event.Nearby), Last: e.Last.Add(event.Nearby)})
+			around := Outage{From: e.From.Add(-event.Nearby), Last: e.Last.Add(event.Nearby)}
+			wakings[node] = append(wakings[node], around)
 		}
 	}
 	return wakings

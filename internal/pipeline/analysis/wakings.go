@@ -31,7 +31,8 @@ func findWakings(hist *history.History, set *rules.Set) health.Wakings {
 		if !isClient[m.Node] {
 			continue
 		}
-		if sig := set.Signature(m.Signature); sig != nil && sig.Severity != diagnosis.Info && set.LayerOf(sig).IsConnection() {
+		sig := set.Signature(m.Signature)
+		if sig != nil && sig.Severity != diagnosis.Info && set.LayerOf(sig).IsConnection() {
 			key := [2]string{m.Node, m.Signature}
 			series[key] = append(series[key], m)
 		}

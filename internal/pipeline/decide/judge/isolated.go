@@ -11,7 +11,6 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
-	"zlog/rules/solve"
 )
 
 // findIsolated returns a function that reports whether one of some lines, which must be in order, is an isolated
@@ -31,7 +30,8 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*e
 		s.Successes = j.Dials.Successes
 	}
 	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool { // other lines show that dials kept failing
-		return slices.ContainsFunc(j.sustained, func(o health.Outage) bool { return e.From.After(o.From) && e.From.Before(o.Last) })
+		return slices.ContainsFunc(j.sustained,
+			func(o health.Outage) bool { return e.From.After(o.From) && e.From.Before(o.Last) })
 	})
 	return func(m *event.Match) bool {
 		return bursts.Contain(m.At, m.LastAt) || j.Wakings[m.Node].Contain(m.At, m.LastAt)
@@ -66,49 +66,6 @@ func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) func(
 		return j.findIsolated(lines, health.Requests)
 	}
 	return j.findIsolated(lines, health.OwnRetries)
-}
-
-// findEvidence returns the lines of the signatures that a rule lists as evidence. For a rule about connections or dials,
-// it leaves out isolated failures, and removes the solutions that end in one.
-func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
-	for _, id := range c.Rule.Evidence {
-		lines = append(lines, j.Of(id)...)
-	}
-	if c.Rule.Layer == rules.TrustLayer {
-		lines = j.withoutProbes(c, lines)
-	}
-	if c.Rule.Program != "any" {
-		return lines
-	}
-	source := health.Requests
-	if c.Rule.Retried != nil {
-		source = health.PeerRetries
-	}
-	isolated := j.findIsolated(slices.SortedStableFunc(slices.Values(lines), event.ByTime), source)
-	endsIsolated := func(a *solve.Solution) bool { return len(a.Required) > 0 && isolated(a.Required[len(a.Required)-1]) }
-	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
-		removeSolutions(c, endsIsolated)
-	}
-	return slices.DeleteFunc(lines, isolated)
-}
-
-// withoutProbes drops the failed handshakes that follow the lines of a rule, and name neither a certificate error nor a
-// peer. Health checks and scanners cause them all day.
-func (j *judge) withoutProbes(c *finding.Judged, lines []*event.Match) []*event.Match {
-	var last time.Time
-	for _, a := range solutions(c) {
-		_, to := a.Span()
-		last = event.Later(last, to)
-	}
-	return slices.DeleteFunc(lines, func(m *event.Match) bool {
-		sig := j.Rules.Signature(m.Signature)
-		if sig == nil || m.At.Sub(last) <= event.Simultaneous {
-			return false
-		}
-		text := j.Read(m)[0]
-		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
-		return class == "" || class == rules.TLS && len(text.References) == 0
-	})
 }
 
 // linesBetween returns the lines, which must be in order, that begin in [from, to).

@@ -229,7 +229,8 @@ func (j *retryJudge) findEpisodes(tl *health.Track, ms []*event.Match) (episodes
 
 // goesOn reports whether e is more than an isolated failure.
 func (j *retryJudge) goesOn(e health.Outage) bool {
-	return j.runningTime(&e) > j.limit || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return !j.isolated(m) })
+	return j.runningTime(&e) > j.limit ||
+		slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return !j.isolated(m) })
 }
 
 // judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.

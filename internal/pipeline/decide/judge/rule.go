@@ -304,27 +304,3 @@ func (j *judge) blamedNodes(sols []*solve.Solution) []string {
 	}
 	return textutil.SortedKeys(blamed)
 }
-
-// collectSupport finds the lines that ended the occurrences of c, and those during them that its rule lists as
-// evidence. Lines that another node logged about an unaffected peer are left out.
-func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
-	for _, o := range c.Occurrences {
-		for _, p := range c.Subjects {
-			ended := func(m *event.Match) bool { return !o.Until.IsZero() && m.At.Equal(o.Until.Time) }
-			if i := slices.IndexFunc(p.Recoveries, ended); i >= 0 {
-				c.Recoveries = append(c.Recoveries, p.Recoveries[i])
-				break
-			}
-		}
-	}
-	for _, m := range evidence {
-		if len(diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))) == 0 {
-			continue
-		}
-		if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
-			c.Supporting = append(c.Supporting, m)
-		}
-	}
-	c.Recoveries = event.Logged(c.Recoveries...)
-	c.Supporting = event.Logged(c.Supporting...)
-}

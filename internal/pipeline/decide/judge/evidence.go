@@ -1,0 +1,82 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// findEvidence returns the lines of the signatures that a rule lists as evidence. For a rule about connections or
+// dials, it leaves out isolated failures, and removes the solutions that end in one.
+func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
+	for _, id := range c.Rule.Evidence {
+		lines = append(lines, j.Of(id)...)
+	}
+	if c.Rule.Layer == rules.TrustLayer {
+		lines = j.withoutProbes(c, lines)
+	}
+	if c.Rule.Program != "any" {
+		return lines
+	}
+	source := health.Requests
+	if c.Rule.Retried != nil {
+		source = health.PeerRetries
+	}
+	isolated := j.findIsolated(slices.SortedStableFunc(slices.Values(lines), event.ByTime), source)
+	endsIsolated := func(a *solve.Solution) bool {
+		return len(a.Required) > 0 && isolated(a.Required[len(a.Required)-1])
+	}
+	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
+		removeSolutions(c, endsIsolated)
+	}
+	return slices.DeleteFunc(lines, isolated)
+}
+
+// withoutProbes drops the failed handshakes that follow the lines of a rule, and name neither a certificate error nor a
+// peer. Health checks and scanners cause them all day.
+func (j *judge) withoutProbes(c *finding.Judged, lines []*event.Match) []*event.Match {
+	var last time.Time
+	for _, a := range solutions(c) {
+		_, to := a.Span()
+		last = event.Later(last, to)
+	}
+	return slices.DeleteFunc(lines, func(m *event.Match) bool {
+		sig := j.Rules.Signature(m.Signature)
+		if sig == nil || m.At.Sub(last) <= event.Simultaneous {
+			return false
+		}
+		text := j.Read(m)[0]
+		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
+		return class == "" || class == rules.TLS && len(text.References) == 0
+	})
+}
+
+// collectSupport finds the lines that ended the occurrences of c, and those during them that its rule lists as
+// evidence. Lines that another node logged about an unaffected peer are left out.
+func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
+	for _, o := range c.Occurrences {
+		for _, p := range c.Subjects {
+			ended := func(m *event.Match) bool { return !o.Until.IsZero() && m.At.Equal(o.Until.Time) }
+			if i := slices.IndexFunc(p.Recoveries, ended); i >= 0 {
+				c.Recoveries = append(c.Recoveries, p.Recoveries[i])
+				break
+			}
+		}
+	}
+	for _, m := range evidence {
+		if len(diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))) == 0 {
+			continue
+		}
+		if peer := j.Peer(m); peer == "" || slices.Contains(c.Nodes, m.Node) || slices.Contains(c.Nodes, peer) {
+			c.Supporting = append(c.Supporting, m)
+		}
+	}
+	c.Recoveries = event.Logged(c.Recoveries...)
+	c.Supporting = event.Logged(c.Supporting...)
+}
