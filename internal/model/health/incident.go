@@ -208,9 +208,12 @@ func paceAt(times []time.Time) pace {
 // Attempts returns the moments, in order, at which some lines were logged. One attempt leaves several lines, on
 // several nodes.
 func Attempts(lines []*event.Match) []time.Time {
-	var times []time.Time
+	times := make([]time.Time, 0, len(lines))
 	for _, m := range lines {
-		times = append(times, m.At, m.LastAt)
+		times = append(times, m.At)
+		if !m.LastAt.Equal(m.At) {
+			times = append(times, m.LastAt)
+		}
 		for _, r := range m.Repeats {
 			times = append(times, m.At.Add(r.After))
 		}

@@ -2,6 +2,7 @@ package health
 
 import (
 	"slices"
+	"sort"
 	"sync"
 	"time"
 
@@ -42,7 +43,7 @@ type Periods []Outage
 
 // Contain reports whether one of the periods covers the time between from and to.
 func (p Periods) Contain(from, to time.Time) bool {
-	i, _ := slices.BinarySearchFunc(p, Outage{From: from.Add(1)}, ByStart)
+	i := sort.Search(len(p), func(i int) bool { return p[i].From.After(from) })
 	return i > 0 && !to.After(p[i-1].Last)
 }
 

@@ -37,8 +37,13 @@ func findWakings(hist *history.History, set *rules.Set) health.Wakings {
 			series[key] = append(series[key], m)
 		}
 	}
+	lacksDNS := map[*event.Match]bool{} // repeats share their text
 	return health.FindWakings(slices.Collect(maps.Values(series)), until, func(m *event.Match) bool {
-		r := set.ReasonFor(set.Signature(m.Signature), cmp.Or(m.Capture("error"), m.Text))
-		return r != nil && r.Class == rules.DNS
+		m = m.Quotable()
+		if _, known := lacksDNS[m]; !known {
+			r := set.InnermostReason(cmp.Or(m.Capture("error"), m.Text))
+			lacksDNS[m] = r != nil && r.Class == rules.DNS
+		}
+		return lacksDNS[m]
 	})
 }

@@ -20,11 +20,14 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*e
 		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
 		Sample: func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
 	}
-	byNode := groupByNode(lines)
-	for node := range byNode {
-		_, end := j.Span(node)
-		s.End = event.Later(s.End, end)
-		s.OneUser = len(byNode) == 1 && j.Node(node).Kind != diagnosis.Controller
+	nodes := map[string]bool{}
+	for _, m := range lines {
+		if !nodes[m.Node] {
+			nodes[m.Node] = true
+			_, end := j.Span(m.Node)
+			s.End = event.Later(s.End, end)
+			s.OneUser = len(nodes) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
+		}
 	}
 	if j.Dials != nil {
 		s.Successes = j.Dials.Successes
