@@ -57,3 +57,13 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		}
 	}
 }
+
+func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
+	logs := NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("08:45:00") }}
+	for want, minutes := range [][]int{{0, 1, 40}, {0, 20, 40}} {
+		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", minutes...)...)
+		if got := len(n.Facts(logs, "")); got != want {
+			t.Errorf("failures at %v: %d facts, want %d", minutes, got, want)
+		}
+	}
+}
