@@ -1,11 +1,10 @@
 package dial
 
 import (
-	"maps"
 	"slices"
+	"sort"
 	"time"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 )
@@ -34,19 +33,19 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 			since = append(since, rest)
 		}
 	}
-	if rest := slices.DeleteFunc(slices.Clone(since), n.isWaking); len(rest) > 0 {
+	if len(since) == 0 {
+		return nil
+	}
+	bursts := n.seriesOf(slices.DeleteFunc(slices.Clone(failures), n.isWaking)).Isolated()
+	isIsolated := func(k *observation) bool { return n.isWaking(k) || bursts.Contain(k.firstTime(), k.lastTime()) }
+	if rest := slices.DeleteFunc(slices.Clone(since), isIsolated); len(rest) > 0 {
 		since = rest
 	}
 	sortByTime(since)
-	var current []*observation
-	runs := splitAtPauses(since)
-	for i, r := range runs {
-		if i > 0 && !r.continues(runs[i-1]) {
-			current = nil
-		}
-		current = append(current, r.failures...)
-	}
-	return n.withoutIsolated(current)
+	start := n.seriesOf(since).LastStart()
+	return slices.DeleteFunc(since, func(k *observation) bool {
+		return k.lastTime().Before(start) && !k.event // circuit events would show a success
+	})
 }
 
 // isWaking reports whether a client logged a failure as it woke.
@@ -55,87 +54,44 @@ func (n *Network) isWaking(k *observation) bool {
 		n.Wakings[n.nodeOf(k.log.source, k.log.stream)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
 }
 
-// withoutIsolated drops the bursts that are no part of the outage that some failures of a service show.
-func (n *Network) withoutIsolated(failures []*observation) []*observation {
-	s := health.Series{
-		Attempts: health.AttemptsAt(timesOf(failures, false, (*observation).firstTime)), Source: health.Requests,
-		OneUser: !slices.ContainsFunc(failures, func(k *observation) bool {
-			return k.log != failures[0].log || k.loggedBy == "controller"
-		}),
-		Sample: func(o health.Outage) (sample []health.Failure) {
-			for _, k := range selectDials(failures, false, o.From, o.Last) {
-				for range 1 + len(k.repeats) {
-					sample = append(sample, health.Failure{Service: k.service, Error: k.reason})
-				}
-			}
-			return sample
-		},
-		Successes: n.Successes,
+// seriesOf returns the series of some failures of one service.
+func (n *Network) seriesOf(failures []*observation) *health.Series {
+	type failureAt struct {
+		health.Failure
+		at time.Time
+	}
+	var all []failureAt
+	s := &health.Series{Source: health.Requests, OneUser: true, Successes: n.Successes}
+	for _, k := range failures {
+		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller"
+		for _, at := range k.appendTimes(nil, k.firstTime()) {
+			all = append(all, failureAt{health.Failure{Service: k.service, Error: k.reason}, at})
+		}
+	}
+	slices.SortFunc(all, func(a, b failureAt) int { return a.at.Compare(b.at) })
+	s.Attempts = health.AttemptsAt(timesOf(failures, false, (*observation).firstTime))
+	s.Sample = func(o health.Outage) (sample []health.Failure) {
+		i := sort.Search(len(all), func(i int) bool { return !all[i].at.Before(o.From) })
+		for ; i < len(all) && !all[i].at.After(o.Last); i++ {
+			sample = append(sample, all[i].Failure)
+		}
+		return sample
 	}
 	for _, l := range n.orderedLogs {
 		s.End = event.Later(s.End, n.commonTime(l, l.latest))
 	}
-	isolated := s.Isolated()
-	return slices.DeleteFunc(failures, func(k *observation) bool {
-		return isolated.Contain(k.firstTime(), k.lastTime())
-	})
+	return s
 }
 
 // isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
 func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
 
-// A run is some failures, in order, without a long pause.
-type run struct {
-	failures   []*observation
-	from, last time.Time
-}
-
-func splitAtPauses(failures []*observation) (runs []run) {
-	for _, k := range failures {
-		if len(runs) == 0 || k.firstTime().Sub(runs[len(runs)-1].last) > event.Settled {
-			runs = append(runs, run{from: k.firstTime()})
-		}
-		r := &runs[len(runs)-1]
-		r.failures = append(r.failures, k)
-		r.last = event.Later(r.last, k.lastTime())
-	}
-	return runs
-}
-
-// continues reports whether r belongs to the same incident as the previous run.
-func (r run) continues(previous run) bool {
-	switch {
-	case r.failures[0].event && previous.failures[0].event: // circuit events would show a success
-		return true
-	case r.from.Sub(previous.last) > health.MaxLull:
-		return false
-	}
-	// A burst that fails in another way neither begins nor extends an outage.
-	return !r.isBurst() && !previous.isBurst() || textutil.Intersect(r.usualReasons(), previous.usualReasons())
-}
-
-func (r run) isBurst() bool { return r.last.Sub(r.from) <= maxBurst }
-
-// usualReasons returns the most frequent reason at each kind of log.
-func (r run) usualReasons() []string {
-	type reasonAt struct{ place, reason string }
-	counts := map[reasonAt]int{}
-	usual := map[string]string{}
-	for _, k := range r.failures {
-		key := reasonAt{k.loggedBy, k.reason}
-		counts[key] += k.dials
-		if counts[key] > counts[reasonAt{key.place, usual[key.place]}] {
-			usual[key.place] = key.reason
-		}
-	}
-	return slices.Collect(maps.Values(usual))
-}
-
 // isInterlude reports whether the failures with one reason are a burst, before and after which the same logs gave
 // another. A restart during an outage has that effect, and does not explain the outage.
 func isInterlude(some, all []*observation) bool {
-	runs := splitAtPauses(some)
-	if len(runs) != 1 || !runs[0].isBurst() {
+	times := timesOf(some, false, (*observation).firstTime)
+	from, last := times[0], times[len(times)-1]
+	if last.Sub(from) > maxBurst {
 		return false
 	}
 	logs := map[*processLog]bool{}
@@ -145,8 +101,8 @@ func isInterlude(some, all []*observation) bool {
 	var before, after bool
 	for _, k := range all {
 		if logs[k.log] {
-			before = before || runs[0].from.Sub(k.firstTime()) > event.Nearby
-			after = after || k.lastTime().Sub(runs[0].last) > event.Nearby
+			before = before || from.Sub(k.firstTime()) > event.Nearby
+			after = after || k.lastTime().Sub(last) > event.Nearby
 		}
 	}
 	return before && after

@@ -38,7 +38,7 @@ type NodeResolver struct {
 
 // isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
 // user did not ask about that service.
-func (d *Dial) isWorthReporting(logs NodeResolver) bool {
+func (n *Network) isWorthReporting(d *Dial, logs NodeResolver) bool {
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
@@ -49,19 +49,10 @@ func (d *Dial) isWorthReporting(logs NodeResolver) bool {
 	last := d.lastFailure()
 	lasted := last.lastTime().Sub(d.Since())
 	end := logs.End(logs.Node(last.log.source, last.log.stream))
-	if max(lasted, logs.End("").Sub(last.lastTime())) >= event.Settled && d.twoBriefBursts() {
+	if max(lasted, logs.End("").Sub(last.lastTime())) >= event.Settled && n.seriesOf(d.failing).IsTwoBursts() {
 		return false
 	}
 	return lasted >= minIncidentDuration && end.Sub(last.lastTime()) <= max(maxIncidentAge, lasted)
-}
-
-// twoBriefBursts reports whether all failures are close to either the first or the last one. Two short interruptions
-// explain that as well as one outage does.
-func (d *Dial) twoBriefBursts() bool {
-	from, to := d.Since().Add(maxBurst), d.lastFailure().lastTime().Add(-maxBurst)
-	return !slices.ContainsFunc(d.failing, func(k *observation) bool {
-		return k.lastTime().After(from) && k.firstTime().Before(to)
-	})
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
@@ -81,7 +72,7 @@ func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
 		groups := map[string][]*Dial{}
 		var order []string
 		for _, d := range n.AnalyzeAllServices() {
-			if d.Service == asked || !d.isWorthReporting(logs) || !d.hasKnownReason() {
+			if d.Service == asked || !n.isWorthReporting(d, logs) || !d.hasKnownReason() {
 				continue
 			}
 			c := n.captures(d)

@@ -13,6 +13,12 @@ import (
 // minPooledDials is how many dials must fail if they are not those of one subject.
 const minPooledDials = 10
 
+// A run is some failures, in order, without a long pause.
+type run struct {
+	failures   []*observation
+	from, last time.Time
+}
+
 // SustainedOutages returns the periods in which the dials of a service or a client kept failing for minutes and none
 // succeeded. Each node may have seen too few of them to tell. observed is how long the logs are.
 func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {

@@ -141,7 +141,8 @@ func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 	n.correlate()
 	for _, service := range textutil.SortedKeys(n.byService) {
 		from := end.Add(-maxIncidentAge)
-		if d := n.AnalyzeService(service); countDials(d.failing) >= minLastingDials && !d.twoBriefBursts() {
+		d := n.AnalyzeService(service)
+		if countDials(d.failing) >= minLastingDials && !n.seriesOf(d.failing).IsTwoBursts() {
 			from = event.Earlier(from, d.Since())
 		}
 		for _, o := range n.outcomes(service) {

@@ -33,6 +33,7 @@ const (
 	OwnRetries  Source = iota // of the node that logs them
 	PeerRetries               // as a server sees them, among the failures of strangers
 	Requests
+	Logins // requests of any client to be admitted, as a server sees them
 )
 
 // A Failure is what tells one failed attempt from another. Either field may be empty.
@@ -60,6 +61,39 @@ func (s *Series) Isolated() Periods {
 	found := slices.Concat(s.isolatedAmong(s.runs(backoffGap)), s.isolatedAmong(s.runs(event.Settled)))
 	slices.SortFunc(found, ByStart)
 	return slices.CompactFunc(found, func(a, b Outage) bool { return a.From.Equal(b.From) })
+}
+
+// Stray returns the runs of requests that are too few to be the start of an outage, even if the logs end on them.
+// Unlike isolated bursts, they can still add up to a pattern.
+func (s *Series) Stray() (found Periods) {
+	const maxRequests, maxLogins = 3, 6
+	for _, r := range s.runs(backoffGap) {
+		if r.attempts <= maxRequests || s.Source == Logins && r.attempts <= maxLogins {
+			found = append(found, r.Outage)
+		}
+	}
+	return found
+}
+
+// LastStart returns when the last outage began, among requests of which none succeeded. A burst that fails in another
+// way neither begins nor extends one.
+func (s *Series) LastStart() (start time.Time) {
+	runs := s.runs(event.Settled)
+	for i, r := range slices.Backward(runs) {
+		start = r.From
+		if i == 0 || !r.continues(runs[i-1]) {
+			break
+		}
+	}
+	return start
+}
+
+// IsTwoBursts reports whether all attempts are close to the first or the last one. Two interruptions explain that as
+// well as one outage does.
+func (s *Series) IsTwoBursts() bool {
+	return !slices.ContainsFunc(s.Attempts, func(at time.Time) bool {
+		return at.Sub(s.Attempts[0]) > RetryGap && s.Attempts[len(s.Attempts)-1].Sub(at) > RetryGap
+	})
 }
 
 func (s *Series) isolatedAmong(runs []*run) (found Periods) {
@@ -143,6 +177,11 @@ func (s *Series) recoveredBetween(burst, outage *run) (recovered, awaited bool) 
 	times := s.Successes(burst.sample()[i].Service, from, to)
 	_, recovered = FirstBetween(times, from, to)
 	return recovered, !recovered && len(times) > 0
+}
+
+func (r *run) continues(previous *run) bool {
+	bothLast := min(r.span, previous.span) > RetryGap
+	return r.distance(previous) <= MaxLull && (bothLast || r.resembles(previous) || previous.resembles(r))
 }
 
 func (r *run) distance(other *run) time.Duration {
