@@ -18,8 +18,13 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	for _, id := range c.Rule.Evidence {
 		lines = append(lines, j.Of(id)...)
 	}
+	var last time.Time
+	for _, a := range solutions(c) {
+		_, to := a.Span()
+		last = event.Later(last, to)
+	}
 	if c.Rule.Layer == rules.TrustLayer {
-		lines = j.withoutProbes(c, lines)
+		lines = j.withoutProbes(lines, last)
 	}
 	if c.Rule.Program != "any" {
 		return lines
@@ -35,17 +40,17 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
 		removeSolutions(c, endsIsolated)
 	}
-	return slices.DeleteFunc(lines, isolated)
+	stray := (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
+	return slices.DeleteFunc(lines, func(m *event.Match) bool {
+		// Other faults log the same lines, so a few of them do not show that this one goes on.
+		isLate := m.At.Sub(last) > event.Related
+		return isolated(m) || isLate && (stray.Contain(m.At, m.LastAt) || j.isIsolatedDial(m))
+	})
 }
 
-// withoutProbes drops the failed handshakes that follow the lines of a rule, and name neither a certificate error nor a
-// peer. Health checks and scanners cause them all day.
-func (j *judge) withoutProbes(c *finding.Judged, lines []*event.Match) []*event.Match {
-	var last time.Time
-	for _, a := range solutions(c) {
-		_, to := a.Span()
-		last = event.Later(last, to)
-	}
+// withoutProbes drops the failed handshakes that follow the last line of a rule, and name neither a certificate error
+// nor a peer. Health checks and scanners cause them all day.
+func (j *judge) withoutProbes(lines []*event.Match, last time.Time) []*event.Match {
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		sig := j.Rules.Signature(m.Signature)
 		if sig == nil || m.At.Sub(last) <= event.Simultaneous {

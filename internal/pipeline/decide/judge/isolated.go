@@ -59,16 +59,49 @@ func (j *judge) isDial(sig *rules.Signature) bool {
 	return (sig.Symptom || j.Rules.IsOnDemand(sig.Operation)) && layer.Depth() >= rules.BackendLayer.Depth()
 }
 
+// sourceOf returns what sets the pace of the failures of a signature.
+func (j *judge) sourceOf(sig *rules.Signature) health.Source {
+	layer, onDemand := j.Rules.LayerOf(sig), j.Rules.IsOnDemand(sig.Operation)
+	switch {
+	case sig.Program == string(diagnosis.Router) && layer == rules.EdgeLayer,
+		sig.Program == string(diagnosis.Controller) && layer == rules.APILayer && onDemand:
+		return health.Logins
+	case onDemand, j.isDial(sig):
+		return health.Requests
+	}
+	return health.OwnRetries
+}
+
 // findIsolatedOf is findIsolated for the lines of a signature.
 func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) func(*event.Match) bool {
-	isIncoming := sig.Program == string(diagnosis.Router) && j.Rules.LayerOf(sig) == rules.EdgeLayer
-	switch {
-	case j.isDial(sig):
+	if j.isDial(sig) {
 		return j.isIsolatedDial
-	case j.Rules.IsOnDemand(sig.Operation), isIncoming:
-		return j.findIsolated(lines, health.Requests)
 	}
-	return j.findIsolated(lines, health.OwnRetries)
+	return j.findIsolated(lines, j.sourceOf(sig))
+}
+
+// findStray returns when some lines of c are stray requests.
+func (j *judge) findStray(c *finding.Judged, lines []*event.Match) health.Periods {
+	source := j.sourceOf(c.Signature)
+	isRequest := source != health.OwnRetries || c.Symptom
+	if !j.isFull || !isRequest || j.depthOfOwnError(c) <= rules.ProcessLayer.Depth() {
+		return nil
+	}
+	return (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
+}
+
+// hasFullLogs reports whether the logs are long or show an outage, given the rules that hold. Otherwise the user has
+// probably chosen them for their few failures.
+func (j *judge) hasFullLogs(found []*finding.Judged) bool {
+	var covered time.Duration
+	if j.Excerpt == nil {
+		covered = j.longestLog()
+	} else if j.History != nil {
+		from, to := j.History.Period()
+		covered = to.Sub(from)
+	}
+	isOutage := func(c *finding.Judged) bool { return c.IsProblem() && c.Duration() > defaultLimit }
+	return covered > time.Hour || len(j.sustained) > 0 || slices.ContainsFunc(found, isOutage)
 }
 
 // linesBetween returns the lines, which must be in order, that begin in [from, to).

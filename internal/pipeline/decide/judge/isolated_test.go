@@ -23,6 +23,25 @@ func TestRun_IsolatedFailures(t *testing.T) {
 		{"a scanner follows a certificate error", since(first("alert 10 20 0.1; alert 27; ok 30").Last.Time), "20"},
 		{"a later probe is no evidence", len(first("alert 10; handshake 20").Supporting), 1},
 		{"a later rejection is", len(first("alert 10; handshake 20 | bad certificate").Supporting), 2},
+		{"unless it is much later", len(first("alert 10; handshake 40 | bad certificate").Supporting), 1},
+		{"and alone", len(first("alert 10; handshake 40 43 1 | bad certificate").Supporting), 5},
 		{"one burst is no rise", standing("ok 0; lost 5000; up 5000.1; lost 5100 5103 0.1; up 5100.05 5103.1 0.1; ok 5500"), ""},
+	})
+}
+
+func TestRun_StrayRequests(t *testing.T) {
+	check(t, []row{
+		{"three dials end a long log", standing("ok 0; no-host 88 90 1"), ""},
+		{"four", standing("ok 0; no-host 87 90 1"), "no-host"},
+		{"four on two nodes", standing("ok 0; no-host 89 90 1; no-host@c2 87 88 1"), "no-host"},
+		{"six logins", standing("ok@r1 0; no-session@r1 85 87.5 0.5"), ""},
+		{"seven", standing("ok@r1 0; no-session@r1 85 88 0.5"), "no-session"},
+		{"a retry", standing("ok 0; refused 90"), "refused"},
+		{"an error about the node itself", standing("ok 0; no-host 90 | no space left"), "no-host"},
+		{"a short log", standing("ok 50; no-host 90"), "no-host"},
+		{"a short log with an outage", standing("down 50; up 60; no-host 90"), "outage"},
+		{"an excerpt", standing("ok 0; no-host 90", excerpt), "no-host"},
+		{"few lines from a whole network", standing("no-host 90", excerpt, longerNetwork), ""},
+		{"a pattern", judged("up 0; no-server 30 90 30"), "no-server ongoing 30- persistent"},
 	})
 }

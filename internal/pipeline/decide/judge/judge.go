@@ -25,6 +25,7 @@ type judge struct {
 	bugs       map[event.Position][]bugMatch // cache for bugMatches
 
 	networkEnd     time.Time // when most logs end; zero if there are too few
+	isFull         bool      // see hasFullLogs
 	sustained      []health.Outage
 	isIsolatedDial func(*event.Match) bool
 }
@@ -40,7 +41,9 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, 
 	if s.Dials != nil {
 		j.sustained = s.Dials.SustainedOutages(j.longestLog())
 	}
+	j.isIsolatedDial = j.findIsolatedDials(finding.OfKind(all, finding.Signature))
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
+	j.isFull = j.hasFullLogs(found)
 	j.expected = newExpectedEventWindows(j, found)
 	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))
 	for _, c := range out {

@@ -34,6 +34,7 @@ signatures:
   - {id: no-host, FAILURE, operation: dial, retried: {subject: [peer]}}
   - {id: no-server, FAILURE, operation: dial, retried: {success: [up]}}
   - {id: no-backend, FAILURE, operation: serve, retried: {}}
+  - {id: no-session, FAILURE, program: router, layer: edge, retried: {}}
   - {id: probe, FAILURE, operation: dial, retried: {noise: 10}}
   - {id: noisy, FAILURE, retried: {noise: 10}}
   - {id: fatal, FAILURE, operation: connect}

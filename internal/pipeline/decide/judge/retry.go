@@ -31,6 +31,7 @@ type retryPolicy struct {
 	onDemand bool
 	outages  []health.Outage          // those of the whole network in which it keeps failing dials
 	isolated func(*event.Match) bool  // see findIsolated
+	stray    health.Periods           // see findStray
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
@@ -266,7 +267,7 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 	if j.rateOnly || j.isLasting(&e) {
 		return true
 	}
-	if e.End != health.Open || j.familiar {
+	if e.End != health.Open || j.familiar || j.stray.Contain(e.From, e.Last) {
 		return false
 	}
 	end := j.end

@@ -21,7 +21,6 @@ const staleAfter = day
 // in their context.
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := newAttribution(found)
-	j.isIsolatedDial = j.findIsolatedDials(all)
 	var out, dismissed []*finding.Judged
 	for _, c := range all {
 		lines := c.Lines
@@ -75,9 +74,10 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	policy := newRetryPolicy(j.Rules, c.Signature)
 	var p problems
 	byNode := groupByNode(lines)
-	if policy != nil {
+	if policy != nil && mayBeHarmless {
 		policy.outages = j.sustainedOutagesOf(sig)
 		policy.isolated = j.findIsolatedOf(sig, lines)
+		policy.stray = j.findStray(c, lines)
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match

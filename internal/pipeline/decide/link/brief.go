@@ -69,3 +69,21 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 	node := e.Lines[0].Node
 	return slices.Contains(c.Nodes, node) || slices.Contains(c.Incident.Dialers.Names(), node)
 }
+
+// isInterruption reports whether an incident alarmed only because the logs of its observers end, and another log shows
+// the recovery.
+func (g *group) isInterruption() bool {
+	provisional := every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
+	return provisional && g.Status == diagnosis.Resolved && final(g.Lead()).Status != diagnosis.Resolved
+}
+
+func interruption(g *group) *diagnosis.Interruptions {
+	ids := map[string]bool{}
+	for _, f := range g.Members {
+		ids[f.Of.ID] = true
+	}
+	return &diagnosis.Interruptions{
+		Count: 1, LongestMS: g.End().Sub(g.start).Milliseconds(), First: g.From, Last: g.Last,
+		Signatures: textutil.SortedKeys(ids),
+	}
+}

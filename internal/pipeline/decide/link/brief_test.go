@@ -55,3 +55,18 @@ func TestInterruptions_Length(t *testing.T) {
 		}
 	}
 }
+
+func TestRun_Interruptions(t *testing.T) {
+	check(t, func(s *scenario) any {
+		r := Run(s.judged)
+		if brief := r.Interruptions; brief != nil {
+			return words(list(r.Found, links), labeled("brief", brief.Signatures), brief.Longest().Minutes())
+		}
+		return list(r.Found, links)
+	}, []row{
+		{"another log shows the recovery", "a dial 10 t1>s1 op=dial provisional; t2 dials 12 s1", "brief=a 2"},
+		{"a confirmed failure stays", "a dial 10 t1>s1 op=dial; t2 dials 12 s1", "a"},
+		{"its own recovery has been judged", "a dial 10 t1>s1 op=dial provisional resolved", "a"},
+		{"other logs only continue", "a edge 10 t1> provisional; r9 logs 30", "a"},
+	})
+}

@@ -24,9 +24,8 @@ const (
 // A network is what is known about the entities and the period of one cluster's logs.
 type network struct {
 	*finding.Scope
-	from, to  time.Time // the period that most logs cover; zero if there are too few
-	hasOutage bool      // some failure went on for minutes
-	readings  map[*event.Match]*reading
+	from, to time.Time // the period that most logs cover; zero if there are too few
+	readings map[*event.Match]*reading
 }
 
 // A reading is what one line says about a failure.
@@ -47,7 +46,6 @@ func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
 	var sample []*event.Match
 	for _, c := range all {
 		lines := slices.Concat(c.Lines, c.Supporting)
-		n.hasOutage = n.hasOutage || c.ProvisionalAt.IsZero() && c.Duration() > event.Related/2
 		for i := 0; i < len(lines); i += 1 + len(lines)/maxLinesRead {
 			sample = append(sample, lines[i])
 		}

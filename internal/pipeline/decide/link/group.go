@@ -177,7 +177,8 @@ func (g *group) end() time.Time {
 	end := g.last
 	for _, f := range g.Members {
 		// Requests log no recovery of their own, and end with their cause.
-		endedWithLead := isRequest(f) && final(g.Lead()).Status == diagnosis.Resolved
+		isIncoming := f.Layer == rules.EdgeLayer && len(f.Observers.OfKind(inventory.Router)) == len(f.Observers)
+		endedWithLead := (f.OnDemand || f.Vague || isIncoming) && final(g.Lead()).Status == diagnosis.Resolved
 		if o := final(f); o.Status == diagnosis.Ongoing && !endedWithLead {
 			return end.AddDate(100, 0, 0)
 		} else if !f.Displaced {

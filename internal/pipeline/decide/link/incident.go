@@ -31,11 +31,6 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 		failures = append(failures, n.failures(c)...)
 	}
 	var brief *diagnosis.Interruptions
-	failures, isolated := n.splitIsolated(failures)
-	for _, g := range groupFailures(isolated) {
-		g.From.Time, g.Last.Time = g.start, g.last
-		brief = brief.Merge(interruption(g))
-	}
 	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
 		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
@@ -44,7 +39,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	for _, g := range groups {
 		n.findImpact(g)
 		n.date(g)
-		if n.isInterruption(g) || every(g.Members, n.isStray) {
+		if g.isInterruption() {
 			brief = brief.Merge(interruption(g))
 		} else {
 			incidents = append(incidents, g)
@@ -136,17 +131,6 @@ func (n *network) mergeByFault(groups []*group) []*group {
 func isPlanned(c *finding.Linked) bool {
 	isRaftRule := c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer
 	return c.Transient && isRaftRule && c.Duration() > lag
-}
-
-func interruption(g *group) *diagnosis.Interruptions {
-	ids := map[string]bool{}
-	for _, f := range g.Members {
-		ids[f.Of.ID] = true
-	}
-	return &diagnosis.Interruptions{
-		Count: 1, LongestMS: g.End().Sub(g.start).Milliseconds(), First: g.From, Last: g.Last,
-		Signatures: textutil.SortedKeys(ids),
-	}
 }
 
 // reported returns the incident that a finding is reported with: the last of those with the worst status.
