@@ -36,6 +36,7 @@ type Network struct {
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
+	registered  []*event.Match             // the creations of terminators; correlate sorts them
 	byService   map[string][]*observation  // by service, in time order; set by correlate
 	outcomesOf  map[string][]*observation  // cache for outcomes
 
@@ -183,6 +184,7 @@ func (n *Network) merge(later *Network) {
 			n.addTerminator(service, router)
 		}
 	}
+	n.registered = append(n.registered, later.registered...)
 	n.changes = append(n.changes, later.changes...)
 	n.failed = n.failed || later.failed
 	n.correlated = false
@@ -352,6 +354,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		l.intercepted[service] = m
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
+		n.registered = append(n.registered, m)
 	case get("hosts") != "":
 		n.addBackendChange(l, m, service)
 		l.hosts[service] = get("server")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"zlog/internal/data/event"
 )
 
 // correlate determines the service and client of each observation.
@@ -26,6 +27,7 @@ func (n *Network) correlate() {
 	n.identifyRouters()
 	n.findLinkEnds()
 	n.indexByService()
+	slices.SortFunc(n.registered, func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) })
 }
 
 // indexByService sets byService, and clears what was derived from it.

@@ -23,6 +23,8 @@ type Series struct {
 	Sample func(Outage) []Failure
 	// Successes returns the times, in order, at which a service worked in and around a period.
 	Successes func(service string, from, to time.Time) []time.Time
+	// Restored reports whether a service got a terminator or a router back as some failures stopped.
+	Restored func(service string, failures Outage) bool
 }
 
 // A Source is what sets the pace of a Series.
@@ -33,7 +35,7 @@ const (
 	OwnRetries  Source = iota // of the node that logs them
 	PeerRetries               // as a server sees them, among the failures of strangers
 	Requests
-	Logins // requests of any client to be admitted, as a server sees them
+	Logins // the requests of all users, as a controller sees them
 )
 
 // A Failure is what tells one failed attempt from another. Either field may be empty.
@@ -66,9 +68,8 @@ func (s *Series) Isolated() Periods {
 // Stray returns the runs of requests that are too few to be the start of an outage, even if the logs end on them.
 // Unlike isolated bursts, they can still add up to a pattern.
 func (s *Series) Stray() (found Periods) {
-	const maxRequests, maxLogins = 3, 6
 	for _, r := range s.runs(backoffGap) {
-		if r.attempts <= maxRequests || s.Source == Logins && r.attempts <= maxLogins {
+		if s.isFew(r) {
 			found = append(found, r.Outage)
 		}
 	}
@@ -116,6 +117,14 @@ func (s *Series) isolatedAmong(runs []*run) (found Periods) {
 	return found
 }
 
+func (s *Series) isFew(r *run) bool {
+	const maxRequests, maxLogins = 3, 6
+	if s.Source == Logins || s.Source == PeerRetries {
+		return r.attempts <= maxLogins
+	}
+	return r.attempts <= maxRequests
+}
+
 func (s *Series) runs(gap time.Duration) (runs []*run) {
 	start := 0
 	for i, at := range s.Attempts {
@@ -147,21 +156,27 @@ func (s *Series) belongs(burst, outage *run, near []*run) bool {
 	follows := burst.From.After(outage.From)
 	pause, silence := burst.distance(outage), s.End.Sub(burst.Last)
 	recovered, awaited := s.recoveredBetween(burst, outage)
+	restored := func(r *run) bool { return s.Restored != nil && s.Restored(burst.service(), r.Outage) }
 	patience := missedTurns * outage.mean
 	switch {
 	case !recovered && pause <= patience:
 		return true
 	case s.Source == PeerRetries:
 		return burst.attempts >= minAttempts
-	case 1+len(alike) >= minPattern, silence <= event.Settled && (s.OneUser || burst.attempts >= minAttempts):
+	case 1+len(alike) >= minPattern:
+		return true
+	case restored(burst) && (!follows || restored(outage)): // as after a restart
+		return false
+	case silence <= event.Settled && (s.OneUser || burst.attempts >= minAttempts):
 		return true
 	case s.Source == OwnRetries: // they back off, and may begin only after a TCP timeout
 		return follows || burst.attempts > maxEarlyRetries || pause <= 2*event.Related
 	case recovered || !burst.resembles(outage):
 		return false
 	}
+	hasStopped := s.isFew(burst) && silence > max(patience, RetryGap)
 	patience = max(patience, event.Settled) // demand comes and goes
-	mayGoOn := follows && (awaited || silence <= patience)
+	mayGoOn := follows && (awaited || silence <= patience && !hasStopped)
 	recurs := len(alike) > 0 && alike[0].From.After(outage.From) == follows
 	return mayGoOn || recurs || s.OneUser || pause <= patience
 }
@@ -169,14 +184,23 @@ func (s *Series) belongs(burst, outage *run, near []*run) bool {
 // recoveredBetween reports whether a service of a burst worked between it and an outage and, if not, whether that would
 // have been logged.
 func (s *Series) recoveredBetween(burst, outage *run) (recovered, awaited bool) {
-	i := slices.IndexFunc(burst.sample(), func(f Failure) bool { return f.Service != "" })
-	if i < 0 || s.Successes == nil {
+	if burst.service() == "" || s.Successes == nil {
 		return false, false
 	}
 	from, to := event.Earlier(burst.Last, outage.Last), event.Later(burst.From, outage.From)
-	times := s.Successes(burst.sample()[i].Service, from, to)
+	times := s.Successes(burst.service(), from, to)
 	_, recovered = FirstBetween(times, from, to)
 	return recovered, !recovered && len(times) > 0
+}
+
+// service returns the first service that the failures name, if any.
+func (r *run) service() string {
+	for _, f := range r.sample() {
+		if f.Service != "" {
+			return f.Service
+		}
+	}
+	return ""
 }
 
 func (r *run) continues(previous *run) bool {

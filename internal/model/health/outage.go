@@ -206,6 +206,16 @@ func PersistentOccurrences(
 	return out
 }
 
+// SeparateOccurrences returns the occurrences of events that end with their last line.
+func SeparateOccurrences(events []Outage) (out []diagnosis.Occurrence) {
+	for _, e := range events {
+		e.Until = e.Last
+		e.End = Success
+		out = append(out, e.Occurrence())
+	}
+	return out
+}
+
 // RecurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
 // that silence ends it, too.
 func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Time) []diagnosis.Occurrence {
