@@ -31,6 +31,7 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*e
 	}
 	if j.Dials != nil {
 		s.Successes = j.Dials.Successes
+		s.Restored = j.Dials.Restored
 	}
 	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool { // other lines show that dials kept failing
 		return slices.ContainsFunc(j.sustained,
@@ -63,8 +64,9 @@ func (j *judge) isDial(sig *rules.Signature) bool {
 func (j *judge) sourceOf(sig *rules.Signature) health.Source {
 	layer, onDemand := j.Rules.LayerOf(sig), j.Rules.IsOnDemand(sig.Operation)
 	switch {
-	case sig.Program == string(diagnosis.Router) && layer == rules.EdgeLayer,
-		sig.Program == string(diagnosis.Controller) && layer == rules.APILayer && onDemand:
+	case sig.Program == string(diagnosis.Router) && layer == rules.EdgeLayer:
+		return health.PeerRetries
+	case sig.Program == string(diagnosis.Controller) && layer == rules.APILayer && onDemand:
 		return health.Logins
 	case onDemand, j.isDial(sig):
 		return health.Requests
@@ -100,8 +102,11 @@ func (j *judge) hasFullLogs(found []*finding.Judged) bool {
 		from, to := j.History.Period()
 		covered = to.Sub(from)
 	}
-	isOutage := func(c *finding.Judged) bool { return c.IsProblem() && c.Duration() > defaultLimit }
 	return covered > time.Hour || len(j.sustained) > 0 || slices.ContainsFunc(found, isOutage)
+}
+
+func isOutage(c *finding.Judged) bool {
+	return c.IsProblem() && c.ProvisionalAt.IsZero() && c.Duration() > defaultLimit
 }
 
 // linesBetween returns the lines, which must be in order, that begin in [from, to).

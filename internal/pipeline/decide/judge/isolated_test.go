@@ -24,7 +24,12 @@ func TestRun_IsolatedFailures(t *testing.T) {
 		{"a later probe is no evidence", len(first("alert 10; handshake 20").Supporting), 1},
 		{"a later rejection is", len(first("alert 10; handshake 20 | bad certificate").Supporting), 2},
 		{"unless it is much later", len(first("alert 10; handshake 40 | bad certificate").Supporting), 1},
-		{"and alone", len(first("alert 10; handshake 40 43 1 | bad certificate").Supporting), 5},
+		{"and alone", len(first("alert 10; handshake 40 47 1 | bad certificate").Supporting), 9},
+		{"a router rejects one more client", first("no-session@r1 10 30 0.5; no-session@r1 45").Count, 41},
+		{"the second restart in an hour", standing("back@r1 1; back@r1 50; refused@t1 50"), "rebooted"},
+		{"another controller logs the success", judged("no-terminator 10 30 1 peer=a; up@c2 31 peer=a"), "no-terminator over 10-31"},
+		{"that of another service", judged("no-terminator 10 30 1 peer=a; up@c2 31 peer=b"), "no-terminator ongoing 10-"},
+		{"that of another client", judged("no-server@t1 10 30 1; up@t2 31"), "no-server ongoing 10-"},
 		{"one burst is no rise", standing("ok 0; lost 5000; up 5000.1; lost 5100 5103 0.1; up 5100.05 5103.1 0.1; ok 5500"), ""},
 	})
 }
@@ -40,6 +45,7 @@ func TestRun_StrayRequests(t *testing.T) {
 		{"an error about the node itself", standing("ok 0; no-host 90 | no space left"), "no-host"},
 		{"a short log", standing("ok 50; no-host 90"), "no-host"},
 		{"a short log with an outage", standing("down 50; up 60; no-host 90"), "outage"},
+		{"with a lost connection", standing("refused 50 60 1; no-host 90"), "refused"},
 		{"an excerpt", standing("ok 0; no-host 90", excerpt), "no-host"},
 		{"few lines from a whole network", standing("no-host 90", excerpt, longerNetwork), ""},
 		{"a pattern", judged("up 0; no-server 30 90 30"), "no-server ongoing 30- persistent"},

@@ -35,6 +35,7 @@ signatures:
   - {id: no-server, FAILURE, operation: dial, retried: {success: [up]}}
   - {id: no-backend, FAILURE, operation: serve, retried: {}}
   - {id: no-session, FAILURE, program: router, layer: edge, retried: {}}
+  - {id: no-terminator, FAILURE, operation: dial, program: controller, retried: {subject: [peer], success: [up]}}
   - {id: probe, FAILURE, operation: dial, retried: {noise: 10}}
   - {id: noisy, FAILURE, retried: {noise: 10}}
   - {id: fatal, FAILURE, operation: connect}
@@ -62,6 +63,7 @@ signatures:
   - {id: stall, INFO}
   - {id: vote, INFO}
   - {id: unlink, INFO}
+  - {id: back, INFO}
   - {id: hint, INFO}
   - {id: alert, INFO}
   - {id: handshake, INFO}
@@ -82,6 +84,7 @@ diagnoses:
   - {id: distrusted, FAULT, SEE(alert), program: any, layer: trust, retried: {}, evidence: [alert, handshake]}
   - {id: vague, FAULT, SEE(hint), symptom: true, evidence: [shown]}
   - {id: failover, RULE, kind: transient, severity: info, layer: raft, SEE(vote), evidence: [shown], resolved-by: [{see: up}]}
+  - {id: rebooted, RULE, kind: transient, severity: info, program: any, SEE(back)}
   - {id: relink, RULE, kind: transient, severity: info, layer: link, SEE(unlink), resolved-by: [{see: up}]}
 `)
 

@@ -129,13 +129,23 @@ func ruleOccurrences(c *finding.Judged) [][]diagnosis.Occurrence {
 		for i, m := range p.Recoveries {
 			successes[i] = m.At
 		}
-		if c.Rule.Retried != nil && !c.Rule.Retried.Once {
+		switch {
+		case isCompleteEvent(c.Rule):
+			out = append(out, health.SeparateOccurrences(failures))
+		case c.Rule.Retried != nil && !c.Rule.Retried.Once:
 			out = append(out, health.RecurringOccurrences(failures, successes, p.End))
-		} else {
+		default:
 			out = append(out, health.PersistentOccurrences(failures, successes, p.Observable, p.End))
 		}
 	}
 	return out
+}
+
+// isCompleteEvent reports whether each solution of a rule is a routine event from start to end, such as the restart of
+// a router. The restarts of controllers add up to one rolling restart.
+func isCompleteEvent(r *rules.Diagnosis) bool {
+	mayBeFault := slices.ContainsFunc(r.When, func(v rules.Variant) bool { return v.Kind != "" })
+	return r.Kind == "transient" && !mayBeFault && r.Program == "any" && len(r.ResolvedBy) == 0
 }
 
 // suppress removes the solutions that another rule suppresses at the same time on the same nodes.

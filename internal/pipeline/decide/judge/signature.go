@@ -22,7 +22,9 @@ const staleAfter = day
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := newAttribution(found)
 	var out, dismissed []*finding.Judged
-	for _, c := range all {
+	// Requests come last, because an outage of anything else shows that a few of them are stray.
+	bySource := func(a, b *finding.Judged) int { return cmp.Compare(j.sourceOf(a.Signature), j.sourceOf(b.Signature)) }
+	for _, c := range slices.SortedStableFunc(slices.Values(all), bySource) {
 		lines := c.Lines
 		if !c.IsConclusiveBug() {
 			depth := j.depthOfOwnError(c)
@@ -39,10 +41,12 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 				c.Severity = diagnosis.Warning
 			}
 			out = append(out, c)
+			j.isFull = j.isFull || isOutage(c)
 		} else {
 			dismissed = append(dismissed, c)
 		}
 	}
+	out = slices.DeleteFunc(slices.Clone(all), func(c *finding.Judged) bool { return !slices.Contains(out, c) })
 	return append(out, j.judgeControllerSide(dismissed, out)...)
 }
 
