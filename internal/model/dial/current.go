@@ -64,12 +64,22 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	s := &health.Series{Source: health.Requests, OneUser: true, Successes: n.Successes, Restored: n.Restored}
 	for _, k := range failures {
 		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller"
-		for _, at := range k.appendTimes(nil, k.firstTime()) {
+		if k.firstTime().IsZero() {
+			continue
+		}
+		times := k.appendTimes(nil, k.firstTime())
+		if k.lastTime().After(times[len(times)-1]) { // its dials were only counted
+			times = append(times, k.lastTime())
+		}
+		for _, at := range times {
 			all = append(all, failureAt{health.Failure{Service: k.service, Error: k.reason}, at})
 		}
 	}
 	slices.SortFunc(all, func(a, b failureAt) int { return a.at.Compare(b.at) })
-	s.Attempts = health.AttemptsAt(timesOf(failures, false, (*observation).firstTime))
+	for _, f := range all {
+		s.Attempts = append(s.Attempts, f.at)
+	}
+	s.Attempts = health.AttemptsAt(s.Attempts)
 	s.Sample = func(o health.Outage) (sample []health.Failure) {
 		i := sort.Search(len(all), func(i int) bool { return !all[i].at.Before(o.From) })
 		for ; i < len(all) && !all[i].at.After(o.Last); i++ {
