@@ -3,6 +3,7 @@ package health
 import (
 	"slices"
 	"time"
+
 	"zlog/internal/data/event"
 )
 

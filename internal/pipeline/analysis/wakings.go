@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"time"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"

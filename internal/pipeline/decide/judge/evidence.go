@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -43,7 +44,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	stray := (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		// Other faults log the same lines, so a few of them do not show that this one goes on.
-		isLate := m.At.Sub(last) > event.Related
+		isLate := !last.IsZero() && m.At.Sub(last) > event.Related
 		return isolated(m) || isLate && (stray.Contain(m.At, m.LastAt) || j.isIsolatedDial(m))
 	})
 }

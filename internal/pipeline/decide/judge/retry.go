@@ -394,7 +394,8 @@ func (j *retryJudge) successesOf(m *event.Match) (times []time.Time) {
 		return j.sv.successTimes(j.success, j.subject, m)
 	}
 	for node := range j.sv.Times(j.success, nil) {
-		times = append(times, j.sv.successTimes(j.success, j.subject, &event.Match{Node: node, Captures: m.Captures})...)
+		there := &event.Match{Node: node, Captures: m.Captures}
+		times = append(times, j.sv.successTimes(j.success, j.subject, there)...)
 	}
 	slices.SortFunc(times, time.Time.Compare)
 	return times

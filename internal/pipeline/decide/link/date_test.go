@@ -2,6 +2,7 @@ package link
 
 import (
 	"testing"
+
 	"zlog/internal/model/health"
 )
 
