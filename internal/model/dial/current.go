@@ -68,7 +68,7 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 			continue
 		}
 		times := k.appendTimes(nil, k.firstTime())
-		if k.lastTime().After(times[len(times)-1]) { // its dials were only counted
+		if k.lastTime().After(times[len(times)-1]) { // it ends with a retry of its last dial
 			times = append(times, k.lastTime())
 		}
 		for _, at := range times {

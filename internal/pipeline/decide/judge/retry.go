@@ -247,13 +247,16 @@ func (j *retryJudge) judgeSeries(series []health.Outage, total int) (problems []
 		for n < len(series) && series[n-1].End == health.Silence {
 			n++
 		}
-		if slices.ContainsFunc(series[:n], j.alarming) {
+		if slices.ContainsFunc(series[:n], func(e health.Outage) bool { return j.alarming(e) && !j.isStray(e) }) {
 			problems = append(problems, problem{
 				Outage:      health.Merge(series[:n]),
 				count:       n,
 				provisional: !slices.ContainsFunc(series[:n], j.isConfirmedProblem),
 			})
 		} else {
+			if last := &series[n-1]; j.alarming(*last) { // it is stray, but the answer mentions it
+				last.End = health.Unobserved
+			}
 			brief = append(brief, series[:n]...)
 		}
 		series = series[n:]
@@ -269,7 +272,7 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 	if j.rateOnly || j.isLasting(&e) {
 		return true
 	}
-	if e.End != health.Open || j.familiar || j.stray.Contain(e.From, e.Last) {
+	if e.End != health.Open || j.familiar {
 		return false
 	}
 	end := j.end
@@ -277,6 +280,11 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 		end = event.Later(end, j.sv.networkEnd)
 	}
 	return j.once || end.Sub(e.Last) < min(event.Settled, max(j.minSilence, 3*e.Last.Sub(e.From)))
+}
+
+// isStray reports whether e is too few requests to alarm for not having ended.
+func (j *retryJudge) isStray(e health.Outage) bool {
+	return j.stray.Contain(e.From, e.Last) && !j.rateOnly && !j.isLasting(&e)
 }
 
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.

@@ -25,9 +25,10 @@ func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interru
 	for i := range brief {
 		brief[i].Last = event.Later(brief[i].Last, brief[i].Until)
 	}
+	isUnrecovered := func(e health.Outage) bool { return e.End == health.Unobserved }
 	for _, run := range health.SplitAtGaps(joinByNode(brief), 0) {
 		e := health.Merge(run)
-		if e.Last.Sub(e.From) < time.Second {
+		if e.Last.Sub(e.From) < time.Second && !slices.ContainsFunc(run, isUnrecovered) {
 			continue
 		}
 		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.Last.Sub(e.From).Milliseconds(),
