@@ -24,6 +24,7 @@ import (
 // Network holds what a set of logs says about dials. Use Trace to create one.
 type Network struct {
 	Wakings health.Wakings
+	End     time.Time // when most logs end, which may be long after their last dial; zero if there are too few
 
 	logs        map[logKey]*processLog
 	orderedLogs []*processLog

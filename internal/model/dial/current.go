@@ -61,7 +61,9 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 		at time.Time
 	}
 	var all []failureAt
-	s := &health.Series{Source: health.Requests, OneUser: true, Successes: n.Successes, Restored: n.Restored}
+	s := &health.Series{
+		Source: health.Requests, End: n.End, OneUser: true, Successes: n.Successes, Restored: n.Restored,
+	}
 	for _, k := range failures {
 		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller"
 		if k.firstTime().IsZero() {

@@ -103,3 +103,13 @@ func TestAnalyzeService_FoldedFailuresWithoutDates(t *testing.T) {
 		t.Errorf("why = %q, want host-refused", why)
 	}
 }
+
+func TestAnalyzeService_LogsContinueAfterALateDial(t *testing.T) {
+	for end, want := range map[string]int{"09:01:00": 22, "09:30:00": 21} {
+		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", append(minuteRange(0, 20, 1), 60)...)...)
+		n.End = at(end)
+		if got := len(n.AnalyzeService("wiki").failing); got != want {
+			t.Errorf("logs until %s: %d failures, want %d", end, got, want)
+		}
+	}
+}

@@ -21,6 +21,7 @@ func (sess *Session) buildScopes(
 	parts := hist.Parts()
 	sess.quiet = sess.markQuietNodes(hist)
 	sess.network.Wakings = findWakings(hist, sess.analyzer.Rules)
+	_, sess.network.End = hist.Period()
 	dials := sess.network.Facts(dial.NodeResolver{Node: hist.NodeOf, End: sess.observedUntil(hist)},
 		sess.analyzer.Service)
 	if len(parts) == 1 {
