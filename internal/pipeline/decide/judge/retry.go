@@ -31,7 +31,7 @@ type retryPolicy struct {
 	onDemand bool
 	outages  []health.Outage          // those of the whole network in which it keeps failing dials
 	isolated func(*event.Match) bool  // see findIsolated
-	stray    health.Periods           // see findStray
+	stray    func() health.Periods    // see findStray; rarely needed
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	shared   bool                     // the success line of any controller counts, because they share their data
@@ -284,7 +284,7 @@ func (j *retryJudge) alarming(e health.Outage) bool {
 
 // isStray reports whether e is too few requests to alarm for not having ended.
 func (j *retryJudge) isStray(e health.Outage) bool {
-	return j.stray.Contain(e.From, e.Last) && !j.rateOnly && !j.isLasting(&e)
+	return !j.rateOnly && !j.isLasting(&e) && j.stray().Contain(e.From, e.Last)
 }
 
 // isConfirmedProblem reports whether e is a problem regardless of how the log continues.

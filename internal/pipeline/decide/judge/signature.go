@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"slices"
+	"sync"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -81,7 +82,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	if policy != nil && mayBeHarmless {
 		policy.outages = j.sustainedOutagesOf(sig)
 		policy.isolated = j.findIsolatedOf(sig, lines)
-		policy.stray = j.findStray(c, lines)
+		policy.stray = sync.OnceValue(func() health.Periods { return j.findStray(c, lines) })
 	}
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match
