@@ -26,6 +26,7 @@ func TestRun_IsolatedFailures(t *testing.T) {
 		{"a later rejection is", len(first("alert 10; handshake 20 | bad certificate").Supporting), 2},
 		{"unless it is much later", len(first("alert 10; handshake 40 | bad certificate").Supporting), 1},
 		{"and alone", len(first("alert 10; handshake 40 46 1 | bad certificate").Supporting), 8},
+		{"isolated dials do not add to late evidence", len(first("full 10; no-backend 10 30 1; handshake 69; no-host 70 71 0.5; ok 90").Supporting), 0},
 		{"a router rejects one more client", first("no-session@r1 10 30 0.5; no-session@r1 45").Count, 41},
 		{"the second restart in an hour", standing("back@r1 1; back@r1 50; refused@t1 50"), "rebooted"},
 		{"another controller logs the success", judged("no-terminator 10 30 1 peer=a; up@c2 31 peer=a"), "no-terminator over 10-31"},
