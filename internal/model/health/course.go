@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // A Course is how a finding went: when it occurred, and whether it is over. Its fields are those of a Diagnosis.
@@ -60,6 +61,23 @@ func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
 	c.From = last.From
 	c.Until = last.Until
 	c.Status = last.Status
+}
+
+// LastSeenIn makes the last of some lines in each occurrence its last failure. Unless mayShorten is set, it only prolongs
+// the occurrences that have not ended. The lines must be in order.
+func (c *Course) LastSeenIn(lines []*event.Match, mayShorten bool) {
+	for i := len(c.Occurrences) - 1; i >= 0; i-- {
+		o := &c.Occurrences[i]
+		var last time.Time
+		for n := len(lines) - 1; n >= 0 && o.From.Sub(lines[n].At) <= event.Nearby; n-- {
+			last = event.Later(last, lines[n].LastAt)
+			lines = lines[:n]
+		}
+		if prolongs := last.After(o.Last.Time); prolongs && o.Status != diagnosis.Resolved ||
+			!prolongs && mayShorten && !last.Before(o.From.Time) {
+			o.Last.Time = last
+		}
+	}
 }
 
 // EndOccurrences records that c is over. Occurrences without a recovery end with their last line.

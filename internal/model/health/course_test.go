@@ -61,3 +61,20 @@ func TestCourse_Status(t *testing.T) {
 		{"or stays open with it", showOccurrence(EndWith(open, open)), "unknown 0-"},
 	})
 }
+
+func TestCourse_LastSeenIn(t *testing.T) {
+	lasts := func(mayShorten bool, lines ...float64) []any {
+		c := Course{Occurrences: []diagnosis.Occurrence{
+			{From: stamp(10), Last: stamp(20), Until: stamp(25), Status: diagnosis.Resolved},
+			{From: stamp(60), Last: stamp(70), Status: diagnosis.Ongoing},
+		}}
+		c.LastSeenIn(linesAt(lines...), mayShorten)
+		return each(c.Occurrences, func(o diagnosis.Occurrence) any { return since(o.Last.Time) })
+	}
+	check(t, []row{
+		{"only an open occurrence is prolonged", lasts(false, 22, 80), list(20, 80)},
+		{"earlier lines change nothing", lasts(false, 12, 65), list(20, 70)},
+		{"unless they may", lasts(true, 12, 65), list(12, 65)},
+		{"an occurrence without lines", lasts(true, 65), list(20, 65)},
+	})
+}

@@ -87,3 +87,11 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 	c.Recoveries = event.Logged(c.Recoveries...)
 	c.Supporting = event.Logged(c.Supporting...)
 }
+
+// dateLastFailures lets the evidence of a rule show how long it failed, unless the history of the cluster has decided
+// that. A link returns long after its fault has ended.
+func dateLastFailures(c *finding.Judged) {
+	if c.Rule.Program == "any" {
+		c.LastSeenIn(event.Logged(slices.Concat(c.Lines, c.Supporting)...), c.Rule.Layer == rules.LinkLayer)
+	}
+}

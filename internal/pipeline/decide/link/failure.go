@@ -96,12 +96,6 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 			f.Lines = c.Lines
 		}
 		slices.SortStableFunc(f.Lines, event.ByTime)
-		if c.Kind == finding.Rule && c.Rule.Layer == rules.LinkLayer { // a link returns long after its fault has ended
-			f.Last = event.Earlier(f.Last, f.Lines[len(f.Lines)-1].LastAt)
-		}
-		if !isClusterRule(c) && final(f).Status != diagnosis.Resolved { // any of its lines shows that it goes on
-			f.Last = event.Later(f.Last, f.Lines[len(f.Lines)-1].LastAt)
-		}
 		n.characterize(f)
 	}
 	return runs

@@ -14,9 +14,6 @@ func TestFailures_Runs(t *testing.T) {
 	}, []row{
 		{"a pause of 40 minutes continues a run", "a api 10 t1>; a api 50 t1>", "10-50 2 lines in 2"},
 		{"a longer pause splits it", "a api 10,11 t1>; a api 52 t1>", "10-11 2 lines in 1; 52-52 1 lines in 1"},
-		{"evidence prolongs an ongoing failure", "a api 10 t1> rule; a api 20 t1> supporting", "10-20 2 lines in 1"},
-		{"not a resolved one", "a api 10 t1> rule resolved; a api 20 t1> supporting", "10-10 2 lines in 1"},
-		{"not a conclusion of the history", "a raft 10 c1> history; a raft 20 c1> supporting", "10-10 2 lines in 1"},
 	})
 }
 
@@ -26,8 +23,7 @@ func TestFailures_OccurrenceOutlastsLines(t *testing.T) {
 		c.Lines = c.Lines[:1]
 		return list(s.failures(), func(f *finding.Failure) string { return words(clock(f.Last), joined(f.Observers)) })
 	}, []row{
-		{"a link fault ends with its last line", "a link 10,30 r1> rule", "10 r1"},
-		{"another fault ends with its occurrence", "a control 10,30 r1> rule", "30 r1"},
+		{"a fault ends with its occurrence", "a control 10,30 r1> rule", "30 r1"},
 		{"a folded line serves every run", "a api 10 t1>; a api 90 t1>", "10 t1; 90 t1"},
 	})
 }

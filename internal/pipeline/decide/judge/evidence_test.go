@@ -1,0 +1,11 @@
+package judge
+
+import "testing"
+
+func TestRun_LastFailureOfRule(t *testing.T) {
+	last := func(log string) string { return since(first(log).Occurrences[0].Last.Time) }
+	check(t, []row{
+		{"evidence prolongs an ongoing fault", last("full 10; handshake 15"), "15"},
+		{"not a conclusion of the history", last("down 10; shown 15"), "10"},
+	})
+}
