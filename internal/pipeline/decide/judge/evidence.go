@@ -90,8 +90,14 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 
 // dateLastFailures lets the evidence of a rule show how long it failed, unless the history of the cluster has decided
 // that. A link returns long after its fault has ended.
-func dateLastFailures(c *finding.Judged) {
-	if c.Rule.Program == "any" {
-		c.LastSeenIn(event.Logged(slices.Concat(c.Lines, c.Supporting)...), c.Rule.Layer == rules.LinkLayer)
+func (j *judge) dateLastFailures(c *finding.Judged) {
+	if c.Rule.Program != "any" {
+		return
 	}
+	// A connection that is lost again must have been restored.
+	repeated := slices.DeleteFunc(slices.Clone(c.Supporting), func(m *event.Match) bool {
+		sig := j.Rules.Signature(m.Signature)
+		return sig != nil && sig.Retried != nil && sig.Retried.Once
+	})
+	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, repeated)...), c.Rule.Layer == rules.LinkLayer)
 }

@@ -47,7 +47,7 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, 
 	j.expected = newExpectedEventWindows(j, found)
 	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))
 	for _, c := range found {
-		dateLastFailures(c)
+		j.dateLastFailures(c)
 	}
 	for _, c := range out {
 		j.limitToInput(c)

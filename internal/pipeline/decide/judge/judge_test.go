@@ -79,7 +79,7 @@ diagnoses:
     when:
       - {confidence: possible, steps: [{see: down, at: node}]}
       - {confidence: certain, severity: critical, blame: [it.peer], steps: [{see: dead, at: node, as: it}]}
-  - {id: disk, FAULT, program: any, suppresses: [outage], evidence: [handshake, no-host], when: [{confidence: likely, steps: [{see: full}]}]}
+  - {id: disk, FAULT, program: any, suppresses: [outage], evidence: [handshake, no-host, lost], when: [{confidence: likely, steps: [{see: full}]}]}
   - {id: stalled, FAULT, SEE(stall), retried: {limit: 2m}, resolved-by: [{see: up}]}
   - {id: distrusted, FAULT, SEE(alert), program: any, layer: trust, retried: {}, evidence: [alert, handshake]}
   - {id: vague, FAULT, SEE(hint), symptom: true, evidence: [shown]}
