@@ -37,7 +37,9 @@ type Network struct {
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
-	registered  []*event.Match             // the creations of terminators; correlate sorts them
+	registered  []*event.Match             // the creations of terminators
+	hostedAt    map[string][]time.Time     // their times, in order, by service; set by correlate
+	successes   map[route][]time.Time      // cache for successesOn
 	byService   map[string][]*observation  // by service, in time order; set by correlate
 	outcomesOf  map[string][]*observation  // cache for outcomes
 
@@ -54,6 +56,7 @@ type processLog struct {
 	source, stream string
 	order          int
 	observations   []*observation
+	failures       []*observation  // cache for failureAt
 	latest         time.Time       // time of its last match
 	dated          bool            // its timestamps include the day
 	clockOffset    time.Duration   // its clock minus the common clock

@@ -29,13 +29,19 @@ func (n *Network) correlate() {
 	n.findLinkEnds()
 	n.indexByService()
 	slices.SortFunc(n.registered, func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) })
+	n.hostedAt = map[string][]time.Time{}
+	for _, m := range n.registered {
+		n.hostedAt[m.Capture("service")] = append(n.hostedAt[m.Capture("service")], n.timeOf(m))
+	}
 }
 
 // indexByService sets byService, and clears what was derived from it.
 func (n *Network) indexByService() {
 	n.outcomesOf = map[string][]*observation{}
+	n.successes = map[route][]time.Time{}
 	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
+		l.failures = nil
 		for _, k := range l.observations {
 			if k.service != "" {
 				n.byService[k.service] = append(n.byService[k.service], k)

@@ -10,23 +10,21 @@ import (
 )
 
 // currentFailures returns the incident at the end of the logs: the failures after each client's last success, and
-// after the last outage that was resolved.
+// after the last outage that was resolved or that a new terminator ended.
 func (n *Network) currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
 	lastSuccess := map[string]time.Time{} // by client; "" is any client
 	for _, k := range successes {
 		for _, client := range []string{k.clientKey, ""} {
-			if t := k.lastTime(); t.After(lastSuccess[client]) {
-				lastSuccess[client] = t
-			}
+			lastSuccess[client] = event.Later(lastSuccess[client], k.lastTime())
 		}
 	}
+	hosted := n.lastHostedBefore(failures)
 	var since []*observation
 	for _, k := range failures {
-		client := k.clientKey
+		from := event.Later(lastSuccess[k.route().client], resolved)
 		if isServiceWide(k.reason) {
-			client = ""
+			from = event.Later(from, hosted)
 		}
-		from := event.Later(lastSuccess[client], resolved)
 		if t := k.firstTime(); t.IsZero() || !t.Before(from) {
 			since = append(since, k)
 		} else if rest := k.between(from, k.lastTime()); rest != nil { // of a folded run
@@ -94,9 +92,6 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	}
 	return s
 }
-
-// isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
-func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
 
 // isInterlude reports whether the failures with one reason are a burst, before and after which the same logs gave
 // another. A restart during an outage has that effect, and does not explain the outage.

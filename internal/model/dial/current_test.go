@@ -5,9 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 )
 
@@ -66,29 +64,6 @@ func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
 		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", minutes...)...)
 		if got := len(n.Facts(logs, "")); got != want {
 			t.Errorf("failures at %v: %d facts, want %d", minutes, got, want)
-		}
-	}
-}
-
-func TestRestored(t *testing.T) {
-	n := newNetwork(newMatch("ctrl", 1, at("08:31:00"), effect.DialName, "hosts yes", "service wiki", "service-id s1", "egress r1"))
-	lost := &health.Span{Until: at("09:31:00"), Recovery: &health.Span{}}
-	lost.Time, lost.Kind = at("09:00:00"), diagnosis.ControlChannel
-	n.UseConnections(map[string]health.Spans{"ctrl": {lost}})
-	for _, c := range []struct {
-		name, service, from, last string
-		want                      bool
-	}{
-		{"a new terminator", "s1", "08:00:00", "08:30:00", true},
-		{"that of another service", "crm", "08:00:00", "08:30:00", false},
-		{"the failures go on", "wiki", "08:00:00", "08:40:00", false},
-		{"they stopped long before", "wiki", "08:00:00", "08:20:00", false},
-		{"a router returns", "crm", "09:01:00", "09:30:00", true},
-		{"it left after they began", "crm", "08:50:00", "09:30:00", false},
-		{"they outlast its return", "crm", "09:01:00", "09:40:00", false},
-	} {
-		if got := n.Restored(c.service, health.Outage{From: at(c.from), Last: at(c.last)}); got != c.want {
-			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}
 }

@@ -2,13 +2,11 @@ package dial
 
 import (
 	"slices"
-	"sort"
 	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/health"
 )
 
 // outcomes returns the observations of a service that show how a dial ended, in order. An empty service stands for all,
@@ -79,31 +77,6 @@ func (n *Network) Successes(service string, from, to time.Time) (times []time.Ti
 	}
 	slices.SortFunc(times, time.Time.Compare)
 	return times
-}
-
-// Restored reports whether, as some failures stopped, a service got a terminator, or a router reconnected that had
-// disconnected as they began.
-func (n *Network) Restored(service string, failures health.Outage) bool {
-	n.correlate()
-	from := event.Later(failures.From, failures.Last.Add(-propagationDelay))
-	to := failures.Last.Add(propagationDelay)
-	i := sort.Search(len(n.registered), func(i int) bool { return !n.timeOf(n.registered[i]).Before(from) })
-	for ; i < len(n.registered) && n.timeOf(n.registered[i]).Before(to); i++ {
-		if n.registered[i].Capture("service") == n.names.Services.Name(service) {
-			return true
-		}
-	}
-	for _, all := range n.spans {
-		for _, s := range all.After(failures.From.Add(-propagationDelay)) {
-			if s.Time.Sub(failures.From) > propagationDelay {
-				break
-			}
-			if s.Kind == diagnosis.ControlChannel && s.Recovery != nil && s.Until.After(from) && s.Until.Before(to) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // timesOf returns the sorted times of the dials that succeeded, or of those that failed.

@@ -27,6 +27,7 @@ type Ending int
 const (
 	Open Ending = iota
 	Success
+	PeerSuccess // another log, or another kind of line, shows that it works again
 	Silence
 	Restart
 	Unobserved // the failures stopped, but only a success line could show a recovery
@@ -46,6 +47,7 @@ type Track struct {
 	Successes []time.Time
 	Restarts  []time.Time                            // only for a state that is held in memory
 	Asleep    func(from, to time.Time) time.Duration // how long the host slept; nil if that does not matter
+	Elsewhere func(*Outage) time.Time                // the first PeerSuccess after an outage, if any; may be nil
 	Wakings   Periods                                // of the host
 	End       time.Time                              // of the log
 	Gap       time.Duration                          // the silence that separates outages; 0 if silence means nothing
@@ -79,6 +81,14 @@ func (b *Track) Outages(failures []Outage) []Outage {
 	if n := len(out); n > 0 {
 		b.tryEnd(&out[n-1], time.Time{}, pause)
 	}
+	for i := 0; b.Elsewhere != nil && i < len(out); i++ {
+		if e := &out[i]; e.End == Open || e.End == Silence {
+			if at := b.Elsewhere(e); !at.IsZero() && (i+1 == len(out) || at.Before(out[i+1].From)) {
+				e.Until = e.Last // the next request may have come long after the recovery
+				e.End = PeerSuccess
+			}
+		}
+	}
 	return out
 }
 
@@ -88,7 +98,7 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 	quiet := b.End.Sub(e.Last)
 	loggedOnce := b.Gap == 0
 	floor := event.Settled
-	if b.OnDemand && e.End != Success {
+	if b.OnDemand && e.End != Success && e.End != PeerSuccess {
 		floor = DemandPatience
 	}
 	switch {

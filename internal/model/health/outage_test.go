@@ -112,3 +112,20 @@ func TestRecurringOccurrences(t *testing.T) {
 		{"untimed lines have none", occurrences(list(&event.Match{}), 1), "[]"},
 	})
 }
+
+func TestTrack_SuccessElsewhere(t *testing.T) {
+	outages := func(success float64, pattern diagnosis.Pattern) []any {
+		track := Track{Gap: RetryGap, End: minute(50), OnDemand: true, Elsewhere: func(e *Outage) time.Time {
+			at, _ := FirstBetween(minutes(success), e.Last, time.Time{})
+			return at
+		}}
+		all := track.Outages(Failures(linesAt(10, 11, 30)))
+		track.Conclude(&all[1], pattern)
+		return each(all, func(e Outage) any { return show(e.End == PeerSuccess, since(e.Until)) })
+	}
+	check(t, []row{
+		{"it ends the outage before it", outages(20, ""), list("true 11", "false")},
+		{"and no earlier one", outages(40, ""), list("false 11", "true 30")},
+		{"a pattern need not be quiet for an hour", outages(40, diagnosis.Frequent), list("false 11", "true 30")},
+	})
+}

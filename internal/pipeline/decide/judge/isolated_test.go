@@ -32,6 +32,9 @@ func TestRun_IsolatedFailures(t *testing.T) {
 		{"another controller logs the success", judged("no-terminator 10 30 1 peer=a; up@c2 31 peer=a"), "no-terminator over 10-31"},
 		{"that of another service", judged("no-terminator 10 30 1 peer=a; up@c2 31 peer=b"), "no-terminator ongoing 10-"},
 		{"that of another client", judged("no-server@t1 10 30 1; up@t2 31"), "no-server ongoing 10-"},
+		{"a wake does not extend a rise", since(first("ok@t1 -5000; lost@t1 -90 -10 4 peer=a; up@t1 -89.9 -9.9 4 peer=a; lost@t1 40 peer=a; up@t1 40.1 peer=a", woke).Last.Time), "-10"},
+		{"a burst that recovered does not begin an outage", judged("refused 10 13 1; up 14; refused 30 60 3"), "refused ongoing 30- frequent"},
+		{"an outage among many does", judged("refused 10 40 3; up 10.1 40.1 3; refused 43 50 1"), "refused ongoing 10- frequent"},
 		{"one burst is no rise", standing("ok 0; lost 5000; up 5000.1; lost 5100 5103 0.1; up 5100.05 5103.1 0.1; ok 5500"), ""},
 	})
 }
@@ -51,5 +54,16 @@ func TestRun_StrayRequests(t *testing.T) {
 		{"an excerpt", standing("ok 0; no-host 90", excerpt), "no-host"},
 		{"few lines from a whole network", standing("no-host 90", excerpt, longerNetwork), ""},
 		{"a pattern", judged("up 0; no-server 30 90 30"), "no-server ongoing 30- persistent"},
+	})
+}
+
+func TestRun_SuccessAtTheOtherEnd(t *testing.T) {
+	const log, failed = "no-host@t1 10 30 1; ok@t1 33", "dial@t1 10 30 1 at=client went=failed service=wiki why=host~nobody-hosts"
+	dialedAt := func(minute string) option {
+		return withDials(failed + "; dial@t2 " + minute + " at=host went=ok service=wiki")
+	}
+	check(t, []row{
+		{"a later dial ends the outage", judged(log, dialedAt("32")), "no-host over 10-30"},
+		{"an earlier one does not", judged(log, dialedAt("5")), "no-host ongoing 10-"},
 	})
 }

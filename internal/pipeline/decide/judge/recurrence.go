@@ -32,14 +32,18 @@ const (
 	day = 24 * time.Hour
 )
 
-// isFrequent reports whether a series has too many episodes in a short time. total is the number of the subject's
-// episodes in the whole log; those outside the series set the background rate.
-func (j *retryJudge) isFrequent(series []health.Outage, total int) bool {
-	span := series[len(series)-1].Last.Sub(series[0].From)
-	if span <= j.limit {
+// isFrequent reports whether a series has too many episodes in a short time. elsewhere is the number of the
+// subject's episodes at other times, which set the background rate.
+func (j *retryJudge) isFrequent(series []health.Outage, elsewhere int) bool {
+	if len(series) < unprovenPerHour {
 		return false
 	}
-	others := float64(total - len(series))
+	all := health.Merge(series)
+	span := all.Last.Sub(all.From)
+	if span <= j.limit || !j.exceedsBackgroundNoise(&all) {
+		return false
+	}
+	others := float64(elsewhere)
 	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
 	exceeds := func(episodes []health.Outage, limit int, window time.Duration) bool {
 		n := maxEpisodesPerWindow(episodes, window)

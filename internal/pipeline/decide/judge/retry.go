@@ -29,6 +29,7 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
+	isDial   bool                     // its lines are those of failed dials
 	outages  []health.Outage          // those of the whole network in which it keeps failing dials
 	isolated func(*event.Match) bool  // see findIsolated
 	stray    func() health.Periods    // see findStray; rarely needed
@@ -184,8 +185,8 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	for _, m := range ms {
 		parts = m.AppendSplit(parts, tl.Successes)
 	}
-	episodes, brief := j.findEpisodes(tl, parts)
-	total := len(episodes) + len(brief)
+	episodes, isolated := j.findEpisodes(tl, parts)
+	total := len(episodes) + len(isolated)
 	if total >= minPersistentEpisodes {
 		if successes, logged := j.requestSuccesses(ms, tl.Successes); logged {
 			problems, episodes = j.findPersistent(episodes, successes)
@@ -200,7 +201,6 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 		problems = append(problems, found...)
 		brief = append(brief, rest...)
 	}
-	slices.SortStableFunc(brief, health.ByStart)
 	slow, brief := j.findLongTerm(brief)
 	problems = append(problems, slow...)
 	slices.SortStableFunc(problems, func(a, b problem) int { return health.ByStart(a.Outage, b.Outage) })
@@ -208,7 +208,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 		problems[i].subject = subject
 		tl.Conclude(&problems[i].Outage, problems[i].pattern)
 	}
-	return problems, brief
+	return problems, append(brief, isolated...)
 }
 
 // findEpisodes returns the unexpected episodes of one subject: those to be judged, and those of isolated failures.
@@ -238,28 +238,34 @@ func (j *retryJudge) goesOn(e health.Outage) bool {
 
 // judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
 func (j *retryJudge) judgeSeries(series []health.Outage, total int) (problems []problem, brief []health.Outage) {
-	if all := health.Merge(series); j.exceedsBackgroundNoise(&all) && j.isFrequent(series, total) {
-		return []problem{{Outage: all, pattern: diagnosis.Frequent, count: len(series)}}, nil
-	}
-	// Without a success line between them, the neighbors of an alarming episode are part of the same outage.
-	for len(series) > 0 {
+	// Without a success between them, the neighbors of an alarming episode are part of the same outage.
+	for rest := series; len(rest) > 0; {
 		n := 1
-		for n < len(series) && series[n-1].End == health.Silence {
+		for n < len(rest) && rest[n-1].End == health.Silence {
 			n++
 		}
-		if slices.ContainsFunc(series[:n], func(e health.Outage) bool { return j.alarming(e) && !j.isStray(e) }) {
-			problems = append(problems, problem{
-				Outage:      health.Merge(series[:n]),
-				count:       n,
-				provisional: !slices.ContainsFunc(series[:n], j.isConfirmedProblem),
-			})
-		} else {
-			if last := &series[n-1]; j.alarming(*last) { // it is stray, but the answer mentions it
+		chain := rest[:n]
+		rest = rest[n:]
+		switch {
+		case j.isFrequent(chain, total-len(series)):
+			problems = append(problems, problem{Outage: health.Merge(chain), pattern: diagnosis.Frequent, count: n})
+		case slices.ContainsFunc(chain, func(e health.Outage) bool { return j.alarming(e) && !j.isStray(e) }):
+			provisional := !slices.ContainsFunc(chain, j.isConfirmedProblem)
+			problems = append(problems, problem{Outage: health.Merge(chain), count: n, provisional: provisional})
+		default:
+			brief = append(brief, chain...)
+			if last := &brief[len(brief)-1]; j.alarming(*last) { // it is stray, but the answer mentions it
 				last.End = health.Unobserved
 			}
-			brief = append(brief, series[:n]...)
 		}
-		series = series[n:]
+	}
+	// An outage does not make a pattern of the few interruptions around it.
+	flaps := series
+	if slices.ContainsFunc(problems, func(p problem) bool { return !p.provisional }) {
+		flaps = brief
+	}
+	if j.isFrequent(flaps, total-len(series)) {
+		return []problem{{Outage: health.Merge(series), pattern: diagnosis.Frequent, count: len(series)}}, nil
 	}
 	return problems, brief
 }
@@ -355,6 +361,9 @@ func (j *retryJudge) track() *health.Track {
 	}
 	if !j.onDemand {
 		t.Asleep = j.sv.lifecycle(j.node).idleBetween
+	}
+	if j.isDial && !j.once && j.sv.Dials != nil {
+		t.Elsewhere = j.sv.Dials.Recovery
 	}
 	return t
 }

@@ -80,6 +80,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	var p problems
 	byNode := groupByNode(lines)
 	if policy != nil && mayBeHarmless {
+		policy.isDial = j.isDial(sig)
 		policy.outages = j.sustainedOutagesOf(sig)
 		policy.isolated = j.findIsolatedOf(sig, lines)
 		policy.stray = sync.OnceValue(func() health.Periods { return j.findStray(c, lines) })

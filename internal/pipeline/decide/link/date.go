@@ -151,11 +151,15 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	}
 	for _, name := range g.Services.Names() {
 		successes := n.Dials.Successes(name, g.last, g.last.Add(event.Simultaneous))
+		_, dialed := health.FirstBetween(successes, g.last.Add(event.Simultaneous), time.Time{})
+		awaited = len(successes) > 0 && !dialed
+		successes = append(successes, n.Dials.NewTerminators(name, g.last)...)
+		slices.SortFunc(successes, time.Time.Compare)
 		i, _ := slices.BinarySearchFunc(successes, g.last.Add(event.Simultaneous), time.Time.Compare)
 		intermittent := i > 0 && g.last.Sub(g.start) > event.Nearby &&
 			successes[i-1].After(g.start.Add(g.last.Sub(g.start)/2))
 		if i == len(successes) || intermittent {
-			return time.Time{}, i > 0 && i == len(successes)
+			return time.Time{}, awaited
 		}
 		at = event.Later(at, successes[i])
 	}

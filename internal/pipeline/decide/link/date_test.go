@@ -20,6 +20,9 @@ func TestDate_RecoveryBySuccessfulDial(t *testing.T) {
 		{"a burst is not intermittent", "a dial 10,11 t1>s1 op=dial; t2 dials 10.8,16 s1", "resolved 10-16"},
 		{"one of two services is not enough", "a dial 10-14 t1>s1,s2 op=dial; t2 dials 16 s1", "ongoing 10-"},
 		{"the last service ends it", "a dial 10-14 t1>s1,s2 op=dial; t2 dials 18 s1; t2 dials 16 s2", "resolved 10-18"},
+		{"a new terminator ends the want of one", dials + "r1 rejects 14 s1 t1; c1 registers 15 s1", "resolved 10-15"},
+		{"but no other failure", dials + "t2 fails 14 s1 server; c1 registers 15 s1", "ongoing 10-"},
+		{"nor one that has returned before", dials + "r1 rejects 14 s1 t1; c1 registers 13,15 s1", "ongoing 10-"},
 		{"a dial does not restore a connection", dials + "z link 10-14 r1>r2; t2 dials 16 s1", "ongoing 10-"},
 	})
 }

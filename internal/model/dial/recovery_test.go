@@ -1,0 +1,87 @@
+package dial
+
+import (
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/health"
+)
+
+func newTerminator(clock string) *event.Match {
+	return newMatch("ctrl", 1, at(clock), effect.DialName, "hosts yes", "service wiki", "service-id s1", "egress r1")
+}
+
+func TestRecovery(t *testing.T) {
+	const refused, unhosted = "unsure host-refused", "host nobody-hosts"
+	dialed := func(clock, service, client string) *event.Match {
+		return successfulDial("host", 1, at(clock), "host", "service "+service, "client "+client)
+	}
+	for _, c := range []struct {
+		name, why string
+		next      *event.Match
+		want      string
+	}{
+		{"the host logs the client's next dial", refused, dialed("08:20:00", "wiki", "anna"), "08:20"},
+		{"an earlier dial", refused, dialed("07:50:00", "wiki", "anna"), ""},
+		{"another service", refused, dialed("08:20:00", "crm", "anna"), ""},
+		{"another client", refused, dialed("08:20:00", "wiki", "ben"), ""},
+		{"any client finds a terminator", unhosted, dialed("08:20:00", "wiki", "ben"), "08:20"},
+		{"a new terminator", unhosted, newTerminator("08:30:00"), "08:30"},
+		{"it does not repair a backend", refused, newTerminator("08:30:00"), ""},
+	} {
+		failure := failedDial("router", 1, at("08:00:00"), "ingress-router", c.why, "service wiki", "client anna")
+		n := newNetwork(failure, c.next)
+		failure.At, failure.LastAt = failure.Time, failure.Time
+		got := ""
+		if recovered := n.Recovery(&health.Failures([]*event.Match{failure})[0]); !recovered.IsZero() {
+			got = recovered.Format("15:04")
+		}
+		if got != c.want {
+			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestNewTerminators(t *testing.T) {
+	for why, want := range map[string]int{"host nobody-hosts": 1, "unsure host-refused": 0} {
+		n := newNetwork(append(failedDials("controller", why, "service wiki", 10, 20), newTerminator("08:21:00"))...)
+		if got := n.NewTerminators("s1", at("08:20:00")); len(got) != want {
+			t.Errorf("after %s: %v, want %d", why, got, want)
+		}
+	}
+}
+
+func TestAnalyzeService_NewTerminatorSeparatesOutages(t *testing.T) {
+	for hosted, want := range map[string]string{"07:00:00": "08:00", "08:06:00": "08:30", "08:50:00": "08:00"} {
+		failures := failedDials("controller", "host nobody-hosts", "service wiki", 0, 2, 5, 30, 35, 40)
+		n := newNetwork(append(failures, newTerminator(hosted))...)
+		if got := n.AnalyzeService("wiki").Since().Format("15:04"); got != want {
+			t.Errorf("terminator at %s: since %s, want %s", hosted, got, want)
+		}
+	}
+}
+
+func TestRestored(t *testing.T) {
+	n := newNetwork(newTerminator("08:31:00"))
+	lost := &health.Span{Until: at("09:31:00"), Recovery: &health.Span{}}
+	lost.Time, lost.Kind = at("09:00:00"), diagnosis.ControlChannel
+	n.UseConnections(map[string]health.Spans{"ctrl": {lost}})
+	for _, c := range []struct {
+		name, service, from, last string
+		want                      bool
+	}{
+		{"a new terminator", "s1", "08:00:00", "08:30:00", true},
+		{"that of another service", "crm", "08:00:00", "08:30:00", false},
+		{"the failures go on", "wiki", "08:00:00", "08:40:00", false},
+		{"they stopped long before", "wiki", "08:00:00", "08:20:00", false},
+		{"a router returns", "crm", "09:01:00", "09:30:00", true},
+		{"it left after they began", "crm", "08:50:00", "09:30:00", false},
+		{"they outlast its return", "crm", "09:01:00", "09:40:00", false},
+	} {
+		if got := n.Restored(c.service, health.Outage{From: at(c.from), Last: at(c.last)}); got != c.want {
+			t.Errorf("%s: %v, want %v", c.name, got, c.want)
+		}
+	}
+}
