@@ -344,7 +344,7 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	switch {
 	case get("login") != "":
-		if l.authFailure == nil || !l.verbose && m.Silence > event.Settled {
+		if l.authFailure == nil || !l.verbose && m.Time.Sub(l.authRetry.Last) > minIncidentDuration {
 			l.authFailure = m
 		}
 		l.authRetry = m

@@ -252,6 +252,27 @@ func TestDial_FailureBeforeTheCauseIsNotPartOfIt(t *testing.T) {
 	}
 }
 
+func TestDial_EarlierLoginFailureInALogOfWarnings(t *testing.T) {
+	for want, logins := range map[string][]string{"no-router": {"08:00:00"}, "not-logged-in 08:09": {"08:00:00", "08:09:00"}} {
+		var lines []*event.Match
+		for i, clock := range logins {
+			lines = append(lines, newMatch("client", i, at(clock), effect.DialName, "login refused"))
+		}
+		lines = append(lines, failedDial("client", 9, at("08:10:00"), "client", "ingress-router no-router", "service billing"))
+		for _, m := range lines {
+			m.Level = event.LevelError
+		}
+		d := newNetwork(lines...).AnalyzeService("billing")
+		got := d.Why
+		for _, m := range d.originLines {
+			got += m.Time.Format(" 15:04")
+		}
+		if got != want {
+			t.Errorf("logins failed at %v: %s, want %s", logins, got, want)
+		}
+	}
+}
+
 func TestDial_AnySuccessShowsThatAServiceIsHostedAgain(t *testing.T) {
 	d := newNetwork(
 		failedDial("router", 1, at("08:00:00"), "ingress-router", "host nobody-hosts", "service billing", "peer pc7"),

@@ -50,7 +50,7 @@ func (d *Dial) blame(step, why string, proof ...*event.Match) {
 }
 
 // isLoggedOut reports whether a tunneler's failure to authenticate can explain d. A log of warnings has no line for the
-// next login. There, a brief failure explains neither the dials that failed before it nor a service that works.
+// next login. There, a brief failure explains only the dials that began to fail soon after it.
 func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 	if l.authFailure == nil {
 		return false
@@ -63,7 +63,8 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 			func(o *processLog) bool { return n.commonTime(o, o.latest).Sub(last) > event.Settled })
 		return holds || !isOld && (lasted || len(d.successes) == 0)
 	}
-	holds = holds || d.Since().IsZero() || lasted || first.Sub(d.Since()) <= routerWait
+	beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
+	holds = holds || d.Since().IsZero() || lasted || beganTogether
 	return holds && n.stillApplies(d, l.authFailure)
 }
 
