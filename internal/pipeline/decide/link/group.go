@@ -162,7 +162,7 @@ func (g *group) dependence(effect *group, shared bool) int {
 func outlasts(effect, cause *finding.Failure) bool {
 	recovered := fromHistory(cause) && final(cause).Status == diagnosis.Resolved
 	stillRetries := effect.Of.Retried && len(effect.Edges) > 0 && final(effect).Status == diagnosis.Ongoing
-	return recovered && stillRetries && effect.Last.Sub(final(cause).Until.Time) > event.Related
+	return recovered && stillRetries && effect.Last.Sub(final(cause).Until.Time) > together
 }
 
 // cameAndWent reports whether a failure that names no target began more than a day into g, and ended while g went on.

@@ -169,6 +169,7 @@ func TestRun_MemberStaysDownAfterQuorumReturns(t *testing.T) {
 		return s.report(func(c *finding.Linked) string { return words(c.ID, status(c.Status)) })
 	}, []row{
 		{"retries go on", quorum + "z control 10-30 r1>c1 refused retried", "a resolved; z ongoing"},
+		{"for five minutes", quorum + "z control 10-16 r1>c1 refused retried", "a resolved; z ongoing"},
 		{"retries end with it", quorum + "z control 10-12 r1>c1 refused retried", "a resolved; z resolved"},
 	})
 }
