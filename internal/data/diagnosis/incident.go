@@ -27,6 +27,8 @@ type Impact struct {
 	Redundant  bool     `json:"redundant,omitempty"`  // dials kept working
 
 	Dials []DialTally `json:"dials,omitempty"` // for each of Services with failed dials in the logs
+	// UntracedDials counts the other failed dials, whose lines name no service.
+	UntracedDials int `json:"untraced_dials,omitempty"`
 }
 
 // A DialTally counts the dials during an incident that could be traced to one service. There may have been more.

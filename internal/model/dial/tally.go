@@ -52,6 +52,21 @@ func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally 
 	return tally
 }
 
+// CountFailed counts the dials that failed within a period: those of some services, and those that some nodes logged
+// without a service.
+func (n *Network) CountFailed(services []string, nodes map[string]bool, from, to time.Time) int {
+	var failures []*observation
+	for _, service := range services {
+		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
+	}
+	for _, o := range selectDials(n.outcomes(""), false, from, to) {
+		if o.service == "" && nodes[n.nodeOf(o.log.source, o.log.stream)] {
+			failures = append(failures, o)
+		}
+	}
+	return countDials(failures)
+}
+
 func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*observation) {
 	for _, o := range all {
 		if o.ok == ok {

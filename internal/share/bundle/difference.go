@@ -41,7 +41,8 @@ func findingFigures(d *diagnosis.Diagnosis) []string {
 	}
 	if impact := d.Impact; impact != nil {
 		figures = append(figures,
-			fmt.Sprintln(len(impact.Services), len(impact.Clients), impact.Operations, impact.Redundant))
+			fmt.Sprintln(len(impact.Services), len(impact.Clients), impact.Operations, impact.Redundant),
+			fmt.Sprintln(impact.UntracedDials))
 		for _, tally := range impact.Dials {
 			figures = append(figures, fmt.Sprintln(tally.Failed, tally.Dials))
 		}

@@ -26,6 +26,7 @@ func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
 	case services != "":
 		sentences = append(sentences, "Access to "+services+pick(c, " is affected.", " was affected."))
 	}
+	sentences = append(sentences, untracedDials(impact))
 	api := failingAPIClients(c)
 	switch {
 	case len(inc.Services) > 0:
@@ -59,6 +60,18 @@ func dialCounts(impact *diagnosis.Impact) string {
 		return " (" + textutil.Thousands(failed) + " traced)"
 	}
 	return " (" + textutil.Thousands(failed) + " of " + textutil.Thousands(all) + " traced)"
+}
+
+// untracedDials says how many dials failed whose service is unknown, or returns "".
+func untracedDials(impact *diagnosis.Impact) string {
+	switch count := textutil.Thousands(impact.UntracedDials); {
+	case impact.UntracedDials < 2:
+		return ""
+	case len(impact.Dials) == 0:
+		return count + " dials failed whose service is not logged."
+	default:
+		return count + " more dials failed whose service is not logged."
+	}
 }
 
 // dialingClients returns a clause that names the clients whose dials fail, or "". There may be others without a log.

@@ -84,15 +84,35 @@ func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
 			impact.Operations = append(impact.Operations, op)
 		}
 	}
-	for i := 0; n.Dials != nil && i < len(impact.Services); i++ {
-		tally := n.Dials.Tally(impact.Services[i], inc.From.Add(-event.Simultaneous), inc.End().Add(event.Simultaneous))
-		if tally.Failed > 0 {
-			impact.Dials = append(impact.Dials, tally)
-		}
-	}
+	n.countDials(inc, impact)
 	impact.Clients = clients.Names()
-	if len(inc.Members) == 1 && len(inc.Services)+len(inc.Stranded)+len(inc.Connected) == 0 && !impact.Redundant {
+	affected := len(inc.Services) + len(inc.Stranded) + len(inc.Connected) + impact.UntracedDials
+	if len(inc.Members) == 1 && affected == 0 && !impact.Redundant {
 		return nil
 	}
 	return impact
+}
+
+// countDials adds to the impact of an incident how many dials failed during it.
+func (n *network) countDials(inc *finding.Incident, impact *diagnosis.Impact) {
+	if n.Dials == nil {
+		return
+	}
+	from, to := inc.From.Add(-event.Simultaneous), inc.End().Add(event.Simultaneous)
+	traced := 0
+	for _, service := range impact.Services {
+		if tally := n.Dials.Tally(service, from, to); tally.Failed > 0 {
+			impact.Dials = append(impact.Dials, tally)
+			traced += tally.Failed
+		}
+	}
+	witnesses := map[string]bool{}
+	for _, f := range inc.Members {
+		for i := 0; (f.OnDemand || f.Layer == rules.DialLayer) && i < len(f.Lines); i++ {
+			witnesses[f.Lines[i].Node] = true
+		}
+	}
+	if len(witnesses) > 0 {
+		impact.UntracedDials = max(0, n.Dials.CountFailed(impact.Services, witnesses, from, to)-traced)
+	}
 }

@@ -256,8 +256,8 @@ func (s *scenario) addEvents(node, verb string, at []time.Time, args []string) {
 			s.log(node, now, effect.Dial, "at", "host", "went", "ok", "service", args[0])
 		case "registers": // SERVICE, which gets a terminator
 			s.log(node, now, effect.DialName, "hosts", "yes", "service", args[0], "egress", "r1")
-		case "fails": // SERVICE STEP
-			s.log(node, now, effect.Dial, "at", "host", "went", "failed", "service", args[0], "why", args[1]+" refused")
+		case "fails": // SERVICE STEP, where - is no service
+			s.log(node, now, effect.Dial, "at", "host", "went", "failed", "service", strings.Trim(args[0], "-"), "why", args[1]+" refused")
 		case "rejects": // SERVICE CLIENT
 			s.log(node, now, effect.Dial, "at", "ingress-router", "went", "failed", "service", args[0],
 				"why", "controller nobody-hosts", "client", args[1], "peer", args[1])
