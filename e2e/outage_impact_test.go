@@ -102,6 +102,8 @@ func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
 	}
 	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
 		t.Errorf("%sinterruptions: %+v", describeDecision(r), r.Interruptions)
+	} else if got := r.Interruptions.Unrecovered.Format(time.TimeOnly); got != "10:55:00" {
+		t.Errorf("no recovery after %s, want 10:55:00", got)
 	}
 }
 

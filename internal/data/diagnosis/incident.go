@@ -3,6 +3,8 @@ package diagnosis
 import (
 	"slices"
 	"time"
+
+	"zlog/internal/data/event"
 )
 
 // Pattern is the way in which brief failures add up to a problem.
@@ -45,14 +47,16 @@ func (d *Diagnosis) IsOutage() bool {
 	return d.Severity == Critical || d.Impact != nil && len(d.Impact.Services) > 0
 }
 
-// Interruptions summarizes the brief failures that recovered and therefore are not findings. Failures that overlap in
-// time count as one interruption.
+// Interruptions summarizes the failures that were too brief or too few to be findings. Failures that overlap in time
+// count as one interruption.
 type Interruptions struct {
 	Count      int      `json:"count"`
 	LongestMS  int64    `json:"longest_ms"`
 	First      Time     `json:"first"`
 	Last       Time     `json:"last"`
 	Signatures []string `json:"signatures"`
+	// Unrecovered is the last failure after which the logs end too soon to show a recovery, if there is one.
+	Unrecovered Time `json:"unrecovered,omitzero"`
 }
 
 // Longest returns the duration of the longest interruption.
@@ -68,14 +72,11 @@ func (i *Interruptions) Merge(o *Interruptions) *Interruptions {
 	}
 	ids := slices.Concat(i.Signatures, o.Signatures)
 	slices.Sort(ids)
-	sum := &Interruptions{i.Count + o.Count, max(i.LongestMS, o.LongestMS), i.First, i.Last, slices.Compact(ids)}
-	if o.First.Before(i.First.Time) {
-		sum.First = o.First
+	return &Interruptions{
+		Count: i.Count + o.Count, LongestMS: max(i.LongestMS, o.LongestMS), Signatures: slices.Compact(ids),
+		First: Time{event.Earlier(i.First.Time, o.First.Time)}, Last: Time{event.Later(i.Last.Time, o.Last.Time)},
+		Unrecovered: Time{event.Later(i.Unrecovered.Time, o.Unrecovered.Time)},
 	}
-	if o.Last.After(i.Last.Time) {
-		sum.Last = o.Last
-	}
-	return sum
 }
 
 // Past reports whether d has recovered or is stale.

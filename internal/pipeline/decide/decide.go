@@ -60,9 +60,8 @@ func Run(in Input, r *diagnosis.Result) {
 
 	linked := link.Run(append(all, judge.Checks(checks)...))
 	found := linked.Found
-	r.Interruptions = linked.Interruptions
-	for _, failures := range brief {
-		r.Interruptions = r.Interruptions.Merge(failures.Summarize(found))
+	for i, s := range in.Clusters {
+		r.Interruptions = r.Interruptions.Merge(append(brief[i], linked.Brief[s]...).Summarize(found))
 	}
 
 	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)

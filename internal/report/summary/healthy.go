@@ -99,7 +99,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 	if more > 0 {
 		out = append(out, textutil.Count(more, "more routine event is", "more routine events are")+" not shown.")
 	}
-	return append(out, interruptionNote(r)...)
+	return append(out, a.interruptionNote(r)...)
 }
 
 // plannedDowntimes returns, in time order, the periods in which the nodes of a finding about clean restarts were down.
@@ -140,8 +140,8 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 		textutil.Duration(longest))
 }
 
-// interruptionNote sums up the brief failures that ended. Those during a finding are not among them.
-func interruptionNote(r *diagnosis.Result) []string {
+// interruptionNote sums up the brief failures. Those during a finding are not among them.
+func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 	i, kind := r.Interruptions, "burst"
 	if i == nil {
 		return nil
@@ -158,6 +158,8 @@ func interruptionNote(r *diagnosis.Result) []string {
 		subject = "At other times, " + subject
 	}
 	switch {
+	case !i.Unrecovered.IsZero():
+		return []string{subject + " occurred. No recovery is logged after " + a.Clock.At(i.Unrecovered) + "."}
 	case i.Longest() < time.Second:
 		return []string{subject + " ended."}
 	case i.Count == 1:

@@ -42,7 +42,7 @@ func TestInterruptionNote_IsApartFromFindings(t *testing.T) {
 		"At other times, 5 brief bursts of errors ended; the longest lasted 21s.": {{ID: "planned-restart"}},
 	} {
 		r := &diagnosis.Result{Diagnoses: found, Interruptions: &diagnosis.Interruptions{Count: 5, LongestMS: 21_000}}
-		if got := interruptionNote(r)[0]; got != want {
+		if got := new(Answer).interruptionNote(r)[0]; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -53,7 +53,16 @@ func TestInterruptionNote_NamesTheOnlyMessage(t *testing.T) {
 		Signatures:    []diagnosis.Signature{{ID: "lost", Title: "Router disconnected"}},
 		Interruptions: &diagnosis.Interruptions{Count: 2, Signatures: []string{"lost"}},
 	}
-	if got := interruptionNote(r); len(got) != 1 || got[0] != `2 brief bursts of "Router disconnected" ended.` {
+	if got := new(Answer).interruptionNote(r); len(got) != 1 || got[0] != `2 brief bursts of "Router disconnected" ended.` {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestInterruptionNote_DoesNotClaimAnUnseenRecovery(t *testing.T) {
+	last := diagnosis.Time{Time: time.Date(2026, 6, 12, 21, 5, 0, 0, time.UTC)}
+	r := &diagnosis.Result{Interruptions: &diagnosis.Interruptions{Count: 1, LongestMS: 9000, Unrecovered: last}}
+	const want = "1 brief burst of errors occurred. No recovery is logged after 21:05:00."
+	if got := new(Answer).interruptionNote(r)[0]; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -73,7 +73,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 		a.Notes = append(a.Notes, a.Clock.otherOccurrenceNotes(a.Finding)...)
 		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
-		a.Details = append(interruptionNote(r), untimedNote(found)...)
+		a.Details = append(a.interruptionNote(r), untimedNote(found)...)
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
 		interrupted := len(r.Diagnoses) > 0 || r.Interruptions != nil

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// BriefFailures are the episodes in one cluster that ended too soon to be a problem.
+// BriefFailures are the episodes in one cluster that are too brief to be a problem.
 type BriefFailures []health.Outage
 
 // Summarize returns the summary of the failures, or nil if there are none. It leaves out isolated lines, and the
@@ -25,14 +25,23 @@ func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interru
 	for i := range brief {
 		brief[i].Last = event.Later(brief[i].Last, brief[i].Until)
 	}
-	isUnrecovered := func(e health.Outage) bool { return e.End == health.Unobserved }
+	var unrecovered time.Time
+	for _, e := range brief {
+		if e.End == health.Unobserved {
+			unrecovered = event.Later(unrecovered, e.Last)
+		}
+	}
 	for _, run := range health.SplitAtGaps(joinByNode(brief), 0) {
 		e := health.Merge(run)
-		if e.Last.Sub(e.From) < time.Second && !slices.ContainsFunc(run, isUnrecovered) {
+		isUnrecovered := !unrecovered.Before(e.From) && !unrecovered.After(e.Last)
+		if e.Last.Sub(e.From) < time.Second && !isUnrecovered {
 			continue
 		}
 		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.Last.Sub(e.From).Milliseconds(),
 			First: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}}
+		if isUnrecovered {
+			one.Unrecovered.Time = unrecovered
+		}
 		for _, m := range e.Lines {
 			one.Signatures = append(one.Signatures, m.Signature)
 		}
@@ -78,13 +87,11 @@ func (g *group) isInterruption() bool {
 	return provisional && g.Status == diagnosis.Resolved && final(g.Lead()).Status != diagnosis.Resolved
 }
 
-func interruption(g *group) *diagnosis.Interruptions {
-	ids := map[string]bool{}
+// episode returns an incident that is only an interruption as one brief failure.
+func (g *group) episode() health.Outage {
+	e := health.Outage{From: g.start, Last: g.Last.Time, Until: g.End(), End: health.PeerSuccess}
 	for _, f := range g.Members {
-		ids[f.Of.ID] = true
+		e.Lines = append(e.Lines, f.Lines...)
 	}
-	return &diagnosis.Interruptions{
-		Count: 1, LongestMS: g.End().Sub(g.start).Milliseconds(), First: g.From, Last: g.Last,
-		Signatures: textutil.SortedKeys(ids),
-	}
+	return e
 }

@@ -59,7 +59,7 @@ func TestInterruptions_Length(t *testing.T) {
 func TestRun_Interruptions(t *testing.T) {
 	check(t, func(s *scenario) any {
 		r := Run(s.judged)
-		if brief := r.Interruptions; brief != nil {
+		if brief := r.Brief[s.Scope].Summarize(r.Found); brief != nil {
 			return words(list(r.Found, links), labeled("brief", brief.Signatures), brief.Longest().Minutes())
 		}
 		return list(r.Found, links)

@@ -15,8 +15,8 @@ import (
 )
 
 // linkIncidents groups the problems of one cluster into incidents, and makes each finding either the lead of some or a
-// consequence. It returns the findings that remain, and a summary of those that were only interruptions.
-func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, *diagnosis.Interruptions) {
+// consequence. It returns the findings that remain, and the incidents that were only interruptions.
+func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, BriefFailures) {
 	problems := keep(all, func(c *finding.Linked) bool {
 		isLoggedDisruption := (c.IsProblem() || isPlanned(c)) && len(c.Lines) > 0
 		isUnknownCause := c.Kind == finding.Unknown && (len(c.Explains) > 0 || c.Exits)
@@ -30,7 +30,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	for _, c := range problems {
 		failures = append(failures, n.failures(c)...)
 	}
-	var brief *diagnosis.Interruptions
+	var brief BriefFailures
 	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
 		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
@@ -40,7 +40,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 		n.findImpact(g)
 		n.date(g)
 		if g.isInterruption() {
-			brief = brief.Merge(interruption(g))
+			brief = append(brief, g.episode())
 		} else {
 			incidents = append(incidents, g)
 		}

@@ -19,10 +19,10 @@ const maxUnknown = 3
 
 // Result is the outcome of linking.
 type Result struct {
-	All           []*finding.Linked        // in the order given
-	Found         []*finding.Linked        // in the order of the report
-	Dropped       []*finding.Linked        // the candidates that turned out to be no findings
-	Interruptions *diagnosis.Interruptions // brief failures whose end only another node's log shows
+	All     []*finding.Linked                // in the order given
+	Found   []*finding.Linked                // in the order of the report
+	Dropped []*finding.Linked                // the candidates that turned out to be no findings
+	Brief   map[*finding.Scope]BriefFailures // those whose end only another node's log shows
 }
 
 // Run links the candidates of all clusters.
@@ -45,7 +45,7 @@ func Run(judged []*finding.Judged) Result {
 		}
 		return c.Conditional || c.Kind == finding.Unknown && unknown > maxUnknown
 	})
-	out := Result{All: all}
+	out := Result{All: all, Brief: map[*finding.Scope]BriefFailures{}}
 	var scopes []*finding.Scope
 	byScope := map[*finding.Scope][]*finding.Linked{}
 	for _, c := range found {
@@ -57,7 +57,7 @@ func Run(judged []*finding.Judged) Result {
 	for _, s := range scopes {
 		kept, brief := linkIncidents(s, byScope[s])
 		out.Found = append(out.Found, kept...)
-		out.Interruptions = out.Interruptions.Merge(brief)
+		out.Brief[s] = brief
 	}
 	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
 	for _, c := range finding.OfKind(out.Found, finding.Check) {
