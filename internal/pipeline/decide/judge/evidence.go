@@ -41,11 +41,9 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
 		removeSolutions(c, endsIsolated)
 	}
+	lines = slices.DeleteFunc(lines, isolated)
 	// Other faults log the same lines, so a few late ones do not show that this one goes on.
 	isLate := func(m *event.Match) bool { return !last.IsZero() && m.At.Sub(last) > event.Related }
-	lines = slices.DeleteFunc(lines, func(m *event.Match) bool {
-		return isolated(m) || isLate(m) && j.isIsolatedDial(m)
-	})
 	stray := (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
 	return slices.DeleteFunc(lines, func(m *event.Match) bool { return isLate(m) && stray.Contain(m.At, m.LastAt) })
 }

@@ -35,7 +35,6 @@ signatures:
   - {id: no-server, FAILURE, operation: dial, retried: {success: [up]}}
   - {id: no-backend, FAILURE, operation: serve, retried: {}}
   - {id: no-session, FAILURE, program: router, layer: edge, retried: {}}
-  - {id: no-terminator, FAILURE, operation: dial, program: controller, retried: {subject: [peer], success: [up]}}
   - {id: probe, FAILURE, operation: dial, retried: {noise: 10}}
   - {id: noisy, FAILURE, retried: {noise: 10}}
   - {id: fatal, FAILURE, operation: connect}
@@ -79,7 +78,7 @@ diagnoses:
     when:
       - {confidence: possible, steps: [{see: down, at: node}]}
       - {confidence: certain, severity: critical, blame: [it.peer], steps: [{see: dead, at: node, as: it}]}
-  - {id: disk, FAULT, program: any, suppresses: [outage], evidence: [handshake, no-host, lost], when: [{confidence: likely, steps: [{see: full}]}]}
+  - {id: disk, FAULT, program: any, suppresses: [outage], evidence: [handshake, lost], when: [{confidence: likely, steps: [{see: full}]}]}
   - {id: stalled, FAULT, SEE(stall), retried: {limit: 2m}, resolved-by: [{see: up}]}
   - {id: distrusted, FAULT, SEE(alert), program: any, layer: trust, retried: {}, evidence: [alert, handshake]}
   - {id: vague, FAULT, SEE(hint), symptom: true, evidence: [shown]}

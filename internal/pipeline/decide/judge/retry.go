@@ -35,7 +35,6 @@ type retryPolicy struct {
 	stray    func() health.Periods    // see findStray; rarely needed
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
-	shared   bool                     // the success line of any controller counts, because they share their data
 	atHost   bool                     // it is a host's failure to reach a backend server
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
@@ -61,7 +60,6 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p.once = r.Once
 	p.success = slices.Concat(p.success, r.Success)
 	p.provable = p.onDemand && len(r.Success) > 0
-	p.shared = p.provable && sig.Program == string(diagnosis.Controller)
 	if r.Noise > 0 {
 		p.noise = &rules.HarmlessCondition{Times: r.Noise, In: rules.Span{Duration: time.Hour}}
 	}
@@ -180,7 +178,7 @@ func (p retryPolicy) judge(
 // judgeSubject returns the problems of one subject, in order, and its remaining episodes.
 func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems []problem, brief []health.Outage) {
 	tl := j.track()
-	tl.Successes = j.successesOf(ms[0])
+	tl.Successes = j.sv.successTimes(j.success, j.subject, ms[0])
 	parts := make([]*event.Match, 0, len(ms))
 	for _, m := range ms {
 		parts = m.AppendSplit(parts, tl.Successes)
@@ -403,19 +401,6 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 		out[key] = append(out[key], m)
 	}
 	return out
-}
-
-// successesOf returns the times, in order, of the success lines that end the failures of m's subject.
-func (j *retryJudge) successesOf(m *event.Match) (times []time.Time) {
-	if !j.shared {
-		return j.sv.successTimes(j.success, j.subject, m)
-	}
-	for node := range j.sv.Times(j.success, nil) {
-		there := &event.Match{Node: node, Captures: m.Captures}
-		times = append(times, j.sv.successTimes(j.success, j.subject, there)...)
-	}
-	slices.SortFunc(times, time.Time.Compare)
-	return times
 }
 
 // successTimes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
