@@ -56,7 +56,7 @@ type processLog struct {
 	source, stream string
 	order          int
 	observations   []*observation
-	failures       []*observation  // cache for failureAt
+	failures       []*observation  // cache for failuresBefore
 	latest         time.Time       // time of its last match
 	dated          bool            // its timestamps include the day
 	clockOffset    time.Duration   // its clock minus the common clock

@@ -14,18 +14,32 @@ import (
 // A route is the dials of one client to one service. An empty field stands for all.
 type route struct{ service, client string }
 
-// Recovery returns when any log first shows that the last dial of an outage works again, or the zero time.
-func (n *Network) Recovery(e *health.Outage) time.Time {
+// Recovery returns when any log first shows that the dials which failed at the end of an outage work again, or the zero
+// time.
+func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	n.correlate()
-	k := n.failureAt(e.Lines[len(e.Lines)-1])
-	if k == nil || k.route() == (route{}) {
-		return time.Time{}
-	}
-	at, _ := health.FirstBetween(n.successesOn(k.route()), e.Last.Add(event.Simultaneous), time.Time{})
-	if isServiceWide(k.reason) {
-		if restored := n.restoration(k.service, *e, at); !restored.IsZero() {
-			return event.Later(restored, e.Last)
+	failures := n.failuresBefore(e.Lines[len(e.Lines)-1], min(e.Last.Sub(e.From), health.RetryGap))
+	routes := map[route]string{}
+	for i, k := range failures {
+		if i == len(failures)-1 {
+			routes[k.route()] = k.reason
 		}
+		if k.service != "" { // other clients may not dial again
+			routes[route{service: k.service}] = k.reason
+		}
+	}
+	for r, reason := range routes {
+		next := e.NextSuccess(n.successesOn(r))
+		if isServiceWide(reason) {
+			next = firstKnown(next, e.NextSuccess(n.hostedAt[r.service]))
+		}
+		if reason == "router-gone" {
+			next = firstKnown(next, n.routerReturn(e.From, e.Last))
+		}
+		if next.IsZero() || r == (route{}) {
+			return time.Time{}
+		}
+		at = event.Later(at, next)
 	}
 	return at
 }
@@ -34,7 +48,10 @@ func (n *Network) Recovery(e *health.Outage) time.Time {
 // disconnected as they began.
 func (n *Network) Restored(service string, failures health.Outage) bool {
 	n.correlate()
-	return !n.restoration(service, failures, failures.Last.Add(propagationDelay)).IsZero()
+	from := event.Later(failures.From, failures.Last.Add(-propagationDelay))
+	hosted, _ := health.FirstBetween(n.hostedAt[n.names.Services.Name(service)], from, time.Time{})
+	at := firstKnown(hosted, n.routerReturn(failures.From, from))
+	return !at.IsZero() && at.Sub(failures.Last) < propagationDelay
 }
 
 // NewTerminators returns the times, in order, at which a service got a terminator, if its last dial up to a time failed
@@ -58,29 +75,27 @@ func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
 	return last
 }
 
-// restoration returns when a service was restored after some failures and before a time, which may be zero.
-func (n *Network) restoration(service string, failures health.Outage, to time.Time) time.Time {
-	from := event.Later(failures.From, failures.Last.Add(-propagationDelay))
-	if at, ok := health.FirstBetween(n.hostedAt[n.names.Services.Name(service)], from, to); ok {
-		return at
-	}
-	var first time.Time
+// routerReturn returns the first time after another at which a router reconnected that had disconnected at about onset.
+func (n *Network) routerReturn(onset, after time.Time) (at time.Time) {
 	for _, all := range n.spans {
-		for _, s := range all.After(failures.From.Add(-propagationDelay)) {
-			if s.Time.Sub(failures.From) > propagationDelay {
+		for _, s := range all.After(onset.Add(-propagationDelay)) {
+			if s.Time.Sub(onset) > propagationDelay {
 				break
 			}
-			isInTime := s.Until.After(from) && (to.IsZero() || s.Until.Before(to))
-			if s.Kind == diagnosis.ControlChannel && s.Recovery != nil && isInTime {
-				first = event.Earlier(cmp.Or(first, s.Until), s.Until)
+			if s.Kind == diagnosis.ControlChannel && s.Recovery != nil && s.Until.After(after) {
+				at = firstKnown(at, s.Until)
 			}
 		}
 	}
-	return first
+	return at
 }
 
-// failureAt returns the failed dial that ended with a line, or nil.
-func (n *Network) failureAt(m *event.Match) *observation {
+// firstKnown returns the earlier of two times, either of which may be zero.
+func firstKnown(a, b time.Time) time.Time { return event.Earlier(cmp.Or(a, b), cmp.Or(b, a)) }
+
+// failuresBefore returns the failed dials, in order, that the log of a line shows in a period that ends with it. It
+// returns nil if the line is about none of them.
+func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observation {
 	l := n.logOf(m)
 	if l == nil || !l.dated {
 		return nil
@@ -89,12 +104,14 @@ func (n *Network) failureAt(m *event.Match) *observation {
 		l.failures = slices.DeleteFunc(slices.Clone(l.observations), func(o *observation) bool { return o.ok })
 		slices.SortStableFunc(l.failures, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
 	}
-	// A client logs the outcome of a dial just after its reason.
-	i := sort.Search(len(l.failures), func(i int) bool { return l.failures[i].lastTime().After(m.LastAt) })
-	if i == 0 || m.LastAt.Sub(l.failures[i-1].lastTime()) > event.Simultaneous {
+	after := func(t time.Time) int {
+		return sort.Search(len(l.failures), func(i int) bool { return l.failures[i].lastTime().After(t) })
+	}
+	at := m.LastAt.Add(-event.Simultaneous) // a client logs the outcome of a dial just after its reason
+	if after(at) == after(m.LastAt) {
 		return nil
 	}
-	return l.failures[i-1]
+	return l.failures[after(at.Add(-period)):after(m.LastAt)]
 }
 
 // isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.

@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"slices"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
@@ -40,6 +41,28 @@ func TestRecovery(t *testing.T) {
 		}
 		if got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestRecovery_OutageGoesOn(t *testing.T) {
+	dialed := func(clock string) *event.Match { return successfulDial("host", 1, at(clock), "host", "service wiki") }
+	for name, c := range map[string]struct {
+		others    []*event.Match
+		recovered bool
+	}{
+		"it does not":                 {[]*event.Match{dialed("08:11:00")}, true},
+		"some dials worked all along": {[]*event.Match{dialed("08:08:30"), dialed("08:11:00")}, false},
+		"the host keeps restarting":   {[]*event.Match{newTerminator("08:08:30"), newTerminator("08:11:00")}, false},
+		"another service still fails": {append(failedDials("client", "host nobody-hosts", "service crm", 9), dialed("08:11:00")), false},
+	} {
+		failures := failedDials("client", "host nobody-hosts", "service wiki", minuteRange(0, 10, 2)...)
+		n := newNetwork(slices.SortedFunc(slices.Values(slices.Concat(failures, c.others)),
+			func(a, b *event.Match) int { return a.Time.Compare(b.Time) })...)
+		last := failures[len(failures)-1]
+		last.LastAt = last.Time
+		if got := n.Recovery(&health.Outage{From: failures[0].Time, Last: last.Time, Lines: failures}); got.IsZero() == c.recovered {
+			t.Errorf("%s: recovered at %v", name, got)
 		}
 	}
 }

@@ -63,8 +63,8 @@ func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
 	c.Status = last.Status
 }
 
-// LastSeenIn makes the last of some lines in each occurrence its last failure. Unless mayShorten is set, it only prolongs
-// the occurrences that have not ended. The lines must be in order.
+// LastSeenIn makes the last of some lines in each occurrence its last failure. Unless mayShorten is set, it only
+// prolongs the occurrences that have not ended. The lines must be in order.
 func (c *Course) LastSeenIn(lines []*event.Match, mayShorten bool) {
 	for i := len(c.Occurrences) - 1; i >= 0; i-- {
 		o := &c.Occurrences[i]
@@ -73,8 +73,9 @@ func (c *Course) LastSeenIn(lines []*event.Match, mayShorten bool) {
 			last = event.Later(last, lines[n].LastAt)
 			lines = lines[:n]
 		}
-		if prolongs := last.After(o.Last.Time); prolongs && o.Status != diagnosis.Resolved ||
-			!prolongs && mayShorten && !last.Before(o.From.Time) {
+		prolongs := last.After(o.Last.Time) && o.Status != diagnosis.Resolved
+		shortens := last.Before(o.Last.Time) && !last.Before(o.From.Time)
+		if prolongs || shortens && mayShorten {
 			o.Last.Time = last
 		}
 	}

@@ -164,6 +164,17 @@ func FirstBetween(times []time.Time, from, to time.Time) (time.Time, bool) {
 	return times[i], true
 }
 
+// NextSuccess returns the first of some sorted successes after e, or the zero time. A success proves nothing if others
+// came in the second half of e, because the failure is then intermittent.
+func (e *Outage) NextSuccess(successes []time.Time) time.Time {
+	span, end := e.Last.Sub(e.From), e.Last.Add(event.Simultaneous)
+	if _, intermittent := FirstBetween(successes, e.From.Add(span/2), end); intermittent && span > event.Nearby {
+		return time.Time{}
+	}
+	at, _ := FirstBetween(successes, end, time.Time{})
+	return at
+}
+
 // requiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice
 // the longest of its recent pauses, and at least floor.
 func (e *Outage) requiredSilence(floor time.Duration) time.Duration {

@@ -151,17 +151,14 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	}
 	for _, name := range g.Services.Names() {
 		successes := n.Dials.Successes(name, g.last, g.last.Add(event.Simultaneous))
-		_, dialed := health.FirstBetween(successes, g.last.Add(event.Simultaneous), time.Time{})
-		awaited = len(successes) > 0 && !dialed
+		awaited = len(successes) > 0 && successes[len(successes)-1].Sub(g.last) < event.Simultaneous
 		successes = append(successes, n.Dials.NewTerminators(name, g.last)...)
 		slices.SortFunc(successes, time.Time.Compare)
-		i, _ := slices.BinarySearchFunc(successes, g.last.Add(event.Simultaneous), time.Time.Compare)
-		intermittent := i > 0 && g.last.Sub(g.start) > event.Nearby &&
-			successes[i-1].After(g.start.Add(g.last.Sub(g.start)/2))
-		if i == len(successes) || intermittent {
-			return time.Time{}, awaited
+		next := (&health.Outage{From: g.start, Last: g.last}).NextSuccess(successes)
+		if next.IsZero() {
+			return next, awaited
 		}
-		at = event.Later(at, successes[i])
+		at = event.Later(at, next)
 	}
 	if at.Sub(g.last) > event.Related/2 { // the recovery was not noticed for a long time
 		at = g.last
