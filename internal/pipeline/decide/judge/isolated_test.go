@@ -49,6 +49,7 @@ func TestRun_StrayRequests(t *testing.T) {
 		{"with a lost connection", standing("refused 50 60 1; no-host 90"), "refused"},
 		{"an excerpt", standing("ok 0; no-host 90", excerpt), "no-host"},
 		{"few lines from a whole network", standing("no-host 90", excerpt, longerNetwork), ""},
+		{"silence does not join a client's dials", standing("ok 0; closed@t1 10; closed@t1 110 silence=100m; ok 112"), ""},
 		{"a pattern", judged("up 0; no-server 30 90 30"), "no-server ongoing 30- persistent"},
 	})
 }

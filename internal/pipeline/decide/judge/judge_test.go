@@ -35,6 +35,7 @@ signatures:
   - {id: no-server, FAILURE, operation: dial, retried: {success: [up]}}
   - {id: no-backend, FAILURE, operation: serve, retried: {}}
   - {id: no-session, FAILURE, program: router, layer: edge, retried: {}}
+  - {id: closed, FAILURE, symptom: true, retried: {}}
   - {id: probe, FAILURE, operation: dial, retried: {noise: 10}}
   - {id: noisy, FAILURE, retried: {noise: 10}}
   - {id: fatal, FAILURE, operation: connect}

@@ -357,7 +357,7 @@ func (j *retryJudge) track() *health.Track {
 	} else {
 		t.Gap = health.RetryGap
 	}
-	if !j.onDemand {
+	if !j.onDemand && !j.isDial { // a client whose dials work logs nothing, as if it were asleep
 		t.Asleep = j.sv.lifecycle(j.node).idleBetween
 	}
 	if j.isDial && !j.once && j.sv.Dials != nil {
