@@ -28,6 +28,9 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 			routes[route{service: k.service}] = k.reason
 		}
 	}
+	if _, unnamed := routes[route{}]; unnamed {
+		return time.Time{}
+	}
 	for r, reason := range routes {
 		next := e.NextSuccess(n.successesOn(r))
 		if isServiceWide(reason) {
@@ -36,7 +39,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 		if reason == "router-gone" {
 			next = firstKnown(next, n.routerReturn(e.From, e.Last))
 		}
-		if next.IsZero() || r == (route{}) {
+		if next.IsZero() {
 			return time.Time{}
 		}
 		at = event.Later(at, next)

@@ -95,7 +95,14 @@ func (n *Network) Successes(service string, from, to time.Time) (times []time.Ti
 }
 
 // timesOf returns the sorted times of the dials that succeeded, or of those that failed.
-func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) (times []time.Time) {
+func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) []time.Time {
+	size := 0
+	for _, o := range all {
+		if o.ok == ok {
+			size += 1 + len(o.repeats)
+		}
+	}
+	times := slices.Grow([]time.Time(nil), size)
 	for _, o := range all {
 		if o.ok == ok {
 			times = o.appendTimes(times, timeOf(o))
