@@ -39,7 +39,7 @@ func (n *network) observe(g *group) *health.Incident {
 	}
 	for _, f := range datedMembers(g.Members) {
 		s := n.symptomOf(f)
-		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, event.Later(in.Reconnected, g.last))
+		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, g.last, in.Reconnected)
 		s.StillDown = f.Layer == rules.ControlLayer && s.Status == diagnosis.Resolved && n.isStillDown(f)
 		in.Symptoms = append(in.Symptoms, s)
 	}
@@ -54,7 +54,11 @@ func (n *network) observe(g *group) *health.Incident {
 	if !in.Reconnected.IsZero() { // a log with nothing to report is silent
 		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)
 	}
-	in.Recovered, in.AwaitsDial = n.servicesRecovered(g)
+	if dialed, awaited := n.servicesRecovered(g); g.Lead().OnDemand {
+		in.Recovered, in.AwaitsDial = dialed, awaited
+	} else if !dialed.IsZero() { // the connection that they needed is back, although no line says when
+		in.Reconnected = cmp.Or(in.Reconnected, g.last)
+	}
 	in.Recovered = cmp.Or(in.Recovered, n.restartedSince(g, in.ObservedUntil))
 	return in
 }
@@ -118,14 +122,16 @@ func (n *network) witnessedUntil(g *group) time.Time {
 }
 
 // awaitsSuccess reports whether a failure is ongoing because a success line that would have been logged is missing.
-// A log that ends before the earliest time of a recovery, as a laptop's may, would not have it.
-func (n *network) awaitsSuccess(f *finding.Failure, earliest time.Time) bool {
+// A log that ends before the earliest time of a recovery, as a laptop's may, would not have it. That of a controller or
+// router is only quiet, unless another log shows a reconnect that it lacks.
+func (n *network) awaitsSuccess(f *finding.Failure, last, reconnected time.Time) bool {
 	if final(f).Status != diagnosis.Ongoing || !n.needsSuccess(f) {
 		return false
 	}
 	observed := keep(f.Edges, func(e finding.Edge) bool {
 		_, end := n.Span(e.Observer.Name)
-		return !end.Before(earliest) && !n.HidesSuccesses(e.Observer.Name)
+		isQuiet := reconnected.IsZero() && (e.Observer.Kind == inventory.Controller || e.Observer.Kind == inventory.Router)
+		return (isQuiet || !end.Before(event.Later(reconnected, last))) && !n.HidesSuccesses(e.Observer.Name)
 	})
 	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
 }
@@ -143,10 +149,10 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 	})
 }
 
-// servicesRecovered returns the first time at which every affected service had been dialed again, if the incident is
-// one of dials and none succeeded toward its end. awaited is set if such a dial would be logged, and is not.
+// servicesRecovered returns the first time at which every affected service had been dialed again, if none
+// succeeded toward the end of the incident. awaited is set if such a dial would be logged, and is not.
 func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
-	if n.Dials == nil || !g.Lead().OnDemand {
+	if n.Dials == nil {
 		return at, false
 	}
 	for _, name := range g.Services.Names() {

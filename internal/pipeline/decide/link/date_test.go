@@ -23,7 +23,8 @@ func TestDate_RecoveryBySuccessfulDial(t *testing.T) {
 		{"a new terminator ends the want of one", dials + "r1 rejects 14 s1 t1; c1 registers 15 s1", "resolved 10-15"},
 		{"but no other failure", dials + "t2 fails 14 s1 server; c1 registers 15 s1", "ongoing 10-"},
 		{"nor one that has returned before", dials + "r1 rejects 14 s1 t1; c1 registers 13,15 s1", "ongoing 10-"},
-		{"a dial does not restore a connection", dials + "z link 10-14 r1>r2; t2 dials 16 s1", "ongoing 10-"},
+		{"a dial shows that retries have stopped", dials + "z edge 10-14 t1>r1; t2 dials 16 s1; t1 logs 20", "resolved 10-14"},
+		{"unless one may still follow", dials + "z link 10-14 r1>r2; t2 dials 16 s1", "ongoing 10-"},
 	})
 }
 
@@ -73,6 +74,8 @@ func TestDate_RecoveryByReconnect(t *testing.T) {
 		{"a resolved loss awaits nothing", "a control 10 r1> once resolved=20", "resolved 10-20"},
 		{"a loss at a later layer is not awaited", "a control 10 r1> resolved=20; z edge 10 t1> once", "resolved 10-20"},
 		{"a log that ends first awaits nothing", "a edge 10 t1>r1 once retried; z edge 10-40 t2>r1; t2 logs 90", "resolved 10-40"},
+		{"a controller is only quiet", "a control 10 c1>r1 once retried; z control 10-40 r2>r1; r2 logs 90", "ongoing 10-"},
+		{"unless another logs a reconnect", "a control 10 c1,c2>r1 once; c1 connects 20 r1", "resolved 10-20"},
 		{"every observer must reconnect", "a edge 10 t1,t2>r1 once; t1 connects 20 r1; t2 logs 30", "ongoing 10-"},
 		{"a log that ends before the reconnect is excused", "a edge 10 t1,t2>r1 once; t1 connects 20 r1", "resolved 10-20"},
 	})
