@@ -62,5 +62,8 @@ func TestRun_SuccessAtTheOtherEnd(t *testing.T) {
 	check(t, []row{
 		{"a later dial ends the outage", judged(log, dialedAt("32")), "no-host over 10-30"},
 		{"an earlier one does not", judged(log, dialedAt("5")), "no-host ongoing 10-"},
+		{"it separates persistent failures", judged("up@t1 0; no-server@t1 10 13 1; no-server@t1 100 160 30",
+			withDials("dial@t1 10 13 1 at=client went=failed service=wiki why=host~nobody-hosts; dial@t2 15 at=host went=ok service=wiki")),
+			"no-server ongoing 100- persistent"},
 	})
 }

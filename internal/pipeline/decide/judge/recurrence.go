@@ -106,7 +106,13 @@ func (j *retryJudge) requestSuccesses(ms []*event.Match, lines []time.Time) (tim
 func (j *retryJudge) findPersistent(
 	episodes []health.Outage, successes []time.Time,
 ) (problems []problem, rest []health.Outage) {
-	track := health.Track{Successes: successes}
+	track := health.Track{Successes: slices.Clone(successes)}
+	for i := range episodes {
+		if episodes[i].End == health.PeerSuccess { // such as a terminator that another controller created
+			track.Successes = append(track.Successes, j.sv.Dials.Recovery(&episodes[i]))
+		}
+	}
+	slices.SortFunc(track.Successes, time.Time.Compare)
 	for _, o := range track.Outages(episodes) {
 		n, _ := slices.BinarySearchFunc(episodes, health.Outage{From: o.Last.Add(1)}, health.ByStart)
 		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > j.limit {
