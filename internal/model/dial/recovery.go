@@ -34,7 +34,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	for r, reason := range routes {
 		next := e.NextSuccess(n.successesOn(r))
 		if isServiceWide(reason) {
-			next = firstKnown(next, e.NextSuccess(n.hostedAt[r.service]))
+			next = firstKnown(next, e.NextRepair(n.hostedAt[r.service]))
 		}
 		if reason == "router-gone" {
 			next = firstKnown(next, n.routerReturn(e.From, e.Last))
@@ -57,14 +57,14 @@ func (n *Network) Restored(service string, failures health.Outage) bool {
 	return !at.IsZero() && at.Sub(failures.Last) < propagationDelay
 }
 
-// NewTerminators returns the times, in order, at which a service got a terminator, if its last dial up to a time failed
-// for want of one.
-func (n *Network) NewTerminators(service string, until time.Time) []time.Time {
-	failures := selectDials(n.outcomes(service), false, time.Time{}, until)
+// NextTerminator returns when a service got a terminator that ended an outage, if its last dial in it failed for want
+// of one. Otherwise it returns the zero time.
+func (n *Network) NextTerminator(service string, e *health.Outage) time.Time {
+	failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last)
 	if len(failures) == 0 || !isServiceWide(failures[len(failures)-1].reason) {
-		return nil
+		return time.Time{}
 	}
-	return n.hostedAt[n.names.Services.Name(service)]
+	return e.NextRepair(n.hostedAt[n.names.Services.Name(service)])
 }
 
 // lastHostedBefore returns the last time that a service got a terminator before one of its dials found none.

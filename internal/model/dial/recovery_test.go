@@ -3,6 +3,7 @@ package dial
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -67,11 +68,11 @@ func TestRecovery_OutageGoesOn(t *testing.T) {
 	}
 }
 
-func TestNewTerminators(t *testing.T) {
-	for why, want := range map[string]int{"host nobody-hosts": 1, "unsure host-refused": 0} {
+func TestNextTerminator(t *testing.T) {
+	for why, want := range map[string]time.Time{"host nobody-hosts": at("08:21:00"), "unsure host-refused": {}} {
 		n := newNetwork(append(failedDials("controller", why, "service wiki", 10, 20), newTerminator("08:21:00"))...)
-		if got := n.NewTerminators("s1", at("08:20:00")); len(got) != want {
-			t.Errorf("after %s: %v, want %d", why, got, want)
+		if got := n.NextTerminator("s1", &health.Outage{From: at("08:10:00"), Last: at("08:20:00")}); !got.Equal(want) {
+			t.Errorf("after %s: %v, want %v", why, got, want)
 		}
 	}
 }

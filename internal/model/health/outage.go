@@ -164,15 +164,27 @@ func FirstBetween(times []time.Time, from, to time.Time) (time.Time, bool) {
 	return times[i], true
 }
 
-// NextSuccess returns the first of some sorted successes after e, or the zero time. A success proves nothing if others
-// came in the second half of e, because the failure is then intermittent.
+// NextSuccess returns the first of some sorted successes after e, or the zero time. One at the time of the last failure
+// may be another node's view of the same request.
 func (e *Outage) NextSuccess(successes []time.Time) time.Time {
-	span, end := e.Last.Sub(e.From), e.Last.Add(event.Simultaneous)
-	if _, intermittent := FirstBetween(successes, e.From.Add(span/2), end); intermittent && span > event.Nearby {
+	return e.firstProof(successes, e.Last.Add(event.Simultaneous))
+}
+
+// NextRepair is NextSuccess for events such as a new terminator. On a busy network, requests fail up to that moment.
+func (e *Outage) NextRepair(repairs []time.Time) time.Time {
+	return e.firstProof(repairs, e.Last.Add(-event.Simultaneous))
+}
+
+// firstProof returns the first of some sorted signs of recovery from a time on. It proves nothing if others came in the
+// second half of e, because the failure is then intermittent.
+func (e *Outage) firstProof(signs []time.Time, from time.Time) time.Time {
+	span := e.Last.Sub(e.From)
+	_, intermittent := FirstBetween(signs, e.From.Add(span/2), e.Last.Add(-event.Simultaneous))
+	at, found := FirstBetween(signs, from, time.Time{})
+	if !found || intermittent && span > event.Nearby {
 		return time.Time{}
 	}
-	at, _ := FirstBetween(successes, end, time.Time{})
-	return at
+	return event.Later(at, e.Last)
 }
 
 // requiredSilence returns how long the log must be silent before e, which repeats at its own pace, has stopped: twice

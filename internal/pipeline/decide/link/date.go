@@ -155,12 +155,11 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	if n.Dials == nil {
 		return at, false
 	}
+	outage := &health.Outage{From: g.start, Last: g.last}
 	for _, name := range g.Services.Names() {
-		successes := n.Dials.Successes(name, g.last, g.last.Add(event.Simultaneous))
+		successes := n.Dials.Successes(name, g.last.Add(-event.Simultaneous), g.last.Add(event.Simultaneous))
 		awaited = len(successes) > 0 && successes[len(successes)-1].Sub(g.last) < event.Simultaneous
-		successes = append(successes, n.Dials.NewTerminators(name, g.last)...)
-		slices.SortFunc(successes, time.Time.Compare)
-		next := (&health.Outage{From: g.start, Last: g.last}).NextSuccess(successes)
+		next := cmp.Or(n.Dials.NextTerminator(name, outage), outage.NextSuccess(successes))
 		if next.IsZero() {
 			return next, awaited
 		}
@@ -196,7 +195,7 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 			times = append(times, at)
 		}
 	}
-	settled := n.witnessedUntil(g).Sub(g.last) > together
+	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together // a log with nothing to report is silent
 	times = keep(times, func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })
 	if len(times) == 0 {
 		return time.Time{}
