@@ -130,8 +130,9 @@ func (n *network) awaitsSuccess(f *finding.Failure, last, reconnected time.Time)
 	}
 	observed := keep(f.Edges, func(e finding.Edge) bool {
 		_, end := n.Span(e.Observer.Name)
-		isQuiet := reconnected.IsZero() && (e.Observer.Kind == inventory.Controller || e.Observer.Kind == inventory.Router)
-		return (isQuiet || !end.Before(event.Later(reconnected, last))) && !n.HidesSuccesses(e.Observer.Name)
+		isServer := e.Observer.Kind == inventory.Controller || e.Observer.Kind == inventory.Router
+		continues := isServer && reconnected.IsZero() || !end.Before(event.Later(reconnected, last))
+		return continues && !n.HidesSuccesses(e.Observer.Name)
 	})
 	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
 }
