@@ -22,7 +22,8 @@ victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
 steps=(format build modules lint test)
 release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
-platforms=(linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64)
+# One for each operating system of a release, and both architectures. No code depends on their combination.
+platforms=(linux/amd64 darwin/arm64 windows/amd64)
 
 # Ignore the user's own rule files and color settings.
 scratch=$(mktemp -d)
@@ -123,13 +124,20 @@ do_bench() {
 
 # Tests only the packages that start goroutines, and only with -short, because the race detector is ten times slower.
 do_race() {
-  local cc packages
+  local cc packages most='^Test[A-S]' status=0
   cc=$(go env CC)
   command -v "${cc%% *}" >/dev/null || skip "data races: the race detector needs a C compiler"
   packages=$(git ls-files '*.go' | grep -v _test.go | xargs grep -lE '^\s*go |\.Go\(' |
     xargs -n1 dirname | sort -u | sed 's|^|./|')
+  export CGO_ENABLED=1
   # shellcheck disable=SC2086 # split into one argument per package
-  CGO_ENABLED=1 go test -race -timeout 40m -short $packages
+  go build -race $packages
+  # The tests of cmd take longest and cannot run in parallel, so a second process runs most of them.
+  go test -race -timeout 40m -short -run "$most" ./cmd &
+  # shellcheck disable=SC2086
+  go test -race -timeout 40m -short -p 1 $(grep -vx ./cmd <<<"$packages") || status=1
+  go test -race -timeout 40m -short -skip "$most" ./cmd || status=1
+  wait $! && return "$status"
 }
 
 do_fuzz() {
@@ -163,7 +171,7 @@ fuzz() {
   done
 }
 
-# Builds for every platform without cgo, as a release does.
+# Builds without cgo, as a release does.
 do_cross() {
   local p
   for p in "${platforms[@]}"; do

@@ -61,6 +61,7 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 }
 
 func TestAfter_FollowsAnOutageWhoseLeadChanges(t *testing.T) {
+	skipIfShort(t)
 	for network, times := range map[string][2]string{
 		"site-uplink-down":    {"31 Aug 11:30", "31 Aug 12:00"},
 		"bind-policy-deleted": {"24 Aug 04:00", "24 Aug 05:00"},

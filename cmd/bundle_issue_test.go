@@ -10,6 +10,7 @@ import (
 
 // bundle --issue must write the issue text, and an archive that fits the size limit and still verifies.
 func TestBundle_IssueFitsSizeLimit(t *testing.T) {
+	skipIfShort(t)
 	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
 	for _, c := range []struct{ name, says string }{
 		{"whole logs", "all 681"},

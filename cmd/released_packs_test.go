@@ -77,6 +77,7 @@ func reportingSignature(set *rules.Set, e *event.Event) (best *rules.Signature) 
 
 // What users wrote for a released ID must apply to the rule that reports its lines now.
 func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
+	skipIfShort(t)
 	current, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	forEachRelease(t, func(t *testing.T, dir string) {
 		files := releasedPack(t, dir)

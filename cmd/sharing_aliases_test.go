@@ -100,6 +100,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 }
 
 func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
+	skipIfShort(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	for _, level := range []string{"standard", "strict"} {
 		s := shareEverything(t, "../testdata/networks/bind-policy-deleted", level,

@@ -20,6 +20,7 @@ func quietTunnelerLog() string {
 }
 
 func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
+	skipIfShort(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	const message = "listen tcp 0.0.0.0:1280: bind: address already in use"
 	dir := sharingFixture{files: map[string]string{

@@ -109,6 +109,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 }
 
 func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
+	skipIfShort(t)
 	for dir, c := range map[string]struct{ want, unwanted []string }{
 		"networks/router-machine-dead": {
 			[]string{"**Impact:**", "### Versions", "### What changed", "### Evidence", "the log from router-", "-u ziti-router"},

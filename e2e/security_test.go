@@ -123,7 +123,7 @@ func TestSecurity_BinaryCannotListen(t *testing.T) {
 		t.Skip("NOT TESTED: builds the binary and needs Linux symbol names")
 	}
 	bin := filepath.Join(t.TempDir(), "zlog")
-	build := exec.Command("go", "build", "-o", bin, ".")
+	build := exec.Command("go", "build", "-trimpath", "-o", bin, ".") // as a release is built
 	build.Env = append(build.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
