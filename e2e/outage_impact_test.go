@@ -145,6 +145,29 @@ func TestImpact_GreenAnswerMentionsFailureWithoutRecovery(t *testing.T) {
 	}
 }
 
+func TestImpact_GreenAnswerMentionsLostPeer(t *testing.T) {
+	const note = "ctrl1 lost the connection to ctrl2 at"
+	peerLine := func(at, msg string) string {
+		return goLine(at, "info", msg, "peerId", "ctrl2", "peerAddr", "tls:ctrl2.example:6262")
+	}
+	for name, c := range map[string]struct {
+		lines     string
+		mentioned bool
+	}{
+		"lost":            {peerLine("09:00:00", "peer disconnected"), true},
+		"reconnected":     {peerLine("09:00:00", "peer disconnected") + peerLine("09:00:20", "peer connected"), false},
+		"as the logs end": {peerLine("10:29:58", "peer disconnected"), false},
+	} {
+		logs := workingNetwork()
+		logs["ctrl1.log"] += peerLine("07:00:05", "peer connected") + c.lines
+		logs.continueWorking()
+		code, out, _ := runZlog(t, "", logs.write(t, ""))
+		if code != 0 || strings.Contains(out, note) != c.mentioned {
+			t.Errorf("%s: exit status %d\n%s", name, code, out)
+		}
+	}
+}
+
 func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
 	for _, tc := range []struct {
 		retries int

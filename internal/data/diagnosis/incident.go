@@ -42,6 +42,13 @@ type DialTally struct {
 	Dials   int    `json:"dials,omitempty"` // all from First to Last; 0 if the logs cannot tell
 }
 
+// A Disconnection is a controller or router that other nodes lost.
+type Disconnection struct {
+	Peer  string   `json:"peer"`
+	Nodes []string `json:"nodes"`
+	Since Time     `json:"since"` // when the last of Nodes lost it
+}
+
 // IsOutage reports whether d is critical or makes a service unavailable.
 func (d *Diagnosis) IsOutage() bool {
 	return d.Severity == Critical || d.Impact != nil && len(d.Impact.Services) > 0

@@ -47,7 +47,9 @@ type Result struct {
 	Interruptions *Interruptions `json:"interruptions,omitempty"` // nil if there were none
 	// Unrecovered lists the services whose last dials failed, too few of them to be a finding.
 	Unrecovered []DialTally `json:"unrecovered,omitempty"`
-	Redaction   *Redaction  `json:"redaction,omitempty"` // nil if the report is not redacted
+	// Disconnected lists the connections that were lost, in logs that show neither a reconnect nor a problem.
+	Disconnected []Disconnection `json:"disconnected,omitempty"`
+	Redaction    *Redaction      `json:"redaction,omitempty"` // nil if the report is not redacted
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
 	CheckedAt Time `json:"checked_at,omitzero"`

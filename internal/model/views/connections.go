@@ -5,12 +5,45 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 )
+
+// Disconnected returns the peers that a controller or router lost, if nothing shows or implies a reconnect. Clients are
+// left out, because they come and go. So is the last minute, in which a whole network may be shutting down.
+func (v *Views) Disconnected() (all []diagnosis.Disconnection) {
+	byPeer := map[string]diagnosis.Disconnection{}
+	for _, part := range v.clusters() {
+		for _, n := range part.Nodes {
+			for _, c := range part.openLosses(n) {
+				peer := cmp.Or(part.Inventory.ControllerName(c.Peer), c.Peer)
+				d := byPeer[peer]
+				d.Peer, d.Nodes = peer, slices.Compact(append(d.Nodes, n.Name))
+				d.Since.Time = event.Later(d.Since.Time, c.Time)
+				byPeer[peer] = d
+			}
+		}
+	}
+	for _, peer := range textutil.SortedKeys(byPeer) {
+		all = append(all, byPeer[peer])
+	}
+	return all
+}
+
+func (v *Views) openLosses(n *nodes.Node) health.Spans {
+	if n.Kind() != diagnosis.Controller && n.Kind() != diagnosis.Router {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Concat(n.Connections.At(v.End()), v.RaftSpans(n).At(v.End())),
+		func(c *health.Span) bool {
+			isLoss := c.State == connection.Down && c.Peer != "" && v.End().Sub(c.Time) > event.Nearby
+			return !isLoss || v.IsRemoved(c.Peer) || v.endOf(loss{c, n}).Why != ""
+		})
+}
 
 // connectionsAt returns a node's connections at a time, sorted by kind and peer.
 func (v *Views) connectionsAt(n *nodes.Node, at time.Time) []diagnosis.Link {

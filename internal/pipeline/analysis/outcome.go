@@ -61,6 +61,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			sess.network.KeepDialsOf(filter.client)
 		}
 		res.Unrecovered = sess.network.Unrecovered(history.End())
+		res.Disconnected = out.Views.Disconnected()
 	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)

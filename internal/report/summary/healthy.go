@@ -49,6 +49,7 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 			textutil.Count(failed, "dial", "dials"), textutil.AndAtMost(services, 2, "other services"),
 			a.Clock.At(last)))
 	}
+	out = append(out, a.disconnectionNote(r.Disconnected)...)
 	for _, u := range r.Unrecognized {
 		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
 			return append(out, fmt.Sprintf("A warning that matches no rule was logged %s times since %s: %s",
@@ -56,6 +57,22 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 		}
 	}
 	return out
+}
+
+func (a *Answer) disconnectionNote(all []diagnosis.Disconnection) []string {
+	var peers []string
+	for _, d := range all {
+		peers = append(peers, d.Peer)
+	}
+	switch len(all) {
+	case 0:
+		return nil
+	case 1:
+		return []string{fmt.Sprintf("%s lost the connection to %s at %s, and no reconnect is logged.",
+			textutil.AndAtMost(all[0].Nodes, 2, "other nodes"), all[0].Peer, a.Clock.At(all[0].Since))}
+	}
+	return []string{fmt.Sprintf("The connections to %s were lost, and no reconnect is logged.",
+		textutil.AndAtMost(peers, 2, "other nodes"))}
 }
 
 // unjoinedClusters returns the diagnosis that concerns several clusters at once, or nil. Each of them is healthy, but
