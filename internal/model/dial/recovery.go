@@ -32,19 +32,38 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 		return time.Time{}
 	}
 	for r, reason := range routes {
-		next := e.NextSuccess(n.successesOn(r))
-		if isServiceWide(reason) {
-			next = firstKnown(next, e.NextRepair(n.hostedAt[r.service]))
-		}
-		if reason == "router-gone" {
-			next = firstKnown(next, n.routerReturn(e.From, e.Last))
-		}
+		next := n.recoveryOn(r, reason, e)
 		if next.IsZero() {
 			return time.Time{}
 		}
 		at = event.Later(at, next)
 	}
 	return at
+}
+
+// ServiceRecovery is Recovery for the dials of one service in a period. awaited is set if there is none, although the
+// logs showed successful dials before.
+func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
+	reason := ""
+	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {
+		reason = failures[len(failures)-1].reason
+	}
+	r := route{service: n.names.Services.Name(service)}
+	at = n.recoveryOn(r, reason, e)
+	successes := n.successesOn(r)
+	return at, at.IsZero() && len(successes) > 0 && successes[len(successes)-1].Sub(e.Last) < event.Simultaneous
+}
+
+// recoveryOn returns the first sign that the dials on a route, which last failed for a reason, work again after e.
+func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time {
+	next := e.NextSuccess(n.successesOn(r))
+	if isServiceWide(reason) {
+		next = firstKnown(next, e.NextRepair(n.hostedAt[r.service]))
+	}
+	if reason == "router-gone" {
+		next = firstKnown(next, n.routerReturn(e.From, e.Last))
+	}
+	return next
 }
 
 // Restored reports whether, as some failures stopped, a service got a terminator, or a router reconnected that had
@@ -55,16 +74,6 @@ func (n *Network) Restored(service string, failures health.Outage) bool {
 	hosted, _ := health.FirstBetween(n.hostedAt[n.names.Services.Name(service)], from, time.Time{})
 	at := firstKnown(hosted, n.routerReturn(failures.From, from))
 	return !at.IsZero() && at.Sub(failures.Last) < propagationDelay
-}
-
-// NextTerminator returns when a service got a terminator that ended an outage, if its last dial in it failed for want
-// of one. Otherwise it returns the zero time.
-func (n *Network) NextTerminator(service string, e *health.Outage) time.Time {
-	failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last)
-	if len(failures) == 0 || !isServiceWide(failures[len(failures)-1].reason) {
-		return time.Time{}
-	}
-	return e.NextRepair(n.hostedAt[n.names.Services.Name(service)])
 }
 
 // lastHostedBefore returns the last time that a service got a terminator before one of its dials found none.

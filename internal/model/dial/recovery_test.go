@@ -68,10 +68,10 @@ func TestRecovery_OutageGoesOn(t *testing.T) {
 	}
 }
 
-func TestNextTerminator(t *testing.T) {
+func TestServiceRecovery_NewTerminator(t *testing.T) {
 	for why, want := range map[string]time.Time{"host nobody-hosts": at("08:21:00"), "unsure host-refused": {}} {
 		n := newNetwork(append(failedDials("controller", why, "service wiki", 10, 20), newTerminator("08:21:00"))...)
-		if got := n.NextTerminator("s1", &health.Outage{From: at("08:10:00"), Last: at("08:20:00")}); !got.Equal(want) {
+		if got, _ := n.ServiceRecovery("s1", &health.Outage{From: at("08:10:00"), Last: at("08:20:00")}); !got.Equal(want) {
 			t.Errorf("after %s: %v, want %v", why, got, want)
 		}
 	}

@@ -152,15 +152,13 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 
 // servicesRecovered returns the first time at which every affected service had been dialed again, if none
 // succeeded toward the end of the incident. awaited is set if such a dial would be logged, and is not.
-func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
+func (n *network) servicesRecovered(g *group) (at time.Time, _ bool) {
 	if n.Dials == nil {
 		return at, false
 	}
 	outage := &health.Outage{From: g.start, Last: g.last}
 	for _, name := range g.Services.Names() {
-		successes := n.Dials.Successes(name, g.last.Add(-event.Simultaneous), g.last.Add(event.Simultaneous))
-		awaited = len(successes) > 0 && successes[len(successes)-1].Sub(g.last) < event.Simultaneous
-		next := cmp.Or(n.Dials.NextTerminator(name, outage), outage.NextSuccess(successes))
+		next, awaited := n.Dials.ServiceRecovery(name, outage)
 		if next.IsZero() {
 			return next, awaited
 		}
