@@ -123,9 +123,15 @@ func joinOverlapping(runs []run) (joined []run) {
 	return joined
 }
 
+// isSustained reports whether enough dials failed for long enough. They only sample an outage, which on average begins
+// one interval before the first of them and ends one after the last.
 func (r run) isSustained() bool {
 	const minDials = 6
-	return r.last.Sub(r.from) > minIncidentDuration && hasDials(r.failures, minDials)
+	span := r.last.Sub(r.from)
+	if attempts := len(health.AttemptsAt(timesOf(r.failures, false, (*observation).firstTime))); attempts >= minDials {
+		span += 2 * span / time.Duration(attempts-1)
+	}
+	return span > minIncidentDuration && hasDials(r.failures, minDials)
 }
 
 // hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart

@@ -22,6 +22,19 @@ func TestSustainedOutages_WithoutServiceNames(t *testing.T) {
 	}
 }
 
+func TestSustainedOutages_OutlastTheirDials(t *testing.T) {
+	for _, c := range []struct{ dials, seconds, want int }{{6, 48, 1}, {6, 40, 0}, {25, 10, 0}, {5, 70, 0}} {
+		var lines []*event.Match
+		for i := range c.dials {
+			when := at("08:00:00").Add(time.Duration(i*c.seconds) * time.Second)
+			lines = append(lines, failedDial("ctrl", i, when, "controller", "host nobody-hosts", "service wiki"))
+		}
+		if got := newNetwork(lines...).SustainedOutages(0); len(got) != c.want {
+			t.Errorf("%d dials, %d seconds apart: %v", c.dials, c.seconds, got)
+		}
+	}
+}
+
 func TestSustainedOutages_Surge(t *testing.T) {
 	unnamed := func(minutes ...int) []*event.Match {
 		return failedDials("ingress-router", "controller no-answer", "peer pc7", minutes...)
