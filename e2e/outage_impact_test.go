@@ -242,6 +242,36 @@ func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
 	}
 }
 
+func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
+	started := func(minute int) string {
+		return goLine(secondsAfterEight(minute*60), "info", "tunnel started", "circuitId", fmt.Sprint("c", minute),
+			"dst-local", "zitiConn connId=7 svcId=billing sourceIdentity=")
+	}
+	failed := func(minute int) string {
+		return goLine(secondsAfterEight(minute*60), "error", "tunnel failed", "service", "billing",
+			"error", "unable to dial service 'billing' (dial failed: service sv1 has no terminators)")
+	}
+	var before string
+	for minute := range 80 {
+		before += started(minute)
+	}
+	for name, c := range map[string]struct {
+		lines string
+		want  diagnosis.Verdict
+	}{
+		"all fail":          {failed(90) + failed(102) + failed(120), diagnosis.Problem},
+		"one works between": {failed(90) + failed(102) + started(110) + failed(120), diagnosis.Healthy},
+		"hours apart":       {failed(90) + failed(102) + failed(250), diagnosis.Healthy},
+	} {
+		r := diagnoseFiles(t, dialLogs{"client.log": before + c.lines + started(270) + started(330)})
+		if r.Verdict != c.want {
+			t.Errorf("%s: %s", name, describeDecision(r))
+		} else if c.want == diagnosis.Problem && r.Diagnoses[0].Until.Format(time.TimeOnly) != "10:00:00" {
+			t.Errorf("%s: until %v, want the last failure", name, r.Diagnoses[0].Until)
+		}
+	}
+}
+
 func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
 	logs := workingNetwork()
 	for _, second := range []int{0, 60, 160, 180, 320, 380, 440, 500} {

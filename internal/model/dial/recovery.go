@@ -66,6 +66,28 @@ func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time
 	return next
 }
 
+// RouteSuccesses returns the times, in order, at which the dials that failed with some lines of one node worked or got
+// the terminator that they lacked. It returns none unless all were on one route. logged reports whether that node logs
+// its own successful dials of the service.
+func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool) {
+	n.correlate()
+	var first *observation
+	for _, m := range lines {
+		failures := n.failuresBefore(m, 0)
+		i := slices.IndexFunc(failures, func(k *observation) bool { return first == nil || k.route() == first.route() })
+		if i < 0 || failures[i].service == "" {
+			return nil, false
+		}
+		first = cmp.Or(first, failures[i])
+	}
+	times = n.successesOn(first.route())
+	if isServiceWide(first.reason) {
+		times = slices.SortedFunc(slices.Values(slices.Concat(times, n.hostedAt[first.service])), time.Time.Compare)
+	}
+	isOwn := func(k *observation) bool { return k.ok && k.log == first.log }
+	return times, slices.ContainsFunc(n.outcomes(first.service), isOwn)
+}
+
 // Restored reports whether, as some failures stopped, a service got a terminator, or a router reconnected that had
 // disconnected as they began.
 func (n *Network) Restored(service string, failures health.Outage) bool {

@@ -91,7 +91,10 @@ func poissonTail(mean float64, n int) float64 {
 // log would not show that.
 func (j *retryJudge) requestSuccesses(ms []*event.Match, lines []time.Time) (times []time.Time, logged bool) {
 	if j.provable && len(j.sv.Times(j.success, nil)[j.node]) > 0 {
-		return lines, true
+		if j.isDial && j.sv.Dials != nil { // such as a terminator that another controller created
+			times, _ = j.sv.Dials.RouteSuccesses(ms)
+		}
+		return slices.SortedFunc(slices.Values(slices.Concat(lines, times)), time.Time.Compare), true
 	}
 	service := ms[0].Capture("service")
 	isOther := func(m *event.Match) bool { return m.Capture("service") != service }
@@ -104,15 +107,8 @@ func (j *retryJudge) requestSuccesses(ms []*event.Match, lines []time.Time) (tim
 // findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
 // the log would show one. It returns those problems and the remaining episodes.
 func (j *retryJudge) findPersistent(
-	episodes []health.Outage, successes []time.Time,
+	episodes []health.Outage, track health.Track,
 ) (problems []problem, rest []health.Outage) {
-	track := health.Track{Successes: slices.Clone(successes)}
-	for i := range episodes {
-		if episodes[i].End == health.PeerSuccess { // such as a terminator that another controller created
-			track.Successes = append(track.Successes, j.sv.Dials.Recovery(&episodes[i]))
-		}
-	}
-	slices.SortFunc(track.Successes, time.Time.Compare)
 	for _, o := range track.Outages(episodes) {
 		n, _ := slices.BinarySearchFunc(episodes, health.Outage{From: o.Last.Add(1)}, health.ByStart)
 		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > j.limit {
@@ -126,6 +122,25 @@ func (j *retryJudge) findPersistent(
 			rest = append(rest, episodes[:n]...)
 		}
 		episodes = episodes[n:]
+	}
+	return problems, rest
+}
+
+// findPersistentDials is findPersistent for the brief episodes of a client that logs its successful dials.
+func (j *retryJudge) findPersistentDials(episodes []health.Outage) (problems []problem, rest []health.Outage) {
+	if len(episodes) < minPersistentEpisodes || !j.isDial || j.atHost || j.sv.Dials == nil {
+		return nil, episodes
+	}
+	successes, logged := j.sv.Dials.RouteSuccesses(health.Merge(episodes).Lines)
+	if !logged {
+		return nil, episodes
+	}
+	// In a longer pause, the service has probably worked for other clients.
+	problems, rest = j.findPersistent(episodes, health.Track{Successes: successes, Gap: health.MaxLull})
+	for i := range problems {
+		if p := &problems[i]; p.End == health.Success { // the next dial may have come long after the recovery
+			p.Until = p.Last
+		}
 	}
 	return problems, rest
 }

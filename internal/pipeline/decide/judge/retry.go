@@ -187,7 +187,7 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	total := len(episodes) + len(isolated)
 	if total >= minPersistentEpisodes {
 		if successes, logged := j.requestSuccesses(ms, tl.Successes); logged {
-			problems, episodes = j.findPersistent(episodes, successes)
+			problems, episodes = j.findPersistent(episodes, health.Track{Successes: successes})
 		}
 	}
 	gap := seriesGap
@@ -199,8 +199,9 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 		problems = append(problems, found...)
 		brief = append(brief, rest...)
 	}
+	sparse, brief := j.findPersistentDials(brief)
 	slow, brief := j.findLongTerm(brief)
-	problems = append(problems, slow...)
+	problems = slices.Concat(problems, sparse, slow)
 	slices.SortStableFunc(problems, func(a, b problem) int { return health.ByStart(a.Outage, b.Outage) })
 	for i := range problems {
 		problems[i].subject = subject
