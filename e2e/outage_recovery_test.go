@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -62,5 +63,22 @@ func TestOutage_RestartedRouterIsNotCalledStopped(t *testing.T) {
 		if d := diagnoseFiles(t, logs).Diagnoses[0]; d.Fault != want || d.Status != diagnosis.Ongoing {
 			t.Errorf("got %s (%s), want %s: %s", d.Fault, d.Status, want, d.Headline)
 		}
+	}
+}
+
+func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
+	refusal := func(second int, reason, host string) string {
+		return goLine(secondsAfterEight(second), "error", "handshake failed",
+			"error", "remote error: tls: "+reason, "remote", fmt.Sprint(host, ":", 40000+second))
+	}
+	logs := workingNetwork()
+	for second := 7200; second <= 8400; second += 15 {
+		logs["router-a.log"] += refusal(second, "bad certificate", fmt.Sprint("192.0.2.", 1+second%4))
+	}
+	logs["ctrl1.log"] += refusal(8640, "unknown certificate", "203.0.113.7") + refusal(8880, "unknown certificate", "203.0.113.8")
+	logs.continueWorking()
+	r := diagnoseFiles(t, logs)
+	if d := r.Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Format(time.TimeOnly) != "10:20:00" {
+		t.Errorf("%suntil %v", describeDecision(r), d.Until)
 	}
 }

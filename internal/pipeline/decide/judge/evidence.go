@@ -25,7 +25,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 		last = event.Later(last, to)
 	}
 	if c.Rule.Layer == rules.TrustLayer {
-		lines = j.withoutProbes(lines, last)
+		lines = j.withoutProbes(lines, last, j.involvedNodes(c))
 	}
 	if c.Rule.Program != "any" {
 		return lines
@@ -48,9 +48,9 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	return slices.DeleteFunc(lines, func(m *event.Match) bool { return isLate(m) && stray.Contain(m.At, m.LastAt) })
 }
 
-// withoutProbes drops the failed handshakes that follow the last line of a rule, and name neither a certificate error
-// nor a peer. Health checks and scanners cause them all day.
-func (j *judge) withoutProbes(lines []*event.Match, last time.Time) []*event.Match {
+// withoutProbes drops the failed handshakes that follow the last line of a rule and name no peer, unless they show a
+// certificate error on a node that it involves. Health checks and scanners cause them all day.
+func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map[string]bool) []*event.Match {
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		sig := j.Rules.Signature(m.Signature)
 		if sig == nil || m.At.Sub(last) <= event.Simultaneous {
@@ -58,7 +58,7 @@ func (j *judge) withoutProbes(lines []*event.Match, last time.Time) []*event.Mat
 		}
 		text := j.Read(m)[0]
 		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
-		return class == "" || class == rules.TLS && len(text.References) == 0
+		return class == "" || len(text.References) == 0 && (class == rules.TLS || !involved[m.Node])
 	})
 }
 
