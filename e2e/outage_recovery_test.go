@@ -82,3 +82,23 @@ func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
 		t.Errorf("%suntil %v", describeDecision(r), d.Until)
 	}
 }
+
+func TestOutage_RequestFailsWhileUnloggedControllerRestarts(t *testing.T) {
+	const channel = "u{reconnecting}->i{ctrl2/a1} @tls:ctrl2.example:6262"
+	restart := goLine("10:27:00", "error", "rx error. closed peer and starting reconnection process", "_context", channel, "error", "EOF") +
+		goLine("10:27:20", "info", "resending link states after reconnect", "ctrlId", "ctrl2")
+	for lines, want := range map[string]diagnosis.Verdict{restart: diagnosis.Healthy, "": diagnosis.Problem} {
+		logs := workingNetwork()
+		logs["router-a.log"] += lines
+		logs["app.log"] = goLine("07:00:00", "info", "loading identity: /etc/ziti/app.json") +
+			goLine("10:27:05", "error", "failed to check if service list update is available",
+				"error", `Get "https://ctrl2.example:1280/edge/client/v1/services": dial tcp 192.0.2.2:1280: connect: connection refused`)
+		for i := range 80 {
+			logs["router-b.log"] += goLine("10:30:00", "info", fmt.Sprint("still running ", i))
+		}
+		logs.continueWorking()
+		if r := diagnoseFiles(t, logs); r.Verdict != want {
+			t.Errorf("restart logged: %v: %s", lines != "", describeDecision(r))
+		}
+	}
+}

@@ -36,6 +36,7 @@ type retryPolicy struct {
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
+	toAPI    bool                     // it is a failure of a request to a controller's API
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
@@ -46,6 +47,7 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
 	if a := s.Operation(sig.Operation); a != nil {
 		p.success = a.Success
+		p.toAPI = a.Layer == rules.APILayer
 		p.atHost = p.onDemand && a.Layer == rules.BackendLayer
 	}
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
@@ -361,10 +363,23 @@ func (j *retryJudge) track() *health.Track {
 	if !j.onDemand && !j.isDial { // a client whose dials work logs nothing, as if it were asleep
 		t.Asleep = j.sv.lifecycle(j.node).idleBetween
 	}
-	if j.isDial && !j.once && j.sv.Dials != nil {
+	switch {
+	case j.once || j.sv.Dials == nil:
+	case j.isDial:
 		t.Elsewhere = j.sv.Dials.Recovery
+	case j.toAPI:
+		t.Elsewhere = j.endOfRestart
 	}
 	return t
+}
+
+// endOfRestart returns the end of a burst that lasted only as long as a control channel was down, or the zero time. The
+// controller restarted, and a client may make its next request minutes later.
+func (j *retryJudge) endOfRestart(e *health.Outage) time.Time {
+	if e.Last.Sub(e.From) > health.RetryGap || !j.sv.Dials.Restored("", *e) {
+		return time.Time{}
+	}
+	return e.Last
 }
 
 // aboveNoise returns the matches that are too frequent to be background noise. If the log is too short to show that the
