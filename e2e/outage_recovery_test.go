@@ -102,3 +102,13 @@ func TestOutage_RequestFailsWhileUnloggedControllerRestarts(t *testing.T) {
 		}
 	}
 }
+
+func TestOutage_ElectionEndsStepDown(t *testing.T) {
+	logs := workingNetwork()
+	logs["ctrl1.log"] += goLine("09:00:00", "warning", "failed to contact quorum of nodes, stepping down") +
+		goLine("09:00:10", "info", "entering leader state")
+	logs.continueWorking()
+	if r := diagnoseFiles(t, logs); r.Diagnoses[0].Status != diagnosis.Resolved {
+		t.Error(describeDecision(r))
+	}
+}

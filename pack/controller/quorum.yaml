@@ -149,6 +149,7 @@ signatures:
     title: Raft leader lost quorum and stepped down
     category: raft
     severity: critical
+    operation: elect a leader
     when:
       - {msg: "failed to contact quorum of nodes, stepping down"}
     effect: stepped-down
