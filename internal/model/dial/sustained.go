@@ -10,8 +10,10 @@ import (
 	"zlog/internal/model/health"
 )
 
-// minPooledDials is how many dials must fail if they are not those of one subject.
-const minPooledDials = 10
+const (
+	minDials       = 6  // that must fail in a sustained outage
+	minPooledDials = 10 // if they are those of several services, and there is no usual rate to compare with
+)
 
 // A run is some failures, in order, without a long pause.
 type run struct {
@@ -45,10 +47,19 @@ func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {
 	// Services that fail at the same time, as those of one host do, count together if each is dialed too rarely.
 	together := joinOverlapping(slices.DeleteFunc(slices.Clone(runs), run.isSustained))
 	together = slices.DeleteFunc(together, func(r run) bool { return !hasDials(r.failures, minPooledDials) })
-	all := n.surges(observed)
+	var all []health.Outage
 	for _, r := range slices.Concat(runs, together, n.clientRuns()) {
 		if r.isSustained() {
 			all = append(all, health.Outage{From: r.from, Last: r.last})
+		}
+	}
+	// Of ten random dials in five minutes, two are often two minutes apart, and rarely three. Longer pauses would join
+	// stray failures to an outage, so they are allowed only where there is none.
+	failures := n.finalFailures()
+	all = append(all, surges(failures, 3*time.Minute, observed)...)
+	for _, s := range surges(failures, minIncidentDuration, observed) {
+		if !slices.ContainsFunc(all, func(o health.Outage) bool { return o.From.Before(s.Last) && o.Last.After(s.From) }) {
+			all = append(all, s)
 		}
 	}
 	slices.SortStableFunc(all, health.ByStart)
@@ -126,7 +137,6 @@ func joinOverlapping(runs []run) (joined []run) {
 // isSustained reports whether enough dials failed for long enough. They only sample an outage, which on average begins
 // one interval before the first of them and ends one after the last.
 func (r run) isSustained() bool {
-	const minDials = 6
 	span := r.last.Sub(r.from)
 	if attempts := len(health.AttemptsAt(timesOf(r.failures, false, (*observation).firstTime))); attempts >= minDials {
 		span += 2 * span / time.Duration(attempts-1)
@@ -148,10 +158,8 @@ func hasDials(failures []*observation, atLeast int) bool {
 	return count >= atLeast
 }
 
-// surges returns the periods in which dials failed all over the network, far more often than in the rest of the logs,
-// which cover observed. No one service may account for enough of them, and many lines name none.
-func (n *Network) surges(observed time.Duration) []health.Outage {
-	const rateFactor = 8
+// finalFailures returns the times, in order, of the lines with which a dial failed for good.
+func (n *Network) finalFailures() []time.Time {
 	var failures []*observation
 	for _, l := range n.orderedLogs {
 		for _, o := range l.observations {
@@ -165,17 +173,28 @@ func (n *Network) surges(observed time.Duration) []health.Outage {
 			}
 		}
 	}
-	total := countDials(failures)
-	// Of ten random dials in five minutes, two are often two minutes apart, and rarely three.
-	track := health.Track{Gap: 3 * time.Minute}
-	runs := track.Outages(health.FailuresAt(timesOf(failures, false, (*observation).firstTime)))
+	return timesOf(failures, false, (*observation).firstTime)
+}
+
+// surges returns the periods in which dials failed all over the network without a longer pause than gap, far more
+// often than in the rest of the logs, which cover observed. No one service may account for enough of them, and many
+// lines name none.
+func surges(failures []time.Time, gap, observed time.Duration) []health.Outage {
+	const rateFactor = 8
+	track := health.Track{Gap: gap}
+	runs := track.Outages(health.FailuresAt(failures))
+	moments := health.Spaced(slices.Clone(failures), event.Nearby/2) // so that a burst counts for little
+	index := func(at time.Time) int {
+		i, _ := slices.BinarySearchFunc(moments, at, time.Time.Compare)
+		return i
+	}
 	return slices.DeleteFunc(runs, func(run health.Outage) bool {
 		span := run.Last.Sub(run.From)
 		if span <= minIncidentDuration || observed < 2*span {
 			return true
 		}
-		count := countDials(selectDials(failures, false, run.From, run.Last))
-		usual := float64(total-count) * span.Hours() / (observed - span).Hours()
-		return float64(count) < max(minPooledDials, rateFactor*usual)
+		count := index(run.Last.Add(1)) - index(run.From)
+		usual := float64(len(moments)-count) * span.Hours() / (observed - span).Hours()
+		return float64(count) < max(minDials, rateFactor*usual)
 	})
 }

@@ -16,7 +16,7 @@ func TestSustainedOutages_WithoutServiceNames(t *testing.T) {
 			when := at("08:00:00").Add(time.Duration(i) * time.Minute)
 			lines = append(lines, failedDial("router", i, when, "ingress-router", "unsure host-silent", fmt.Sprint("to r", i%routers)))
 		}
-		if got := newNetwork(lines...).SustainedOutages(time.Hour); len(got) != want {
+		if got := newNetwork(lines...).SustainedOutages(0); len(got) != want {
 			t.Errorf("toward %d routers: %v", routers, got)
 		}
 	}
@@ -51,7 +51,9 @@ func TestSustainedOutages_Surge(t *testing.T) {
 	}{
 		"dials fail for minutes":         {unnamed(surge...), 5 * time.Hour, 1},
 		"a lull":                         {unnamed(1, 2, 3, 4, 5, 8, 9, 10, 11, 12), 5 * time.Hour, 1},
-		"too few":                        {unnamed(minuteRange(100, 112, 2)...), 5 * time.Hour, 0},
+		"rare dials":                     {unnamed(100, 101, 105, 106, 110, 112), 5 * time.Hour, 1},
+		"too few":                        {unnamed(minuteRange(100, 112, 3)...), 5 * time.Hour, 0},
+		"two bursts":                     {unnamed(1, 1, 1, 2, 2, 2, 7, 7, 7, 8, 8, 8), 5 * time.Hour, 0},
 		"too brief":                      {unnamed(1, 1, 2, 2, 3, 3, 4, 4, 5, 5), 5 * time.Hour, 0},
 		"they often fail":                {unnamed(append(surge, minuteRange(120, 300, 3)...)...), 5 * time.Hour, 0},
 		"nothing to compare with":        {unnamed(surge...), 15 * time.Minute, 0},
@@ -62,6 +64,13 @@ func TestSustainedOutages_Surge(t *testing.T) {
 		if got := newNetwork(c.lines...).SustainedOutages(c.observed); len(got) != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
+	}
+}
+
+func TestSustainedOutages_StrayFailuresDoNotExtendSurge(t *testing.T) {
+	lines := failedDials("ingress-router", "controller no-answer", "peer pc7", append(minuteRange(100, 112, 1), 116, 120)...)
+	if got := newNetwork(lines...).SustainedOutages(5 * time.Hour); len(got) != 1 || !got[0].Last.Equal(at("09:52:00")) {
+		t.Error(got)
 	}
 }
 

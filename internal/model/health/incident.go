@@ -223,10 +223,13 @@ func Attempts(lines []*event.Match) []time.Time {
 }
 
 // AttemptsAt reduces the sorted times of some lines to one for each attempt.
-func AttemptsAt(times []time.Time) []time.Time {
+func AttemptsAt(times []time.Time) []time.Time { return Spaced(times, event.Simultaneous) }
+
+// Spaced reduces some sorted times to those that are more than gap apart.
+func Spaced(times []time.Time, gap time.Duration) []time.Time {
 	var last time.Time
 	return slices.DeleteFunc(times, func(at time.Time) bool {
-		if at.Sub(last) <= event.Simultaneous {
+		if at.Sub(last) <= gap {
 			return true
 		}
 		last = at
