@@ -63,7 +63,8 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 		Source: health.Requests, End: n.End, OneUser: true, Successes: n.Successes, Restored: n.Restored,
 	}
 	for _, k := range failures {
-		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller"
+		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller" &&
+			k.clientKey == failures[0].clientKey
 		if k.firstTime().IsZero() {
 			continue
 		}

@@ -58,6 +58,23 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 	}
 }
 
+func TestAnalyzeService_RouterServesManyUsers(t *testing.T) {
+	for earlier, want := range map[string]string{"anna": "08:00", "ben": "09:00"} {
+		var lines []*event.Match
+		for _, minute := range append([]int{0}, minuteRange(60, 80, 1)...) {
+			client := "client anna"
+			if minute == 0 {
+				client = "client " + earlier
+			}
+			when := at("08:00:00").Add(time.Duration(minute) * time.Minute)
+			lines = append(lines, failedDial("router", minute, when, "ingress-router", "host nobody-hosts", "service wiki", client))
+		}
+		if got := newNetwork(lines...).AnalyzeService("wiki").Since().Format("15:04"); got != want {
+			t.Errorf("an earlier dial of %s: since %s, want %s", earlier, got, want)
+		}
+	}
+}
+
 func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
 	logs := NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("08:45:00") }}
 	for want, minutes := range [][]int{{0, 1, 40}, {0, 20, 40}} {
