@@ -112,3 +112,24 @@ func TestOutage_ElectionEndsStepDown(t *testing.T) {
 		t.Error(describeDecision(r))
 	}
 }
+
+func TestOutage_LinkStaysDownWhileRedialsBackOff(t *testing.T) {
+	const channel = "ch{l/l1}->u{classic}->i{l1/a1}"
+	log := goLine("07:00:01", "info", "starting ziti router", "routerId", "ra") +
+		goLine("07:00:05", "info", "link registered", "linkId", "l1", "iteration", "1", "dest", "rx")
+	for second := range 60 {
+		log += goLine(secondsAfterEight(second), "warning", "heartbeat not received in time, link may be unhealthy", "channelId", channel)
+	}
+	log += goLine("08:01:00", "info", "link closed", "linkId", "l1", "iteration", "1", "routerId", "rx",
+		"func", "github.com/openziti/ziti/router/handler_link.(*closeHandler).HandleClose")
+	for i, at := range []string{"08:01:05", "08:02:15", "08:12:25"} {
+		log += goLine(at, "error", "error dialing link", "linkId", "l1", "iteration", fmt.Sprint(i+2), "key", "default->tls:rx->default",
+			"error", "dial tcp 192.0.2.9:10080: i/o timeout")
+	}
+	for end, want := range map[string]diagnosis.Status{"08:55:00": diagnosis.Ongoing, "10:00:00": diagnosis.Resolved} {
+		r := diagnoseFiles(t, dialLogs{"router.log": log + goLine(end, "info", "still running")})
+		if r.Diagnoses[0].Status != want {
+			t.Errorf("the log ends at %s: %s", end, describeDecision(r))
+		}
+	}
+}

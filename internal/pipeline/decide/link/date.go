@@ -15,6 +15,10 @@ import (
 	"zlog/rules"
 )
 
+// maxLinkBackoff covers the hour that a router may wait before it redials a link. If no dial failed, nothing else would
+// show that the link is still down.
+const maxLinkBackoff = time.Hour + event.Related
+
 // date sets the start, the end and the status of an incident. It starts with its first failure, and ends when any log
 // shows or implies that all of them have stopped.
 func (n *network) date(g *group) {
@@ -37,9 +41,12 @@ func (n *network) observe(g *group) *health.Incident {
 		Lead: n.symptomOf(g.Lead()), Last: g.last, ObservedUntil: n.witnessedUntil(g),
 		Reconnected: n.reconnectedAtEnd(g),
 	}
+	awaitsRedial := in.ObservedUntil.Sub(g.last) <= maxLinkBackoff &&
+		every(g.Members, func(f *finding.Failure) bool { return f.Layer == rules.LinkLayer && !f.OnDemand })
 	for _, f := range datedMembers(g.Members) {
 		s := n.symptomOf(f)
-		s.AwaitsSuccess = f.Layer == g.Lead().Layer && n.awaitsSuccess(f, g.last, in.Reconnected)
+		s.AwaitsSuccess = f.Layer == g.Lead().Layer && (awaitsRedial || n.needsSuccess(f)) &&
+			n.lacksSuccess(f, g.last, in.Reconnected)
 		s.StillDown = f.Layer == rules.ControlLayer && s.Status == diagnosis.Resolved && n.isStillDown(f)
 		in.Symptoms = append(in.Symptoms, s)
 	}
@@ -121,11 +128,11 @@ func (n *network) witnessedUntil(g *group) time.Time {
 	return end
 }
 
-// awaitsSuccess reports whether a failure is ongoing because a success line that would have been logged is missing.
+// lacksSuccess reports whether a failure is ongoing, and a success line that would have been logged is missing.
 // A log that ends before the earliest time of a recovery, as a laptop's may, would not have it. That of a controller or
 // router is only quiet, unless another log shows a reconnect that it lacks.
-func (n *network) awaitsSuccess(f *finding.Failure, last, reconnected time.Time) bool {
-	if final(f).Status != diagnosis.Ongoing || !n.needsSuccess(f) {
+func (n *network) lacksSuccess(f *finding.Failure, last, reconnected time.Time) bool {
+	if final(f).Status != diagnosis.Ongoing {
 		return false
 	}
 	observed := keep(f.Edges, func(e finding.Edge) bool {
