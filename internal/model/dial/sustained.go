@@ -12,7 +12,7 @@ import (
 
 const (
 	minDials       = 6  // that must fail in a sustained outage
-	minPooledDials = 10 // if they are those of several services, and there is no usual rate to compare with
+	minPooledDials = 10 // if they are those of several services, whatever the usual rate
 )
 
 // A run is some failures, in order, without a long pause.
@@ -53,12 +53,13 @@ func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {
 			all = append(all, health.Outage{From: r.from, Last: r.last})
 		}
 	}
-	// Of ten random dials in five minutes, two are often two minutes apart, and rarely three. Longer pauses would join
-	// stray failures to an outage, so they are allowed only where there is none.
+	// Random dials are often minutes apart. The longer pause would join stray failures to an outage, so it is allowed
+	// only where there is none.
 	failures := n.finalFailures()
 	all = append(all, surges(failures, 3*time.Minute, observed)...)
 	for _, s := range surges(failures, minIncidentDuration, observed) {
-		if !slices.ContainsFunc(all, func(o health.Outage) bool { return o.From.Before(s.Last) && o.Last.After(s.From) }) {
+		overlaps := func(o health.Outage) bool { return o.From.Before(s.Last) && o.Last.After(s.From) }
+		if !slices.ContainsFunc(all, overlaps) {
 			all = append(all, s)
 		}
 	}

@@ -159,15 +159,15 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 
 // servicesRecovered returns the first time at which every affected service had been dialed again, if none
 // succeeded toward the end of the incident. awaited is set if such a dial would be logged, and is not.
-func (n *network) servicesRecovered(g *group) (at time.Time, _ bool) {
+func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	if n.Dials == nil {
 		return at, false
 	}
 	outage := &health.Outage{From: g.start, Last: g.last}
 	for _, name := range g.Services.Names() {
-		next, awaited := n.Dials.ServiceRecovery(name, outage)
+		next, missing := n.Dials.ServiceRecovery(name, outage)
 		if next.IsZero() {
-			return next, awaited
+			return next, missing
 		}
 		at = event.Later(at, next)
 	}
