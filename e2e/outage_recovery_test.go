@@ -133,3 +133,20 @@ func TestOutage_LinkStaysDownWhileRedialsBackOff(t *testing.T) {
 		}
 	}
 }
+
+func TestOutage_ControllerRestartDoesNotRestoreRouter(t *testing.T) {
+	log := workingNetwork()["ctrl1.log"] + goLine("08:00:00", "warning", "disconnected", "routerId", "rb") +
+		goLine("08:14:50", "info", "shutting down ziti-controller") +
+		goLine("08:15:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
+	var rest string
+	for i := range 60 {
+		rest += goLine("09:00:00", "info", fmt.Sprint("still running ", i))
+	}
+	for router, want := range map[string]diagnosis.Status{"ra": diagnosis.Ongoing, "rb": diagnosis.Resolved} {
+		back := goLine("08:15:05", "info", "accepted new router connection", "routerId", router)
+		r := diagnoseFiles(t, dialLogs{"ctrl1.log": log + back + rest})
+		if !strings.Contains(describeDecision(r), "dial-router-disconnected: root-cause, "+string(want)) {
+			t.Errorf("%s reconnects: %s", router, describeDecision(r))
+		}
+	}
+}

@@ -36,7 +36,7 @@ type retryPolicy struct {
 	granted  bool                     // it is about access to a service, which neither sleep nor waking changes
 	provable bool                     // every recovery of an on-demand failure logs a success line
 	atHost   bool                     // it is a host's failure to reach a backend server
-	toAPI    bool                     // it is a failure of a request to a controller's API
+	layer    rules.Layer              // of its operation
 	noise    *rules.HarmlessCondition // its Times, In and Same; nil if no rate is harmless
 	rateOnly bool                     // a brief episode is not harmless, only a rare one
 }
@@ -47,7 +47,7 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{onDemand: s.IsOnDemand(sig.Operation), granted: sig.Layer == rules.BindLayer}
 	if a := s.Operation(sig.Operation); a != nil {
 		p.success = a.Success
-		p.toAPI = a.Layer == rules.APILayer
+		p.layer = a.Layer
 		p.atHost = p.onDemand && a.Layer == rules.BackendLayer
 	}
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
@@ -355,10 +355,11 @@ func (j *retryJudge) track() *health.Track {
 		End: j.end, Limit: j.limit, OnDemand: j.onDemand, NeverSucceeds: len(j.sv.Times(j.success, nil)[j.node]) == 0,
 		Wakings: j.sv.Wakings[j.node],
 	}
-	if j.once {
-		t.Restarts = j.sv.lifecycle(j.node).starts
-	} else {
+	switch {
+	case !j.once:
 		t.Gap = health.RetryGap
+	case j.layer != rules.ControlLayer || t.NeverSucceeds: // the new process would log the router's reconnect
+		t.Restarts = j.sv.lifecycle(j.node).starts
 	}
 	if !j.onDemand && !j.isDial { // a client whose dials work logs nothing, as if it were asleep
 		t.Asleep = j.sv.lifecycle(j.node).idleBetween
@@ -367,7 +368,7 @@ func (j *retryJudge) track() *health.Track {
 	case j.once || j.sv.Dials == nil:
 	case j.isDial:
 		t.Elsewhere = j.sv.Dials.Recovery
-	case j.toAPI:
+	case j.layer == rules.APILayer:
 		t.Elsewhere = j.endOfRestart
 	}
 	return t
