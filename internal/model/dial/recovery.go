@@ -67,18 +67,23 @@ func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time
 }
 
 // RouteSuccesses returns the times, in order, at which the dials that failed with some lines of one node worked or got
-// the terminator that they lacked. It returns none unless all were on one route. logged reports whether that node logs
-// its own successful dials of the service.
+// the terminator that they lacked. It returns none if they were on several routes. logged reports whether that node
+// logs its own successful dials of the service.
 func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool) {
 	n.correlate()
 	var first *observation
 	for _, m := range lines {
 		failures := n.failuresBefore(m, 0)
-		i := slices.IndexFunc(failures, func(k *observation) bool { return first == nil || k.route() == first.route() })
-		if i < 0 || failures[i].service == "" {
+		if len(failures) == 0 {
+			continue
+		}
+		first = cmp.Or(first, failures[len(failures)-1])
+		if !slices.ContainsFunc(failures, func(k *observation) bool { return k.route() == first.route() }) {
 			return nil, false
 		}
-		first = cmp.Or(first, failures[i])
+	}
+	if first == nil || first.service == "" {
+		return nil, false
 	}
 	times = n.successesOn(first.route())
 	if isServiceWide(first.reason) {
