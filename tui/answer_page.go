@@ -86,11 +86,12 @@ func (p *answerPage) sync(m *Model) {
 		was = p.items[p.cur].key
 	}
 	first, had := p.items == nil, p.finding != nil
+	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
 	p.build(m, max(p.w, minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
 	p.cur = slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == was })
-	if p.cur < 0 || first || !had && p.finding != nil {
+	if p.cur < 0 || first || !had && (p.finding != nil || justLoaded) {
 		p.selectBestEvidence(m)
 		p.atInitialCursor = true
 	}

@@ -34,6 +34,23 @@ func TestHarmlessVerdict_DependsOnTheIncidentInProgress(t *testing.T) {
 	}
 }
 
+// While the logs load, only their latest lines can be selected.
+func TestAnswer_GreenAnswerStartsAtTheTop(t *testing.T) {
+	s := newTestScreen(t, 80, 14)
+	s.send(updateMsg{ok: true, update: Update{Result: &diagnosis.Result{Verdict: diagnosis.Healthy}, Share: 0.5}})
+	s.m.View()
+	r := &diagnosis.Result{
+		Verdict: diagnosis.Healthy, Disconnected: []diagnosis.Disconnection{{Peer: "ctrl2", Nodes: []string{"ctrl1"}}},
+	}
+	for i := range 20 {
+		r.Unrecognized = append(r.Unrecognized, diagnosis.Unknown{Template: strings.Repeat("x", i+1), Level: "warning", Count: 1})
+	}
+	s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1}})
+	if screen := s.m.View(); !strings.Contains(screen, "lost the connection to ctrl2") {
+		t.Error(screen)
+	}
+}
+
 // The analysis may finish before the logs have been merged.
 func TestAnswer_LatestLinesFollowTheLog(t *testing.T) {
 	s := newTestScreen(t, 120, 50)
