@@ -10,65 +10,44 @@ import (
 	"zlog/internal/model/health"
 )
 
-const (
-	minDials       = 6  // that must fail in a sustained outage
-	minPooledDials = 10 // if they are those of several services, whatever the usual rate
-)
+// minDials is how many dials must fail in a sustained outage.
+const minDials = 6
 
-// A run is some failures, in order, without a long pause.
-type run struct {
-	failures   []*observation
-	from, last time.Time
+// A pool is the failed dials that can add up to one outage.
+type pool struct {
+	failures []*observation
+	pause    time.Duration // the longest between the failures of an outage
+	lull     time.Duration // the same, if it is rarely dialed
+	// successes returns the times, in order, that end an outage. It may be nil.
+	successes func(from, to time.Time) []time.Time
+	// isUsual reports whether some failures are no more than the background of the pool. It may be nil.
+	isUsual func(health.Outage) bool
 }
 
-// SustainedOutages returns the periods in which the dials of a service or a client kept failing for minutes and none
-// succeeded. Each node may have seen too few of them to tell. observed is how long the logs are.
-func (n *Network) SustainedOutages(observed time.Duration) []health.Outage {
+// SustainedOutages returns the periods in which dials kept failing for minutes: those of a service, a terminating
+// router, a client or the whole network. Each node may have seen too few of them to tell. observed is how long the logs
+// are.
+func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage) {
 	if !n.failed {
 		return nil
 	}
 	n.correlate()
-	var runs []run
-	for _, service := range textutil.SortedKeys(n.byService) {
-		successes := func(from, to time.Time) []time.Time { return n.Successes(service, from, to) }
-		runs = append(runs, unbrokenRuns(n.outcomes(service), successes)...)
-	}
-	byRouter := map[string][]*observation{} // the terminating router stands in for a service that no log names
-	for _, l := range n.orderedLogs {
-		for _, o := range l.observations {
-			if router := o.capture("to"); router != "" && o.service == "" && !o.firstTime().IsZero() {
-				byRouter[router] = append(byRouter[router], o)
-			}
-		}
-	}
-	for _, router := range textutil.SortedKeys(byRouter) {
-		runs = append(runs, unbrokenRuns(byRouter[router], nil)...)
-	}
-	// Services that fail at the same time, as those of one host do, count together if each is dialed too rarely.
-	together := joinOverlapping(slices.DeleteFunc(slices.Clone(runs), run.isSustained))
-	together = slices.DeleteFunc(together, func(r run) bool { return !hasDials(r.failures, minPooledDials) })
-	var all []health.Outage
-	for _, r := range slices.Concat(runs, together, n.clientRuns()) {
-		if r.isSustained() {
-			all = append(all, health.Outage{From: r.from, Last: r.last})
-		}
-	}
-	// Random dials are often minutes apart. The longer pause would join stray failures to an outage, so it is allowed
-	// only where there is none.
-	failures := n.finalFailures()
-	all = append(all, surges(failures, 3*time.Minute, observed)...)
-	for _, s := range surges(failures, minIncidentDuration, observed) {
-		overlaps := func(o health.Outage) bool { return o.From.Before(s.Last) && o.Last.After(s.From) }
-		if !slices.ContainsFunc(all, overlaps) {
-			all = append(all, s)
-		}
+	for _, p := range append(n.subjectPools(), n.networkPool(observed)) {
+		all = append(all, p.outages()...)
 	}
 	slices.SortStableFunc(all, health.ByStart)
 	return all
 }
 
-// clientRuns returns the runs of dials, to any services, that one client could not get to a router.
-func (n *Network) clientRuns() (runs []run) {
+// subjectPools returns a pool for each service, and for each client of the dials that it could not get to a router.
+// The terminating router stands in for a service that no log names.
+func (n *Network) subjectPools() (pools []pool) {
+	add := func(failures []*observation, successes func(from, to time.Time) []time.Time) {
+		pools = append(pools, pool{failures, minIncidentDuration, event.Related, successes, nil})
+	}
+	for _, service := range textutil.SortedKeys(n.byService) {
+		add(n.outcomes(service), func(from, to time.Time) []time.Time { return n.Successes(service, from, to) })
+	}
 	byClient := sync.OnceValue(func() map[string][]*observation {
 		all := map[string][]*observation{}
 		for _, o := range n.outcomes("") {
@@ -76,126 +55,118 @@ func (n *Network) clientRuns() (runs []run) {
 		}
 		return all
 	})
+	byRouter := map[string][]*observation{}
 	for _, l := range n.orderedLogs {
-		var own []*observation
-		for _, o := range l.observations {
-			if o.loggedBy == "client" && o.reason == "no-router" && !o.firstTime().IsZero() {
-				own = append(own, o)
-			}
-		}
-		runs = append(runs, unbrokenRuns(own, func(_, _ time.Time) []time.Time {
-			return timesOf(byClient()[own[0].clientKey], true, (*observation).firstTime)
-		})...)
-	}
-	return runs
-}
-
-// unbrokenRuns returns the failures of one subject that continued for longer than a burst, without a success. A run
-// that is too short on its own is followed across a lull in demand. successes may be nil.
-func unbrokenRuns(dials []*observation, successes func(from, to time.Time) []time.Time) (runs []run) {
-	failures := health.FailuresAt(timesOf(dials, false, (*observation).firstTime))
-	track := health.Track{Gap: minIncidentDuration}
-	isLong := func(o health.Outage) bool { return o.Last.Sub(o.From) > maxBurst }
-	if !slices.ContainsFunc(track.Outages(failures), isLong) { // sorting the successes takes far longer
-		return nil
-	}
-	if successes != nil {
-		track.Successes = successes(failures[0].From, failures[len(failures)-1].Last)
-	}
-	runOf := func(o health.Outage) run { return run{selectDials(dials, false, o.From, o.Last), o.From, o.Last} }
-	parts := track.Outages(failures)
-	track.Gap = event.Related
-	for _, o := range track.Outages(parts) {
-		count, _ := slices.BinarySearchFunc(parts, health.Outage{From: o.Last.Add(1)}, health.ByStart)
-		var long []run
-		for _, part := range parts[:count] {
-			if isLong(part) {
-				long = append(long, runOf(part))
-			}
-		}
-		if len(long) > 0 && !slices.ContainsFunc(long, run.isSustained) {
-			long = []run{runOf(o)}
-		}
-		runs = append(runs, long...)
-		parts = parts[count:]
-	}
-	return runs
-}
-
-func joinOverlapping(runs []run) (joined []run) {
-	slices.SortStableFunc(runs, func(a, b run) int { return a.from.Compare(b.from) })
-	for _, r := range runs {
-		if len(joined) == 0 || r.from.After(joined[len(joined)-1].last) {
-			joined = append(joined, run{from: r.from})
-		}
-		to := &joined[len(joined)-1]
-		to.failures = append(to.failures, r.failures...)
-		to.last = event.Later(to.last, r.last)
-	}
-	return joined
-}
-
-// isSustained reports whether enough dials failed for long enough. They only sample an outage, which on average begins
-// one interval before the first of them and ends one after the last.
-func (r run) isSustained() bool {
-	span := r.last.Sub(r.from)
-	if attempts := len(health.AttemptsAt(timesOf(r.failures, false, (*observation).firstTime))); attempts >= minDials {
-		span += 2 * span / time.Duration(attempts-1)
-	}
-	return span > minIncidentDuration && hasDials(r.failures, minDials)
-}
-
-// hasDials reports whether some failures are those of at least so many dials. Lines that are more than a minute apart
-// are about different dials, even if different hops logged them.
-func hasDials(failures []*observation, atLeast int) bool {
-	if countDials(failures) >= atLeast {
-		return true
-	}
-	count := 0
-	track := health.Track{Gap: event.Nearby}
-	for _, run := range track.Outages(health.FailuresAt(timesOf(failures, false, (*observation).firstTime))) {
-		count += countDials(selectDials(failures, false, run.From, run.Last))
-	}
-	return count >= atLeast
-}
-
-// finalFailures returns the times, in order, of the lines with which a dial failed for good.
-func (n *Network) finalFailures() []time.Time {
-	var failures []*observation
-	for _, l := range n.orderedLogs {
+		var stranded []*observation
 		for _, o := range l.observations {
 			if o.ok || o.firstTime().IsZero() {
 				continue
 			}
-			// A line from or about the terminating router is about one attempt, which may be retried.
-			isFinal := o.loggedBy == "controller" && o.capture("egress") == ""
-			if isFinal || stepIndex(o.loggedBy) < stepIndex("controller") {
-				failures = append(failures, o)
+			if router := o.capture("to"); router != "" && o.service == "" {
+				byRouter[router] = append(byRouter[router], o)
+			}
+			if o.loggedBy == "client" && o.reason == "no-router" {
+				stranded = append(stranded, o)
+			}
+		}
+		add(stranded, func(_, _ time.Time) []time.Time {
+			return timesOf(byClient()[stranded[0].clientKey], true, (*observation).firstTime)
+		})
+	}
+	for _, router := range textutil.SortedKeys(byRouter) {
+		add(byRouter[router], nil)
+	}
+	return pools
+}
+
+// networkPool returns all dials that failed for good. No one service may account for enough of them, and many lines
+// name none. Other dials work meanwhile, so these must fail far more often than in the rest of the logs.
+func (n *Network) networkPool(observed time.Duration) pool {
+	const rateFactor = 8
+	p := pool{pause: 3 * time.Minute, lull: minIncidentDuration}
+	for _, l := range n.orderedLogs {
+		for _, o := range l.observations {
+			if !o.ok && !o.firstTime().IsZero() && o.isFinal() {
+				p.failures = append(p.failures, o)
 			}
 		}
 	}
-	return timesOf(failures, false, (*observation).firstTime)
-}
-
-// surges returns the periods in which dials failed all over the network without a longer pause than gap, far more
-// often than in the rest of the logs, which cover observed. No one service may account for enough of them, and many
-// lines name none.
-func surges(failures []time.Time, gap, observed time.Duration) []health.Outage {
-	const rateFactor = 8
-	track := health.Track{Gap: gap}
-	runs := track.Outages(health.FailuresAt(failures))
-	moments := health.Spaced(slices.Clone(failures), event.Nearby/2) // so that a burst counts for little
+	// A burst counts for little.
+	moments := health.Spaced(timesOf(p.failures, false, (*observation).firstTime), event.Nearby/2)
 	index := func(at time.Time) int {
 		i, _ := slices.BinarySearchFunc(moments, at, time.Time.Compare)
 		return i
 	}
-	return slices.DeleteFunc(runs, func(run health.Outage) bool {
-		span := run.Last.Sub(run.From)
-		if span <= minIncidentDuration || observed < 2*span {
-			return true
-		}
-		count := index(run.Last.Add(1)) - index(run.From)
+	p.isUsual = func(o health.Outage) bool {
+		span, count := o.Last.Sub(o.From), index(o.Last.Add(1))-index(o.From)
 		usual := float64(len(moments)-count) * span.Hours() / (observed - span).Hours()
-		return float64(count) < max(minDials, rateFactor*usual)
-	})
+		return observed < 2*span || float64(count) < max(minDials, rateFactor*usual)
+	}
+	return p
 }
+
+// isFinal reports whether a failure ends its dial. A line from or about the terminating router is about one attempt,
+// which may be retried.
+func (o *observation) isFinal() bool {
+	return o.loggedBy == "controller" && o.capture("egress") == "" || stepIndex(o.loggedBy) < stepIndex("controller")
+}
+
+// outages returns the sustained runs of failures without a success. A lull would join stray failures to an outage, so
+// it is allowed only where there is none.
+func (p pool) outages() (found []health.Outage) {
+	failures := health.FailuresAt(timesOf(p.failures, false, (*observation).firstTime))
+	track := health.Track{Gap: minIncidentDuration}
+	if !slices.ContainsFunc(track.Outages(failures), outlastsBurst) { // sorting the successes takes far longer
+		return nil
+	}
+	if p.successes != nil {
+		track.Successes = p.successes(failures[0].From, failures[len(failures)-1].Last)
+	}
+	track.Gap = p.pause
+	parts := track.Outages(failures)
+	track.Gap = p.lull
+	for _, whole := range track.Outages(parts) {
+		count, _ := slices.BinarySearchFunc(parts, health.Outage{From: whole.Last.Add(1)}, health.ByStart)
+		before := len(found)
+		for _, part := range parts[:count] {
+			if p.isSustained(part) {
+				found = append(found, part)
+			}
+		}
+		if len(found) == before && count > 1 && p.isSustained(whole) {
+			found = append(found, whole)
+		}
+		parts = parts[count:]
+	}
+	return found
+}
+
+// isSustained reports whether enough dials failed for long enough in a period, and not only in bursts. They only sample
+// an outage, which on average begins one interval before the first of them and ends one after the last.
+func (p pool) isSustained(period health.Outage) bool {
+	if !outlastsBurst(period) || p.isUsual != nil && p.isUsual(period) {
+		return false
+	}
+	failures := selectDials(p.failures, false, period.From, period.Last)
+	times := timesOf(failures, false, (*observation).firstTime)
+	split := func(gap time.Duration) []health.Outage {
+		return (&health.Track{Gap: gap}).Outages(health.FailuresAt(times))
+	}
+	if !slices.ContainsFunc(split(minIncidentDuration), outlastsBurst) {
+		return false
+	}
+	dials := countDials(failures)
+	if dials < minDials { // lines that are a minute apart are about different dials, even if different hops logged them
+		dials = 0
+		for _, o := range split(event.Nearby) {
+			dials += countDials(selectDials(failures, false, o.From, o.Last))
+		}
+	}
+	span := period.Last.Sub(period.From)
+	if attempts := len(health.AttemptsAt(times)); attempts >= minDials {
+		span += 2 * span / time.Duration(attempts-1)
+	}
+	return dials >= minDials && span > minIncidentDuration
+}
+
+func outlastsBurst(o health.Outage) bool { return o.Last.Sub(o.From) > maxBurst }

@@ -89,8 +89,6 @@ func TestSustainedOutages_RarelyDialedServices(t *testing.T) {
 		lines []*event.Match
 		want  int
 	}{
-		"two services at once":        {slices.Concat(unhosted("wiki", 0, 1, 2, 3, 4), unhosted("crm", 3, 4, 5, 6, 7)), 1},
-		"one after the other":         {slices.Concat(unhosted("wiki", 0, 1, 2, 3, 4), unhosted("crm", 5, 6, 7, 8, 9)), 0},
 		"a lull in demand":            {unhosted("wiki", 0, 1, 2, 3, 10, 11), 1},
 		"a success in the lull":       {slices.Concat(unhosted("wiki", 0, 1, 2, 3, 10, 11), success("host")), 0},
 		"three restarts":              {unhosted("wiki", 0, 1, 8, 9, 16, 17), 0},
