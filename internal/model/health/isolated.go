@@ -178,7 +178,7 @@ func (s *Series) belongs(burst, outage *run, near []*run) bool {
 	patience = max(patience, event.Settled) // demand comes and goes
 	mayGoOn := follows && (awaited || silence <= patience && !hasStopped)
 	recurs := len(alike) > 0 && alike[0].From.After(outage.From) == follows
-	return mayGoOn || recurs || s.OneUser || pause <= patience
+	return mayGoOn || recurs || s.OneUser || pause <= outage.overdue()
 }
 
 // recoveredBetween reports whether a service of a burst worked between it and an outage and, if not, whether that would

@@ -28,7 +28,7 @@ func TestSeries_Isolated(t *testing.T) {
 	}{
 		{"one on either side", requests, bursts{50: same, 170: same}, 2},
 		{"the pace explains the pause", requests, bursts{92: otherError, 138: otherError}, 0},
-		{"a lull in demand", requests, bursts{143: same}, 0},
+		{"more than ten missed attempts", requests, bursts{87: same, 143: same}, 2},
 		{"retries have no lull", Series{Source: PeerRetries}, bursts{143: same}, 1},
 		{"the logs end soon after", requests, bursts{195: same}, 0},
 		{"a few have missed ten turns", requests, bursts{188: same}, 1},
