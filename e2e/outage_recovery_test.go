@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -66,6 +67,34 @@ func TestOutage_RestartedRouterIsNotCalledStopped(t *testing.T) {
 	}
 }
 
+func TestOutage_ReconnectAttemptsOutlastTheDials(t *testing.T) {
+	const attempt = "ch[0] failed to connect to ER[er-b] [-111/connection refused]"
+	connected := cLine("08:21:00", "INFO", "ch[0] connected. EdgeRouter version: v1.6.8")
+	for between, want := range map[string]string{"": "08:58:20", connected: "08:19:40"} {
+		logs := workingNetwork()
+		logs["router-b.log"] += goLine("08:00:00", "info", "shutting down ziti router")
+		logs["host.log"] += cLine("08:00:00", "WARN", "ch[0] disconnected from edge router[er-b] -4095(end of file)")
+		for second := 20; second < 1200; second += 20 {
+			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR", attempt)
+			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+		}
+		logs["host.log"] += between
+		for second := 1300; second < 3600; second += 100 {
+			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR", attempt)
+		}
+		logs["client.log"] += cLine("09:00:00", "INFO", "still running")
+		r := diagnoseFiles(t, logs)
+		i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "dial-egress-stopped" })
+		if i < 0 {
+			t.Fatal(describeDecision(r))
+		}
+		d := r.Diagnoses[i]
+		if last := d.Occurrences[0].Last.Format(time.TimeOnly); last != want || between == "" && d.Status != diagnosis.Ongoing {
+			t.Errorf("%slast failure at %s, want %s", describeDecision(r), last, want)
+		}
+	}
+}
+
 func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
 	refusal := func(second int, reason, host string) string {
 		return goLine(secondsAfterEight(second), "error", "handshake failed",
@@ -76,6 +105,22 @@ func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
 		logs["router-a.log"] += refusal(second, "bad certificate", fmt.Sprint("192.0.2.", 1+second%4))
 	}
 	logs["ctrl1.log"] += refusal(8640, "unknown certificate", "203.0.113.7") + refusal(8880, "unknown certificate", "203.0.113.8")
+	logs.continueWorking()
+	r := diagnoseFiles(t, logs)
+	if d := r.Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Format(time.TimeOnly) != "10:20:00" {
+		t.Errorf("%suntil %v", describeDecision(r), d.Until)
+	}
+}
+
+func TestOutage_ScannerOnTheSameNodeDoesNotExtendIt(t *testing.T) {
+	failure := func(second int, reason, host string) string {
+		return goLine(secondsAfterEight(second), "error", "handshake failed", "error", reason, "remote", fmt.Sprint(host, ":", 40000+second))
+	}
+	logs := workingNetwork()
+	for second := 7200; second <= 8400; second += 15 {
+		logs["router-a.log"] += failure(second, "remote error: tls: bad certificate", fmt.Sprint("192.0.2.", 1+second%4))
+	}
+	logs["router-a.log"] += failure(8520, "context deadline exceeded", "203.0.113.7")
 	logs.continueWorking()
 	r := diagnoseFiles(t, logs)
 	if d := r.Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Format(time.TimeOnly) != "10:20:00" {

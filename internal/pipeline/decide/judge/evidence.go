@@ -58,7 +58,7 @@ func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map
 		}
 		text := j.Read(m)[0]
 		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
-		return class == "" || len(text.References) == 0 && (class == rules.TLS || !involved[m.Node])
+		return class == "" || len(text.References) == 0 && (class != rules.Trust || !involved[m.Node])
 	})
 }
 
@@ -92,10 +92,36 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 	if c.Rule.Program != "any" {
 		return
 	}
-	// A connection that is lost again must have been restored.
-	repeated := slices.DeleteFunc(slices.Clone(c.Supporting), func(m *event.Match) bool {
-		sig := j.Rules.Signature(m.Signature)
-		return sig != nil && sig.Retried != nil && sig.Retried.Once
-	})
-	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, repeated)...), c.Rule.Layer == rules.LinkLayer)
+	unrelated := map[*event.Match]bool{}
+	for _, id := range c.Rule.Evidence {
+		for _, e := range j.connectionOutages(j.Rules.Signature(id)) {
+			beganDuring := slices.ContainsFunc(c.Occurrences, func(o diagnosis.Occurrence) bool {
+				return o.From.Sub(e.From) <= event.Nearby && e.From.Sub(o.Last.Time) <= event.Nearby
+			})
+			for _, m := range e.Lines {
+				unrelated[m] = !beganDuring // it was down before, or was restored and lost again
+			}
+		}
+	}
+	related := slices.DeleteFunc(slices.Clone(c.Supporting), func(m *event.Match) bool { return unrelated[m] })
+	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, related)...), c.Rule.Layer == rules.LinkLayer)
+}
+
+// connectionOutages returns the outages of a signature that only a success ends, on all nodes. It returns none for
+// other signatures.
+func (j *judge) connectionOutages(sig *rules.Signature) (all []health.Outage) {
+	if sig == nil || sig.Retried == nil || !sig.Retried.Once {
+		return nil
+	}
+	p := newRetryPolicy(j.Rules, sig)
+	for node, lines := range groupByNode(j.Of(sig.ID)) {
+		for _, ms := range groupBy(lines, p.subject) {
+			track := health.Track{Successes: j.successTimes(p.success, p.subject, ms[0])}
+			if j.HidesSuccesses(node) {
+				track.Gap = defaultLimit
+			}
+			all = append(all, track.Outages(health.Failures(ms))...)
+		}
+	}
+	return all
 }
