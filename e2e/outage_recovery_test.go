@@ -95,6 +95,64 @@ func TestOutage_ReconnectAttemptsOutlastTheDials(t *testing.T) {
 	}
 }
 
+func TestOutage_DialsThatStopAreNoRecovery(t *testing.T) {
+	const dialed = "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection"
+	nextDay := func(line string) string { return strings.Replace(line, "04-02", "04-03", 1) }
+	end := goLine("09:00:00", "info", "still running")
+	for name, c := range map[string]struct {
+		host, controller string
+		status           diagnosis.Status
+		stale            bool
+	}{
+		"nobody dials again": {"", end, diagnosis.UnknownStatus, false},
+		"not for a day":      {"", nextDay(end), diagnosis.UnknownStatus, true},
+		"a dial succeeds":    {cLine("08:30:00", "INFO", dialed), end, diagnosis.Resolved, false},
+	} {
+		logs := workingNetwork()
+		for second := 0; second < 900; second += 20 {
+			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+		}
+		logs["host.log"] += c.host
+		logs["ctrl1.log"] += c.controller
+		r := diagnoseFiles(t, logs)
+		for _, d := range r.Diagnoses {
+			if d.Status == diagnosis.Ongoing || d.Role == diagnosis.RootCause && (d.Status != c.status || d.Stale != c.stale) {
+				t.Errorf("%s: %s", name, describeDecision(r))
+			}
+		}
+	}
+}
+
+func TestOutage_RestartOfAnotherRouterIsNoRecovery(t *testing.T) {
+	logs := workingNetwork()
+	delete(logs, "host.log")
+	delete(logs, "router-b.log")
+	logs["ctrl1.log"] += goLine("08:00:00", "warning", "disconnected", "routerId", "rb")
+	for second := 20; second < 900; second += 20 {
+		logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "responded with error", "operation", "create.circuit",
+			"error", "service sv1 has no online terminators for instanceId ")
+	}
+	logs["ctrl1.log"] += goLine("08:20:00", "warning", "disconnected", "routerId", "ra") +
+		goLine("08:20:10", "info", "accepted new router connection", "routerId", "ra") +
+		goLine("09:00:00", "info", "still running")
+	if r := diagnoseFiles(t, logs); r.Diagnoses[0].Status == diagnosis.Resolved {
+		t.Error(describeDecision(r))
+	}
+}
+
+func TestOutage_RetriesOutlastLogsThatFallSilent(t *testing.T) {
+	logs := workingNetwork()
+	for second := 0; second < 600; second += 20 {
+		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
+	}
+	for second := 0; second < 7200; second += 20 {
+		logs["host.log"] += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-b] [-3001/temporary failure]")
+	}
+	if r := diagnoseFiles(t, logs); r.Diagnoses[0].Status != diagnosis.Ongoing {
+		t.Error(describeDecision(r))
+	}
+}
+
 func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
 	refusal := func(second int, reason, host string) string {
 		return goLine(secondsAfterEight(second), "error", "handshake failed",

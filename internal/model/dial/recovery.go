@@ -42,7 +42,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 }
 
 // ServiceRecovery is Recovery for the dials of one service in a period. awaited is set if there is none, although the
-// logs showed successful dials before.
+// logs showed successful dials before, or how it got the terminator that it lacks.
 func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
 	reason := ""
 	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {
@@ -51,6 +51,9 @@ func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Tim
 	r := route{service: n.names.Services.Name(service)}
 	at = n.recoveryOn(r, reason, e)
 	successes := n.successesOn(r)
+	if reason == "nobody-hosts" && len(successes) == 0 {
+		successes = n.hostedAt[r.service]
+	}
 	return at, at.IsZero() && len(successes) > 0 && successes[len(successes)-1].Sub(e.Last) < event.Simultaneous
 }
 

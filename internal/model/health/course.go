@@ -21,6 +21,9 @@ type Course struct {
 // restart loop is briefly healthy after every start.
 const relapseWindow = 5 * time.Minute
 
+// StaleAfter is how long a log must continue without a failure before that is no longer a current problem.
+const StaleAfter = 24 * time.Hour
+
 // Past reports whether c has recovered or is stale.
 func (c *Course) Past() bool { return c.Status == diagnosis.Resolved || c.Stale }
 

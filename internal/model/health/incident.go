@@ -27,8 +27,9 @@ type Incident struct {
 	CauseRestored bool
 	// ClockCorrected is set if it ended when the clock of its only node was set right.
 	ClockCorrected bool
-	// AwaitsDial is set if the logs would show a successful dial of its services, and have none since Last.
-	AwaitsDial bool
+	// AwaitsRecovery is set if it shows only on demand, and the logs lack the successful dial or the reconnect that
+	// they would show after it.
+	AwaitsRecovery bool
 }
 
 // A Symptom is one kind of failure in an incident.
@@ -55,11 +56,27 @@ const (
 
 // Outcome returns the status of an incident and, if it is resolved, its end.
 func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
+	if in.ClockCorrected {
+		return diagnosis.Resolved, in.Last
+	}
+	status, until := in.outcomeOfSymptoms()
+	hasOnlyStopped := status == diagnosis.Resolved && !until.After(in.Last) &&
+		in.Reconnected.IsZero() && in.Recovered.IsZero() && !in.CauseRestored
+	if hasOnlyStopped && in.AwaitsRecovery { // users may have given up
+		return diagnosis.UnknownStatus, time.Time{}
+	}
+	return status, until
+}
+
+// IsStale reports whether the logs continue for so long without the awaited recovery that it is no longer a problem.
+func (in *Incident) IsStale() bool {
+	return in.AwaitsRecovery && in.ObservedUntil.Sub(in.Last) >= StaleAfter
+}
+
+func (in *Incident) outcomeOfSymptoms() (diagnosis.Status, time.Time) {
 	lead := &in.Lead
 	leadPersists := lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats
 	switch {
-	case in.ClockCorrected:
-		return diagnosis.Resolved, in.Last
 	case in.any(in.isLooping), in.any(func(s Symptom) bool { return s.StillDown && in.mayStillRetry(s) }):
 		return diagnosis.Ongoing, time.Time{}
 	case lead.Concluded && lead.Status == diagnosis.Resolved:
@@ -87,6 +104,9 @@ func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 
 // EndWith returns an occurrence of a symptom, which cannot outlast its incident.
 func EndWith(symptom, incident diagnosis.Occurrence) diagnosis.Occurrence {
+	if incident.Status == diagnosis.UnknownStatus && symptom.Status == diagnosis.Ongoing {
+		symptom.Status = diagnosis.UnknownStatus
+	}
 	if incident.Status == diagnosis.Resolved && symptom.Status != diagnosis.Resolved {
 		symptom.Status = diagnosis.Resolved
 		symptom.Until.Time = event.Later(symptom.Last.Time, incident.Until.Time)
@@ -143,8 +163,7 @@ func (in *Incident) mayStillRetry(s Symptom) bool {
 func (in *Incident) hasCauseEnded() bool {
 	p := paceOf(in.Cause)
 	outlasted := in.Last.Sub(p.last) > lateFailure
-	silenceIsConclusive := in.CauseRestored || !outlasted && !in.AwaitsDial
-	effectsEnded := in.ObservedUntil.Sub(in.Last) > lateFailure && silenceIsConclusive
+	effectsEnded := in.ObservedUntil.Sub(in.Last) > lateFailure && (in.CauseRestored || !outlasted)
 	return p.isSteady() && in.ObservedUntil.Sub(p.last) > p.overdue() && effectsEnded
 }
 
@@ -162,8 +181,7 @@ func (in *Incident) hasFallenSilent() bool {
 	if p.attempts < 2 || in.any(in.mayStillRetry) {
 		return false
 	}
-	// A burst has no pace. And if the next dial would be logged, users may only have stopped trying.
-	if !p.isSteady() || in.AwaitsDial {
+	if !p.isSteady() { // a burst has no pace
 		floor := event.Related / 2
 		if in.any(func(s Symptom) bool { return !s.OnDemand }) {
 			floor = 2 * event.Related

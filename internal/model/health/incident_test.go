@@ -46,7 +46,7 @@ func TestIncident_Outcome(t *testing.T) {
 		{"a burst has no pace", Incident{Symptoms: []Symptom{failing(10, 3*time.Second)}}, 10, false},
 		{"few dials are missed", Incident{Symptoms: []Symptom{dials}}, 9, false},
 		{"many dials are missed", Incident{Symptoms: []Symptom{dials}}, 12, true},
-		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsDial: true}, 12, false},
+		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsRecovery: true}, 12, false},
 		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
 		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
 		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{fastLoop}}, 0, false},
@@ -77,6 +77,7 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 	steady, burst := linesEvery(-12, 0, .5), linesAt(-.1, 0)
 	open, unknown := ongoing(Symptom{}), Symptom{Occurrence: diagnosis.Occurrence{Status: diagnosis.UnknownStatus}}
 	concluded := ongoing(Symptom{Concluded: true, Lines: steady})
+	requests := ongoing(Symptom{Repeats: true, OnDemand: true, Lines: steady})
 	check(t, []row{
 		{"the clock was corrected", outcome(Incident{ClockCorrected: true}, 0, open), "over 0"},
 		{"the history resolved it", outcome(plain, 5, over(Symptom{Concluded: true}, -9), open), "over -9"},
@@ -94,7 +95,9 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 		{"a few do not", outcome(plain, 900, ongoing(Symptom{Lines: linesAt(-12, 0)})), "ongoing"},
 		{"a burst of requests ends soon", outcome(plain, 6, ongoing(Symptom{Repeats: true, OnDemand: true, Lines: burst})), "over 0"},
 		{"another burst ends later", outcome(plain, 21, ongoing(Symptom{Repeats: true, Lines: burst})), "over 0"},
-		{"the cause ended, but no dial followed", outcome(Incident{Cause: steady, AwaitsDial: true}, 9, open), "ongoing"},
+		{"the cause ended, but no dial followed", outcome(Incident{Cause: steady, AwaitsRecovery: true}, 9, open), "unknown"},
+		{"requests stop, but no dial followed", outcome(Incident{AwaitsRecovery: true}, 60, requests), "unknown"},
+		{"a dial would not be logged", outcome(plain, 60, requests), "over 0"},
 		{"two crashes are no loop", outcome(plain, 1, over(Symptom{Own: true, Lines: linesAt(-9, 0)}, 0)), "over 0"},
 		{"nor is one burst", outcome(plain, 0, over(Symptom{Own: true, Lines: linesAt(-1, -.5, 0)}, 0)), "over 0"},
 		{"nor are a peer's failures", outcome(plain, 1, over(Symptom{Lines: linesAt(-9, -5, 0)}, 0)), "over 0"},

@@ -15,9 +15,6 @@ import (
 	"zlog/rules"
 )
 
-// staleAfter is how long a log must continue without a message before that message is no longer a current problem.
-const staleAfter = day
-
 // judgeSignatures returns the signatures that have lines which no rule in found accounts for and which are not harmless
 // in their context.
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
@@ -190,7 +187,7 @@ func (j *judge) isStale(c *finding.Judged) bool {
 	lasting := sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
 	return c.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
-		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
+		return m.At.IsZero() || end.Sub(m.LastAt) < health.StaleAfter
 	})
 }
 

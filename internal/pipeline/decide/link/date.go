@@ -33,6 +33,7 @@ func (n *network) date(g *group) {
 	}
 	g.Last.Time = in.Last
 	g.Status, g.Until.Time = in.Outcome()
+	g.stale = in.IsStale()
 }
 
 // observe gathers what the logs show about the end of an incident.
@@ -62,7 +63,9 @@ func (n *network) observe(g *group) *health.Incident {
 		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)
 	}
 	if dialed, awaited := n.servicesRecovered(g); g.Lead().OnDemand {
-		in.Recovered, in.AwaitsDial = dialed, awaited
+		isCutOff := dialed.IsZero() && in.Reconnected.IsZero() && len(g.Lead().Edges) > 0 &&
+			n.lacksSuccess(g.Lead(), g.last, time.Time{})
+		in.Recovered, in.AwaitsRecovery = dialed, awaited || isCutOff
 	} else if !dialed.IsZero() { // the connection that they needed is back, although no line says when
 		in.Reconnected = cmp.Or(in.Reconnected, g.last)
 	}
@@ -158,18 +161,21 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 }
 
 // servicesRecovered returns the first time at which every affected service had been dialed again, if none
-// succeeded toward the end of the incident. awaited is set if such a dial would be logged, and is not.
+// succeeded toward the end of the incident. awaited is set if such a dial would be logged, and none is.
 func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	if n.Dials == nil {
 		return at, false
 	}
 	outage := &health.Outage{From: g.start, Last: g.last}
+	complete := true
 	for _, name := range g.Services.Names() {
 		next, missing := n.Dials.ServiceRecovery(name, outage)
-		if next.IsZero() {
-			return next, missing
-		}
+		complete = complete && !next.IsZero()
+		awaited = awaited || missing
 		at = event.Later(at, next)
+	}
+	if !complete {
+		return time.Time{}, awaited && at.IsZero()
 	}
 	if at.Sub(g.last) > event.Related/2 { // the recovery was not noticed for a long time
 		at = g.last
@@ -182,14 +188,19 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 func (n *network) reconnectedAtEnd(g *group) time.Time {
 	var times []time.Time
 	returned := inventory.Set{}
+	onset := g.start.Add(max(together, g.last.Sub(g.start)/4)) // a later loss may be a restart in the middle of it
 	for _, f := range datedMembers(g.Members) {
-		if f.Start.Sub(g.start) > max(together, g.last.Sub(g.start)/4) { // such as a restart in the middle of it
+		if f.Start.After(onset) {
 			continue
+		}
+		broken := inventory.Set{}
+		for _, e := range keep(f.Edges, func(e finding.Edge) bool { return !e.Line.At.After(onset) }) {
+			broken.Add(e.Target)
 		}
 		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
 			times = append(times, o.Until.Time)
 		}
-		restored := n.restorations(f.Edges)
+		restored := n.restorations(keep(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))
 		times = append(times, restored...)
 		allRestored := len(restored) > 0 && !slices.ContainsFunc(restored, time.Time.IsZero)
 		if f.Layer == rules.ControlLayer && n.Dials != nil && allRestored {

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -155,6 +156,37 @@ func (n *network) characterize(f *finding.Failure) {
 	isAhead := !n.to.IsZero() && f.Last.Sub(n.to) > 3*lag && !slices.ContainsFunc(f.Lines, n.endsCommonPeriod)
 	isBehind := !n.to.IsZero() && n.from.Sub(f.Last) > 24*time.Hour && n.isOffPeriod(f)
 	f.Displaced = isAhead || isBehind || n.clockCorrection(f) > 0
+}
+
+// anchorByOnset clears Displaced on the failures of a node that began to fail together with one whose log ends with the
+// others. Its clock is right, and they end earlier because they have nothing to report.
+func (n *network) anchorByOnset(all []*finding.Failure) {
+	var ahead, common []*event.Match // the first line of each node in each failure
+	for _, f := range all {
+		seen := map[string]bool{}
+		for _, m := range f.Lines {
+			if seen[m.Node] {
+				continue
+			}
+			seen[m.Node] = true
+			if _, end := n.Span(m.Node); end.Sub(n.to) > 3*lag {
+				ahead = append(ahead, m)
+			} else {
+				common = append(common, m)
+			}
+		}
+	}
+	anchored := map[string]bool{}
+	slices.SortFunc(common, event.ByTime)
+	for _, m := range ahead {
+		i := sort.Search(len(common), func(i int) bool { return m.At.Sub(common[i].At) <= event.Nearby })
+		anchored[m.Node] = anchored[m.Node] || i < len(common) && common[i].At.Sub(m.At) <= event.Nearby
+	}
+	for _, f := range all {
+		if f.Displaced && anchored[f.Lines[len(f.Lines)-1].Node] && n.clockCorrection(f) == 0 {
+			f.Displaced = false
+		}
+	}
 }
 
 // addTargets adds the entities in one line of an observer to a failure, with an edge to each that is a peer.

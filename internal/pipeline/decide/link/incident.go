@@ -30,6 +30,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	for _, c := range problems {
 		failures = append(failures, n.failures(c)...)
 	}
+	n.anchorByOnset(failures)
 	var brief BriefFailures
 	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
@@ -201,7 +202,7 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 		c.From.Time = main.Schedule.Since
 		c.Recurrence = nil
 	}
-	c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
+	c.Stale = (c.Stale || main.stale) && c.Status == diagnosis.UnknownStatus
 	followsKnownLogFinding := c.Origin != nil && !isCheckOrUnknown(c.Origin)
 	if followsKnownLogFinding && !c.Origin.Transient && main.hasFailureOf(c.Origin) {
 		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
@@ -271,8 +272,8 @@ func follow(c *finding.Linked, in []*group) {
 	if !slices.EqualFunc(occurrences, c.Occurrences,
 		func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
 		c.SetOccurrences(occurrences)
-		c.Stale = c.Stale && c.Status == diagnosis.UnknownStatus
 	}
+	c.Stale = (c.Stale || main.stale) && c.Status == diagnosis.UnknownStatus
 }
 
 // isCheckOrUnknown reports whether c is a failed check or an error that no signature matches.
