@@ -27,8 +27,8 @@ type Incident struct {
 	CauseRestored bool
 	// ClockCorrected is set if it ended when the clock of its only node was set right.
 	ClockCorrected bool
-	// AwaitsRecovery is set if it shows only on demand, and the logs lack the successful dial or the reconnect that
-	// they would show after it.
+	// AwaitsRecovery is set if its failures may have stopped only because users gave up or a log ends, and the logs lack
+	// the successful dial or the reconnect that they would show after it.
 	AwaitsRecovery bool
 }
 
@@ -62,7 +62,7 @@ func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 	status, until := in.outcomeOfSymptoms()
 	hasOnlyStopped := status == diagnosis.Resolved && !until.After(in.Last) &&
 		in.Reconnected.IsZero() && in.Recovered.IsZero() && !in.CauseRestored
-	if hasOnlyStopped && in.AwaitsRecovery { // users may have given up
+	if hasOnlyStopped && in.AwaitsRecovery {
 		return diagnosis.UnknownStatus, time.Time{}
 	}
 	return status, until

@@ -62,16 +62,30 @@ func (n *network) observe(g *group) *health.Incident {
 	if !in.Reconnected.IsZero() { // a log with nothing to report is silent
 		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)
 	}
-	if dialed, awaited := n.servicesRecovered(g); g.Lead().OnDemand {
+	switch dialed, awaited := n.servicesRecovered(g); {
+	case g.Lead().OnDemand:
 		isCutOff := dialed.IsZero() && in.Reconnected.IsZero() && len(g.Lead().Edges) > 0 &&
 			n.lacksSuccess(g.Lead(), g.last, time.Time{})
 		in.Recovered, in.AwaitsRecovery = dialed, awaited || isCutOff
-	} else if !dialed.IsZero() { // the connection that they needed is back, although no line says when
+	case !dialed.IsZero(): // the connection that they needed is back, although no line says when
 		in.Reconnected = cmp.Or(in.Reconnected, g.last)
+	case n.endsItsLogs(g.Lead()) && n.endsItsLogs(slices.MaxFunc(datedMembers(g.Members), byLast)):
+		in.AwaitsRecovery, in.ObservedUntil = true, event.Later(in.ObservedUntil, n.to)
 	}
 	in.Recovered = cmp.Or(in.Recovered, n.restartedSince(g, in.ObservedUntil))
 	return in
 }
+
+// endsItsLogs reports whether all logs that show f end during it, although they would go on after a recovery. They may
+// have been collected before the others.
+func (n *network) endsItsLogs(f *finding.Failure) bool {
+	return final(f).Status == diagnosis.Ongoing && every(f.Observers.Names(), func(name string) bool {
+		_, end := n.Span(name)
+		return end.Sub(f.Last) <= together && !n.HidesSuccesses(name)
+	})
+}
+
+func byLast(a, b *finding.Failure) int { return a.Last.Compare(b.Last) }
 
 func (n *network) symptomOf(f *finding.Failure) health.Symptom {
 	c := f.Of

@@ -36,6 +36,8 @@ func TestDate_RecoveryBySilence(t *testing.T) {
 		{"more than ten missed attempts end it", retries + "r1 logs 41", "resolved 10-30"},
 		{"nine missed attempts do not", retries + "r1 logs 39", "ongoing 10-"},
 		{"an unrelated log proves nothing", retries + "t1 logs 90", "ongoing 10-"},
+		{"its own log ends before the others", retries + "t1 logs 90; t2 logs 90", "unknown 10-"},
+		{"a host is no witness of that", "a edge 10-30 t1>r1 retried; z dial 10-30 t1>s1 op=dial retried; s1 needs t2; t2 logs 90", "unknown 10-"},
 		{"a timestamp far beyond the other logs proves nothing", retries + "r1 logs 900; t1 logs 30; t2 logs 30", "ongoing 10-"},
 		{"unless its log agrees on the incident", "a control 10-30 r1,r2,r3>c1 retried; r1 logs 900", "resolved 10-30"},
 		{"a loss in an excerpt stays in doubt", "a control 10,11 c1> retried once unconfirmed unclear; c1 logs 90", "unknown 10-"},
