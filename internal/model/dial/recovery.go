@@ -42,7 +42,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 }
 
 // ServiceRecovery is Recovery for the dials of one service in a period. awaited is set if there is none, although the
-// logs showed successful dials before, or how it got the terminator that it lacks.
+// logs showed successful dials before, or the creation of the terminator that it lacks.
 func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
 	reason := ""
 	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {

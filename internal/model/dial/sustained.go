@@ -43,7 +43,8 @@ func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage)
 // The terminating router stands in for a service that no log names.
 func (n *Network) subjectPools() (pools []pool) {
 	add := func(failures []*observation, successes func(from, to time.Time) []time.Time) {
-		pools = append(pools, pool{failures, minIncidentDuration, event.Related, successes, nil})
+		p := pool{failures: failures, pause: minIncidentDuration, lull: event.Related, successes: successes}
+		pools = append(pools, p)
 	}
 	for _, service := range textutil.SortedKeys(n.byService) {
 		add(n.outcomes(service), func(from, to time.Time) []time.Time { return n.Successes(service, from, to) })

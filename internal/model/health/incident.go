@@ -27,8 +27,8 @@ type Incident struct {
 	CauseRestored bool
 	// ClockCorrected is set if it ended when the clock of its only node was set right.
 	ClockCorrected bool
-	// AwaitsRecovery is set if its failures may have stopped only because users gave up or a log ends, and the logs lack
-	// the successful dial or the reconnect that they would show after it.
+	// AwaitsRecovery is set if its failures may have stopped only because users gave up or a log ends, and the logs
+	// lack the successful dial or the reconnect that they would show after it.
 	AwaitsRecovery bool
 }
 

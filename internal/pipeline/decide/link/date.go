@@ -33,7 +33,7 @@ func (n *network) date(g *group) {
 	}
 	g.Last.Time = in.Last
 	g.Status, g.Until.Time = in.Outcome()
-	g.stale = in.IsStale()
+	g.stale = g.Status == diagnosis.UnknownStatus && in.IsStale()
 }
 
 // observe gathers what the logs show about the end of an incident.
