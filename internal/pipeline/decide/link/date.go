@@ -115,30 +115,20 @@ func (n *network) needsSuccess(f *finding.Failure) bool {
 func final(f *finding.Failure) diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
 
 // witnessedUntil returns until when a log that would show the incident continues. Clients do not log successful dials,
-// but the hosts of their services do. A log that ends long after the others may be in another time zone, unless it
-// agrees with them on when the incident began and ended.
+// but the hosts of their services do. A log that ends long after the others may be in another time zone, unless it is
+// anchored.
 func (n *network) witnessedUntil(g *group) time.Time {
-	witnesses, sawStart, sawEnd := inventory.Set{}, inventory.Set{}, inventory.Set{}
+	witnesses := inventory.Set{}
 	for _, f := range g.Members {
 		maps.Copy(witnesses, f.Observers)
 		maps.Copy(witnesses, f.Targets.OfKind(inventory.Service).WithProviders())
 		for _, m := range f.Lines {
-			node := n.Inventory.Node(m.Node)
-			witnesses.Add(node)
-			if m.At.Sub(g.start).Abs() <= lag {
-				sawStart.Add(node)
-			}
-			if m.LastAt.Sub(g.last).Abs() <= lag {
-				sawEnd.Add(node)
-			}
+			witnesses.Add(n.Inventory.Node(m.Node))
 		}
 	}
 	end := g.last
 	for e := range witnesses {
-		_, last := n.Span(e.Name)
-		endsWithOthers := n.to.IsZero() || last.Sub(n.to) <= 3*lag
-		agrees := sawStart[e] && sawEnd[e] && len(sawEnd) > 1
-		if e.Logged && (endsWithOthers || agrees) {
+		if _, last := n.Span(e.Name); e.Logged && (!n.isAhead(last) || n.anchored[e.Name]) {
 			end = event.Later(end, last)
 		}
 	}

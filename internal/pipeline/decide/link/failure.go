@@ -27,6 +27,7 @@ type network struct {
 	*finding.Scope
 	from, to time.Time // the period that most logs cover; zero if there are too few
 	readings map[*event.Match]*reading
+	anchored map[string]bool // by node; see anchorByOnset
 }
 
 // A reading is what one line says about a failure.
@@ -40,7 +41,7 @@ type reading struct {
 
 // newNetwork resolves the entities that the lines of the candidates mention.
 func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
-	n := &network{Scope: s, readings: map[*event.Match]*reading{}}
+	n := &network{Scope: s, readings: map[*event.Match]*reading{}, anchored: map[string]bool{}}
 	if s.History != nil {
 		n.from, n.to = s.History.Period()
 	}
@@ -153,13 +154,16 @@ func (n *network) characterize(f *finding.Failure) {
 	}
 	isOwnTrustError := f.Class == rules.Trust && f.Reason != nil && f.Reason.Owner == "self"
 	f.Own = f.Layer.Depth() <= rules.ProcessLayer.Depth() || isOwnTrustError
-	isAhead := !n.to.IsZero() && f.Last.Sub(n.to) > 3*lag && !slices.ContainsFunc(f.Lines, n.endsCommonPeriod)
+	isAhead := n.isAhead(f.Last) && !slices.ContainsFunc(f.Lines, n.endsCommonPeriod)
 	isBehind := !n.to.IsZero() && n.from.Sub(f.Last) > 24*time.Hour && n.isOffPeriod(f)
 	f.Displaced = isAhead || isBehind || n.clockCorrection(f) > 0
 }
 
-// anchorByOnset clears Displaced on the failures of a node that began to fail together with one whose log ends with the
-// others. Its clock is right, and they end earlier because they have nothing to report.
+// isAhead reports whether a time is long after the end of most logs.
+func (n *network) isAhead(at time.Time) bool { return !n.to.IsZero() && at.Sub(n.to) > 3*lag }
+
+// anchorByOnset anchors the nodes that began to fail together with one whose log ends with the others, and clears
+// Displaced on their failures. Their clocks are right, and the others end earlier because they have nothing to report.
 func (n *network) anchorByOnset(all []*finding.Failure) {
 	var ahead, common []*event.Match // the first line of each node in each failure
 	for _, f := range all {
@@ -169,21 +173,20 @@ func (n *network) anchorByOnset(all []*finding.Failure) {
 				continue
 			}
 			seen[m.Node] = true
-			if _, end := n.Span(m.Node); end.Sub(n.to) > 3*lag {
+			if _, end := n.Span(m.Node); n.isAhead(end) {
 				ahead = append(ahead, m)
 			} else {
 				common = append(common, m)
 			}
 		}
 	}
-	anchored := map[string]bool{}
 	slices.SortFunc(common, event.ByTime)
 	for _, m := range ahead {
 		i := sort.Search(len(common), func(i int) bool { return m.At.Sub(common[i].At) <= event.Nearby })
-		anchored[m.Node] = anchored[m.Node] || i < len(common) && common[i].At.Sub(m.At) <= event.Nearby
+		n.anchored[m.Node] = n.anchored[m.Node] || i < len(common) && common[i].At.Sub(m.At) <= event.Nearby
 	}
 	for _, f := range all {
-		if f.Displaced && anchored[f.Lines[len(f.Lines)-1].Node] && n.clockCorrection(f) == 0 {
+		if f.Displaced && n.anchored[f.Lines[len(f.Lines)-1].Node] && n.clockCorrection(f) == 0 {
 			f.Displaced = false
 		}
 	}
