@@ -118,7 +118,7 @@ func (j *judge) connectionOutages(sig *rules.Signature) (all []health.Outage) {
 		for _, ms := range groupBy(lines, p.subject) {
 			track := health.Track{Successes: j.successTimes(p.success, p.subject, ms[0])}
 			if j.HidesSuccesses(node) {
-				track.Gap = defaultLimit
+				track.Gap = health.DefaultLimit
 			}
 			all = append(all, track.Outages(health.Failures(ms))...)
 		}

@@ -106,7 +106,7 @@ func (j *judge) hasFullLogs(found []*finding.Judged) bool {
 }
 
 func isOutage(c *finding.Judged) bool {
-	return c.IsProblem() && c.ProvisionalAt.IsZero() && c.Duration() > defaultLimit
+	return c.IsProblem() && c.ProvisionalAt.IsZero() && c.Duration() > health.DefaultLimit
 }
 
 // linesBetween returns the lines, which must be in order, that begin in [from, to).

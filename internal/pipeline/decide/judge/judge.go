@@ -20,9 +20,9 @@ type judge struct {
 	expected *expectedEventWindows
 	brief    []health.Outage // failures that recovered, and are not part of any finding
 
-	lifecycles map[string]*lifecycle         // cache for lifecycle
-	restarts   []time.Time                   // cache for restartTimes
-	bugs       map[event.Position][]bugMatch // cache for bugMatches
+	logs     map[string]*health.Log        // cache for logOf
+	restarts []time.Time                   // cache for restartTimes
+	bugs     map[event.Position][]bugMatch // cache for bugMatches
 
 	networkEnd     time.Time // when most logs end; zero if there are too few
 	isFull         bool      // see hasFullLogs

@@ -240,7 +240,7 @@ func (j *judge) isBrief(c *finding.Judged) bool {
 			until = end
 		}
 		if until.Sub(o.From.Time) > c.Rule.Retried.Limit.Duration ||
-			i >= maxBriefPerDay && o.From.Sub(c.Occurrences[i-maxBriefPerDay].From.Time) < day {
+			i >= maxBriefPerDay && o.From.Sub(c.Occurrences[i-maxBriefPerDay].From.Time) < 24*time.Hour {
 			return false
 		}
 	}

@@ -62,11 +62,11 @@ func (j *judge) depthOfOwnError(c *finding.Judged) int {
 type problems struct {
 	lines         []*event.Match
 	occurrences   [][]diagnosis.Occurrence
-	latest        *problem  // the last problem that consists of several episodes
-	retried       bool      // some lines were judged by episode
-	periodic      bool      // some problem is periodic
-	confirmed     bool      // there is a failure that is not retried, or a current problem that is not provisional
-	provisionalAt time.Time // the latest end of a log that has a provisional problem
+	latest        *health.Problem // the last problem that consists of several episodes
+	retried       bool            // some lines were judged by episode
+	periodic      bool            // some problem is periodic
+	confirmed     bool            // there is a failure that is not retried, or a current problem that is not provisional
+	provisionalAt time.Time       // the latest end of a log that has a provisional problem
 }
 
 // judgeSignature reports whether some of the lines are a problem and, if so, makes them the lines of c. Unless
@@ -77,8 +77,8 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	var p problems
 	byNode := groupByNode(lines)
 	if policy != nil && mayBeHarmless {
-		policy.isDial = j.isDial(sig)
-		policy.outages = j.sustainedOutagesOf(sig)
+		policy.IsDial = j.isDial(sig)
+		policy.sustained = j.sustainedOutagesOf(sig)
 		policy.isolated = j.findIsolatedOf(sig, lines)
 		policy.stray = sync.OnceValue(func() health.Periods { return j.findStray(c, lines) })
 	}
@@ -104,15 +104,15 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	c.Stale = j.isStale(c)
 	c.Periodic = p.periodic
 	confirmedOngoing := p.confirmed && c.Status == diagnosis.Ongoing && j.Excerpt == nil
-	c.Lasting = confirmedOngoing && p.retried && policy.once
+	c.Lasting = confirmedOngoing && p.retried && policy.Once
 	if !p.confirmed {
 		c.ProvisionalAt = p.provisionalAt
 	}
 	if l := p.latest; l != nil && !l.Last.Before(c.From.Time) {
-		c.Pattern = l.pattern
+		c.Pattern = l.Pattern
 		c.Recurrence = &finding.Recurrence{
-			Count: l.count, From: l.From, Last: l.Last, Period: l.period, Subject: l.subject, Captures: policy.subject,
-			NextSuccess: l.nextSuccess,
+			Count: l.Count, From: l.From, Last: l.Last, Period: l.Period, Subject: l.Subject, Captures: policy.subject,
+			NextSuccess: l.NextSuccess,
 		}
 	}
 	j.judgeBugs(c)
@@ -155,24 +155,22 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	if len(ms) == 0 {
 		return
 	}
-	subjects, brief := policy.judge(j, ms, j.expected.explains)
-	for _, e := range brief {
-		j.brief = append(j.brief, j.lifecycle(ms[0].Node).splitAtIdle(e)...)
-	}
+	subjects, brief := j.retries(policy, ms).Judge()
+	j.brief = append(j.brief, brief...)
 	for _, list := range subjects {
 		var place []diagnosis.Occurrence
 		for i := range list {
 			one := &list[i]
 			p.lines = append(p.lines, one.Lines...)
 			place = append(place, one.Occurrence())
-			if one.provisional {
+			if one.Provisional {
 				_, end := j.Span(ms[0].Node)
 				p.provisionalAt = event.Later(p.provisionalAt, end)
 			} else if one.End == health.Open || one.End == health.Unobserved {
 				p.confirmed = true
 			}
-			p.periodic = p.periodic || one.pattern == diagnosis.Periodic
-			if one.pattern != "" && (p.latest == nil || one.Last.After(p.latest.Last)) {
+			p.periodic = p.periodic || one.Pattern == diagnosis.Periodic
+			if one.Pattern != "" && (p.latest == nil || one.Last.After(p.latest.Last)) {
 				p.latest = one
 			}
 		}

@@ -1,4 +1,4 @@
-package judge
+package health
 
 import (
 	"math"
@@ -7,7 +7,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/health"
 )
 
 // Thresholds at which brief episodes add up to a problem.
@@ -34,18 +33,18 @@ const (
 
 // isFrequent reports whether a series has too many episodes in a short time. elsewhere is the number of the
 // subject's episodes at other times, which set the background rate.
-func (j *retryJudge) isFrequent(series []health.Outage, elsewhere int) bool {
+func (r *Retries) isFrequent(series []Outage, elsewhere int) bool {
 	if len(series) < unprovenPerHour {
 		return false
 	}
-	all := health.Merge(series)
+	all := Merge(series)
 	span := all.Last.Sub(all.From)
-	if span <= j.limit || !j.exceedsBackgroundNoise(&all) {
+	if span <= r.Limit || !r.exceedsBackgroundNoise(&all) {
 		return false
 	}
 	others := float64(elsewhere)
-	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
-	exceeds := func(episodes []health.Outage, limit int, window time.Duration) bool {
+	rate := others / max(1, (r.Log.End.Sub(r.Log.Begin)-span).Hours())
+	exceeds := func(episodes []Outage, limit int, window time.Duration) bool {
 		n := maxEpisodesPerWindow(episodes, window)
 		// Any of the other episodes could have been the first of such a cluster by chance.
 		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
@@ -53,19 +52,19 @@ func (j *retryJudge) isFrequent(series []health.Outage, elsewhere int) bool {
 	switch {
 	case maxEpisodesPerWindow(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
 		return true
-	case j.onDemand: // only the outages that a request runs into are logged, so each stands for several
+	case r.OnDemand: // only the outages that a request runs into are logged, so each stands for several
 		return exceeds(series, unprovenPerHour, time.Hour) || exceeds(series, requestsPerWindow, requestWindow)
 	}
 	return exceeds(series, flapsPerHour, time.Hour) || exceeds(withoutSuccess(series), unprovenPerHour, time.Hour)
 }
 
 // withoutSuccess returns the episodes that no success line ended.
-func withoutSuccess(episodes []health.Outage) []health.Outage {
-	return slices.DeleteFunc(slices.Clone(episodes), func(e health.Outage) bool { return e.End == health.Success })
+func withoutSuccess(episodes []Outage) []Outage {
+	return slices.DeleteFunc(slices.Clone(episodes), func(e Outage) bool { return e.End == Success })
 }
 
 // maxEpisodesPerWindow returns the largest number of episodes that start within one window.
-func maxEpisodesPerWindow(episodes []health.Outage, window time.Duration) int {
+func maxEpisodesPerWindow(episodes []Outage, window time.Duration) int {
 	var largest, first int
 	for i, e := range episodes {
 		for e.From.Sub(episodes[first].From) > window {
@@ -87,35 +86,34 @@ func poissonTail(mean float64, n int) float64 {
 	return 1 - below
 }
 
-// requestSuccesses returns when the requests of one subject succeeded, given its success lines. logged is false if the
-// log would not show that.
-func (j *retryJudge) requestSuccesses(ms []*event.Match, lines []time.Time) (times []time.Time, logged bool) {
-	if j.provable && len(j.sv.Times(j.success, nil)[j.node]) > 0 {
-		if j.isDial && j.sv.Dials != nil { // such as a terminator that another controller created
-			times, _ = j.sv.Dials.RouteSuccesses(ms)
+// requestSuccesses returns when the requests of one subject succeeded. logged is false if the log would not show that.
+func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
+	if r.Provable && !r.NeverSucceeds {
+		if r.IsDial && r.Dials != nil { // such as a terminator that another controller created
+			times, _ = r.Dials.RouteSuccesses(s.Lines)
 		}
-		return slices.SortedFunc(slices.Values(slices.Concat(lines, times)), time.Time.Compare), true
+		return slices.SortedFunc(slices.Values(slices.Concat(s.Successes, times)), time.Time.Compare), true
 	}
-	service := ms[0].Capture("service")
+	service := s.Lines[0].Capture("service")
 	isOther := func(m *event.Match) bool { return m.Capture("service") != service }
-	if !j.atHost || j.sv.Dials == nil || slices.ContainsFunc(ms, isOther) {
+	if !r.AtHost || r.Dials == nil || slices.ContainsFunc(s.Lines, isOther) {
 		return nil, false
 	}
-	return j.sv.Dials.HostSuccesses(j.node, service, j.end)
+	return r.Dials.HostSuccesses(s.Lines[0].Node, service, r.Log.End)
 }
 
 // findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
 // the log would show one. It returns those problems and the remaining episodes.
-func (j *retryJudge) findPersistent(
-	episodes []health.Outage, track health.Track,
-) (problems []problem, rest []health.Outage) {
+func (r *Retries) findPersistent(
+	episodes []Outage, track Track,
+) (problems []Problem, rest []Outage) {
 	for _, o := range track.Outages(episodes) {
-		n, _ := slices.BinarySearchFunc(episodes, health.Outage{From: o.Last.Add(1)}, health.ByStart)
-		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > j.limit {
-			p := problem{Outage: o, pattern: diagnosis.Persistent, count: n}
-			if j.atHost && o.Until.Sub(o.Last) > event.Settled {
+		n, _ := slices.BinarySearchFunc(episodes, Outage{From: o.Last.Add(1)}, ByStart)
+		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > r.Limit {
+			p := Problem{Outage: o, Pattern: diagnosis.Persistent, Count: n}
+			if r.AtHost && o.Until.Sub(o.Last) > event.Settled {
 				p.Until = o.Last
-				p.nextSuccess = o.Until
+				p.NextSuccess = o.Until
 			}
 			problems = append(problems, p)
 		} else {
@@ -127,18 +125,18 @@ func (j *retryJudge) findPersistent(
 }
 
 // findPersistentDials is findPersistent for the brief episodes of a client that logs its successful dials.
-func (j *retryJudge) findPersistentDials(episodes []health.Outage) (problems []problem, rest []health.Outage) {
-	if len(episodes) < minPersistentEpisodes || !j.isDial || j.atHost || j.sv.Dials == nil {
+func (r *Retries) findPersistentDials(episodes []Outage) (problems []Problem, rest []Outage) {
+	if len(episodes) < minPersistentEpisodes || !r.IsDial || r.AtHost || r.Dials == nil {
 		return nil, episodes
 	}
-	successes, logged := j.sv.Dials.RouteSuccesses(health.Merge(episodes).Lines)
+	successes, logged := r.Dials.RouteSuccesses(Merge(episodes).Lines)
 	if !logged {
 		return nil, episodes
 	}
 	// In a longer pause, the service has probably worked for other clients.
-	problems, rest = j.findPersistent(episodes, health.Track{Successes: successes, Gap: health.MaxLull})
+	problems, rest = r.findPersistent(episodes, Track{Successes: successes, Gap: MaxLull})
 	for i := range problems {
-		if p := &problems[i]; p.End == health.Success { // the next dial may have come long after the recovery
+		if p := &problems[i]; p.End == Success { // the next dial may have come long after the recovery
 			p.Until = p.Last
 		}
 	}
@@ -147,19 +145,19 @@ func (j *retryJudge) findPersistentDials(episodes []health.Outage) (problems []p
 
 // findWidespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the
 // rest of the log. It returns those and the remaining episodes.
-func (j *retryJudge) findWidespread(episodes []health.Outage) (problems []problem, brief []health.Outage) {
-	for _, run := range health.SplitAtGaps(episodes, health.RetryGap) {
-		all := health.Merge(run)
+func (r *Retries) findWidespread(episodes []Outage) (problems []Problem, brief []Outage) {
+	for _, run := range SplitAtGaps(episodes, RetryGap) {
+		all := Merge(run)
 		span := all.Last.Sub(all.From)
-		rest := j.end.Sub(j.begin) - span
-		hasEnoughData := len(run) >= minWidespreadLines && span > j.limit && rest >= span
+		rest := r.Log.End.Sub(r.Log.Begin) - span
+		hasEnoughData := len(run) >= minWidespreadLines && span > r.Limit && rest >= span
 		atUsualRate := float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours()
-		if !hasEnoughData || !j.exceedsBackgroundNoise(&all) || atUsualRate {
+		if !hasEnoughData || !r.exceedsBackgroundNoise(&all) || atUsualRate {
 			brief = append(brief, run...)
 			continue
 		}
-		p := problem{Outage: all, pattern: diagnosis.Widespread, count: len(run)}
-		j.track().Conclude(&p.Outage, p.pattern)
+		p := Problem{Outage: all, Pattern: diagnosis.Widespread, Count: len(run)}
+		r.track().Conclude(&p.Outage, p.Pattern)
 		problems = append(problems, p)
 	}
 	return problems, brief
@@ -167,19 +165,19 @@ func (j *retryJudge) findWidespread(episodes []health.Outage) (problems []proble
 
 // findLongTerm finds a problem among the brief episodes of one subject that shows only over hours or days. It returns
 // that problem, if any, and the remaining episodes.
-func (j *retryJudge) findLongTerm(episodes []health.Outage) ([]problem, []health.Outage) {
-	if chain, period := j.findPeriodic(episodes); chain != nil {
-		rest := slices.DeleteFunc(slices.Clone(episodes), func(e health.Outage) bool {
-			_, found := slices.BinarySearchFunc(chain, e, health.ByStart)
+func (r *Retries) findLongTerm(episodes []Outage) ([]Problem, []Outage) {
+	if chain, period := r.findPeriodic(episodes); chain != nil {
+		rest := slices.DeleteFunc(slices.Clone(episodes), func(e Outage) bool {
+			_, found := slices.BinarySearchFunc(chain, e, ByStart)
 			return found
 		})
-		return []problem{
-			{Outage: health.Merge(chain), pattern: diagnosis.Periodic, count: len(chain), period: period},
+		return []Problem{
+			{Outage: Merge(chain), Pattern: diagnosis.Periodic, Count: len(chain), Period: period},
 		}, rest
 	}
-	if i := j.findRateIncrease(episodes); i >= 0 {
-		rise := problem{Outage: health.Merge(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
-		return []problem{rise}, episodes[:i]
+	if i := r.findRateIncrease(episodes); i >= 0 {
+		rise := Problem{Outage: Merge(episodes[i:]), Pattern: diagnosis.Rising, Count: len(episodes) - i}
+		return []Problem{rise}, episodes[:i]
 	}
 	return nil, episodes
 }
@@ -188,9 +186,9 @@ func (j *retryJudge) findLongTerm(episodes []health.Outage) ([]problem, []health
 //
 // Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that it
 // has always been there and hits a varying number of requests.
-func (j *retryJudge) findPeriodic(episodes []health.Outage) ([]health.Outage, time.Duration) {
+func (r *Retries) findPeriodic(episodes []Outage) ([]Outage, time.Duration) {
 	episodes = withoutSuccess(episodes)
-	if !j.onDemand || len(episodes) < minPeriodicRuns {
+	if !r.OnDemand || len(episodes) < minPeriodicRuns {
 		return nil, 0
 	}
 	var intervals []time.Duration
@@ -203,11 +201,11 @@ func (j *retryJudge) findPeriodic(episodes []health.Outage) ([]health.Outage, ti
 		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
 			continue
 		}
-		isNew := chain[0].From.Sub(j.begin) > 2*period
+		isNew := chain[0].From.Sub(r.Log.Begin) > 2*period
 		identical := !slices.ContainsFunc(chain,
-			func(e health.Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
+			func(e Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
 		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
-		if isNew || identical && j.noise == nil {
+		if isNew || identical && r.Noise == nil {
 			return chain, period
 		}
 	}
@@ -216,7 +214,7 @@ func (j *retryJudge) findPeriodic(episodes []health.Outage) ([]health.Outage, ti
 
 // longestPeriodicRun returns the longest sequence of episodes that start one period apart, and the number of all
 // episodes from its first to its last.
-func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain []health.Outage, among int) {
+func longestPeriodicRun(episodes []Outage, period time.Duration) (chain []Outage, among int) {
 	if period < event.Settled {
 		return nil, 0
 	}
@@ -228,7 +226,7 @@ func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain [
 		length[i] = 1
 		previous[i] = -1
 		want := e.From.Add(-period)
-		k, _ := slices.BinarySearchFunc(episodes, health.Outage{From: want.Add(-tolerance)}, health.ByStart)
+		k, _ := slices.BinarySearchFunc(episodes, Outage{From: want.Add(-tolerance)}, ByStart)
 		if k < i && episodes[k].From.Sub(want) <= tolerance {
 			length[i] = length[k] + 1
 			previous[i] = k
@@ -246,20 +244,20 @@ func longestPeriodicRun(episodes []health.Outage, period time.Duration) (chain [
 }
 
 // findRateIncrease returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
-func (j *retryJudge) findRateIncrease(episodes []health.Outage) int {
+func (r *Retries) findRateIncrease(episodes []Outage) int {
 	minEpisodes := minRisingEpisodes
 	minPerDay := float64(minRisingPerDay)
-	if j.onDemand { // each episode is a failed request, and there may be few requests
+	if r.OnDemand { // each episode is a failed request, and there may be few requests
 		minEpisodes = minEpisodes * 3 / 5
 		minPerDay /= 2
 	}
 	best := -1
 	bestScore := 0.0
 	for i := 0; i+minEpisodes <= len(episodes); i++ {
-		before := episodes[i].From.Sub(j.begin)
+		before := episodes[i].From.Sub(r.Log.Begin)
 		after := episodes[len(episodes)-1].Last.Sub(episodes[i].From)
-		lacksBaseline := before <= 0 || j.onDemand && before < demandBaseline
-		isOneBurst := episodes[len(episodes)-1].Last.Sub(episodes[(i+len(episodes))/2].From) <= j.limit
+		lacksBaseline := before <= 0 || r.OnDemand && before < demandBaseline
+		isOneBurst := episodes[len(episodes)-1].Last.Sub(episodes[(i+len(episodes))/2].From) <= r.Limit
 		if lacksBaseline || after <= time.Hour || isOneBurst {
 			continue
 		}

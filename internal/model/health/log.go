@@ -1,0 +1,72 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// A Log is what is known about the log of one node, apart from its failures.
+type Log struct {
+	Begin, End time.Time
+	NetworkEnd time.Time   // when most logs end; zero if there are too few
+	Starts     []time.Time // of its program, in order
+	Wakings    Periods     // of its host
+
+	HidesSuccesses bool // it has only warnings and errors
+	SilentWhenWell bool // its program logs nothing while all is well
+
+	idle []interval // in order and disjoint
+}
+
+type interval struct{ from, to time.Time }
+
+// AddIdle records that the program was stopped, or its host asleep, for a period. Periods must be added in order.
+func (l *Log) AddIdle(from, to time.Time) {
+	if n := len(l.idle); n > 0 {
+		from = event.Later(from, l.idle[n-1].to)
+	}
+	if to.After(from) {
+		l.idle = append(l.idle, interval{from, to})
+	}
+}
+
+// idleBetween returns how long the program did not run between two times.
+func (l *Log) idleBetween(from, to time.Time) time.Duration {
+	var total time.Duration
+	i, _ := slices.BinarySearchFunc(l.idle, from, func(v interval, t time.Time) int { return v.to.Compare(t) })
+	for _, v := range l.idle[i:] {
+		if !v.from.Before(to) {
+			break
+		}
+		total += min(v.to.Sub(from), to.Sub(from)) - max(0, v.from.Sub(from))
+	}
+	return total
+}
+
+// splitAtIdle returns the parts of an episode in which the program ran. The time in which a client logged nothing does
+// not count toward a problem, so it must not count toward an interruption either.
+func (l *Log) splitAtIdle(e Outage) []Outage {
+	var parts []Outage
+	i, _ := slices.BinarySearchFunc(l.idle, e.From, func(v interval, t time.Time) int { return v.from.Compare(t) })
+	for _, v := range l.idle[i:] {
+		if !v.from.Before(event.Later(e.Last, e.Until)) {
+			break
+		}
+		part := Outage{From: e.From, Last: e.From, End: Silence}
+		for len(e.Lines) > 0 && e.Lines[0].At.Before(v.to) {
+			if m := e.Lines[0]; !m.LastAt.After(v.from) {
+				part.Last = event.Later(part.Last, m.LastAt)
+			}
+			part.Lines = append(part.Lines, e.Lines[0])
+			e.Lines = e.Lines[1:]
+		}
+		parts = append(parts, part)
+		if len(e.Lines) == 0 {
+			return parts
+		}
+		e.From = e.Lines[0].At
+	}
+	return append(parts, e)
+}
