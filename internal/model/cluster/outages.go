@@ -245,10 +245,8 @@ func (raft *Raft) findOutages(n *nodes.Node, spans health.Spans) []*Outage {
 		for _, m := range s.Attempts {
 			o.addFailure(m)
 		}
-		o.To = event.Earlier(o.To, cmp.Or(s.Until, o.To))
-		// Raft logs no recovery after a stall, so a much later connection does not date the end.
-		if s.Recovery != nil && (o.refused+o.timeouts > 0 || s.Until.Sub(o.To) <= health.MaxRedialPause) {
-			o.To = s.Until
+		var recovered bool
+		if o.To, recovered = s.FailedUntil(o.refused+o.timeouts > 0); recovered {
 			o.recovery = s.Recovery.Match
 		}
 		outages = append(outages, o)
@@ -256,9 +254,8 @@ func (raft *Raft) findOutages(n *nodes.Node, spans health.Spans) []*Outage {
 	return outages
 }
 
-// addFailure extends o to a further line that reports it.
+// addFailure counts a line that reports o.
 func (o *Outage) addFailure(m *event.Match) {
-	o.To = m.LastAt
 	if len(o.Evidence) < 8 {
 		o.Evidence = append(o.Evidence, m)
 	}

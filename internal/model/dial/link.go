@@ -21,9 +21,8 @@ type link struct {
 
 // The thresholds for reporting the outages of a link.
 const (
-	sameOutageWindow   = 90 * time.Second // reports within this time are about the same outage
-	minFlappingOutages = 4                // outages within an hour
-	maxBriefOutage     = time.Minute      // shorter outages are not reported on their own
+	sameOutageWindow = 90 * time.Second // reports within this time are about the same outage
+	maxBriefOutage   = time.Minute      // shorter outages are not reported on their own
 )
 
 // findLinkEnds takes the routers of each link from the line that names them best. A router's line omits the router
@@ -102,8 +101,8 @@ func (n *Network) linkFacts(logs NodeResolver) []*event.Match {
 		k := links[pair]
 		node := k.bestWitness()
 		all := k.outages[node]
-		if from := flappingStart(all); from >= 0 {
-			if f := n.linkFact("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= maxIncidentAge {
+		if flaps := all.Flapping(); flaps != nil {
+			if f := n.linkFact("link-unsteady", logs, k, flaps); logs.End(f.Node).Sub(f.LastAt) <= maxIncidentAge {
 				out = append(out, f)
 				continue
 			}
@@ -146,18 +145,6 @@ func listOverlappingOutages(facts []*event.Match) {
 		}
 		over = over[n:]
 	}
-}
-
-// flappingStart returns the index of the outage at which a link began to flap, or -1 if it is not flapping.
-func flappingStart(outages health.Spans) int {
-	first := len(outages) - minFlappingOutages
-	if first < 0 || outages[len(outages)-1].Time.Sub(outages[first].Time) > time.Hour {
-		return -1
-	}
-	for first > 0 && outages[first].Time.Sub(outages[first-1].Time) <= time.Hour/2 {
-		first--
-	}
-	return first
 }
 
 // linkFact returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.

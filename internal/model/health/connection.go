@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -59,6 +60,30 @@ func (s *Span) Retry() *event.Match {
 		return s.Attempts[i]
 	}
 	return nil
+}
+
+// FailedUntil returns the end of the failed attempts of a Raft member in s, and whether a recovery shows it. Raft logs
+// none after a stall, so a much later connection dates the end only if a dial had failed.
+func (s *Span) FailedUntil(dialFailed bool) (until time.Time, recovered bool) {
+	until = s.Attempts[len(s.Attempts)-1].LastAt
+	until = event.Earlier(until, cmp.Or(s.Until, until))
+	if s.Recovery != nil && (dialFailed || s.Until.Sub(until) <= MaxRedialPause) {
+		return s.Until, true
+	}
+	return until, false
+}
+
+// Flapping returns the outages of one connection from the one at which it began to flap, or none if it is not flapping.
+func (all Spans) Flapping() Spans {
+	const minPerHour = 4
+	first := len(all) - minPerHour
+	if first < 0 || all[len(all)-1].Time.Sub(all[first].Time) > time.Hour {
+		return nil
+	}
+	for first > 0 && all[first].Time.Sub(all[first-1].Time) <= seriesGap {
+		first--
+	}
+	return all[first:]
 }
 
 // After returns the spans that begin after a time.

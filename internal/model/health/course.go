@@ -21,14 +21,70 @@ type Course struct {
 // restart loop is briefly healthy after every start.
 const relapseWindow = 5 * time.Minute
 
-// StaleAfter is how long a log must continue without a failure before that is no longer a current problem.
-const StaleAfter = 24 * time.Hour
+// staleAfter is how long a log must continue without a failure before that is no longer a current problem.
+const staleAfter = day
+
+// maxBriefPerDay is how many brief occurrences in a day are not yet a problem.
+const maxBriefPerDay = 4
+
+// Undated returns the course of a finding whose lines show neither a time nor a recovery.
+func Undated() Course { return Course{Status: diagnosis.UnknownStatus} }
+
+// Counted returns the course of a message whose lines were only counted, in a log from begin to end. An error is ongoing
+// if it began well after the start of the log and was still recurring at its end.
+func Counted(e Outage, count int, isError bool, begin, end time.Time) Course {
+	const minCount, minSpan = 10, 5 * time.Minute
+	// An error that has always occurred at this rate leaves gaps of a few intervals at either end of the log.
+	const startIntervals, endIntervals = 10, 3
+	if e.From.IsZero() {
+		return Undated()
+	}
+	e.End = Unobserved
+	if span := e.Last.Sub(e.From); isError && !begin.IsZero() && count >= minCount && span >= minSpan {
+		interval := span / time.Duration(count-1)
+		isNew := e.From.Sub(begin) >= max(event.Related, startIntervals*interval)
+		if isNew && end.Sub(e.Last) <= max(event.Nearby, endIntervals*interval) {
+			e.End = Open
+		}
+	}
+	var c Course
+	c.SetOccurrences([]diagnosis.Occurrence{e.Occurrence()})
+	return c
+}
+
+// Explained returns the course of a failed check that explains c. The check fails now, so it has no end.
+func (c *Course) Explained() Course {
+	return Course{Status: c.Status, From: c.From, Occurrences: c.Occurrences}
+}
 
 // Past reports whether c has recovered or is stale.
 func (c *Course) Past() bool { return c.Status == diagnosis.Resolved || c.Stale }
 
 // Duration returns the total time that the occurrences cover.
 func (c *Course) Duration() time.Duration { return diagnosis.TotalDuration(c.Occurrences) }
+
+// IsBrief reports whether every occurrence of c recovered within a limit, and no day had more than a few. tooSoon is
+// set instead if that holds so far, but the logs, which end at end, are too short to show it.
+func (c *Course) IsBrief(limit time.Duration, end time.Time) (brief, tooSoon bool) {
+	for i, o := range c.Occurrences {
+		until := o.End()
+		if o.Status != diagnosis.Resolved {
+			until = end
+		}
+		isFrequent := i >= maxBriefPerDay && o.From.Sub(c.Occurrences[i-maxBriefPerDay].From.Time) < day
+		if until.Sub(o.From.Time) > limit || isFrequent {
+			return false, false
+		}
+	}
+	tooSoon = c.Status != diagnosis.Resolved || end.Sub(c.Until.Time) < event.Settled
+	return !tooSoon, tooSoon
+}
+
+// Age marks c as stale if nothing shows a recovery, but the log of each of its lines continues for a day without it.
+func (c *Course) Age(lines []*event.Match, endOf func(node string) time.Time) {
+	c.Stale = c.Status == diagnosis.UnknownStatus && !slices.ContainsFunc(lines,
+		func(m *event.Match) bool { return m.At.IsZero() || endOf(m.Node).Sub(m.LastAt) < staleAfter })
+}
 
 // SetOccurrences sets c's occurrences, status and times from the occurrences at each place (a node, or a subject on a
 // node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final

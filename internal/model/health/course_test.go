@@ -57,8 +57,6 @@ func TestCourse_Status(t *testing.T) {
 		{"the worst place counts", course(false, list(open), list(over), nil), "unknown 0- false"},
 		{"ended at its last line", course(true, list(open)), "over 0-2 true"},
 		{"ended at its recovery", course(true, list(over)), "over 50-53 true"},
-		{"a symptom ends with its incident", showOccurrence(EndWith(open, over)), "over 0-53"},
-		{"or stays open with it", showOccurrence(EndWith(open, open)), "unknown 0-"},
 	})
 }
 

@@ -10,9 +10,9 @@ import (
 
 // An Incident is what the logs show about some failures with one cause.
 type Incident struct {
-	Lead     Symptom
-	Symptoms []Symptom // those whose times can be trusted
-	Last     time.Time // the last failure
+	Lead       Symptom
+	Symptoms   []Symptom // those whose times can be trusted
+	From, Last time.Time // the first and the last failure
 	// ObservedUntil is the end of the logs that would show another failure.
 	ObservedUntil time.Time
 
@@ -54,8 +54,21 @@ const (
 	missedTurns = 10 // after which failures at a steady pace have stopped
 )
 
-// Outcome returns the status of an incident and, if it is resolved, its end.
-func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
+// An Outcome is how an incident went.
+type Outcome struct {
+	diagnosis.Occurrence
+	Stale bool // the logs continue for so long without the awaited recovery that it is no longer a problem
+}
+
+// Outcome decides whether an incident is over, and when it ended.
+func (in *Incident) Outcome() (o Outcome) {
+	o.From.Time, o.Last.Time = in.From, in.Last
+	o.Status, o.Until.Time = in.status()
+	o.Stale = o.Status == diagnosis.UnknownStatus && in.AwaitsRecovery && in.ObservedUntil.Sub(in.Last) >= staleAfter
+	return o
+}
+
+func (in *Incident) status() (diagnosis.Status, time.Time) {
 	if in.ClockCorrected {
 		return diagnosis.Resolved, in.Last
 	}
@@ -66,11 +79,6 @@ func (in *Incident) Outcome() (diagnosis.Status, time.Time) {
 		return diagnosis.UnknownStatus, time.Time{}
 	}
 	return status, until
-}
-
-// IsStale reports whether the logs continue for so long without the awaited recovery that it is no longer a problem.
-func (in *Incident) IsStale() bool {
-	return in.AwaitsRecovery && in.ObservedUntil.Sub(in.Last) >= StaleAfter
 }
 
 func (in *Incident) outcomeOfSymptoms() (diagnosis.Status, time.Time) {
@@ -100,18 +108,6 @@ func (in *Incident) outcomeOfSymptoms() (diagnosis.Status, time.Time) {
 		return diagnosis.Resolved, in.end()
 	}
 	return lead.Status, time.Time{}
-}
-
-// EndWith returns an occurrence of a symptom, which cannot outlast its incident.
-func EndWith(symptom, incident diagnosis.Occurrence) diagnosis.Occurrence {
-	if incident.Status == diagnosis.UnknownStatus && symptom.Status == diagnosis.Ongoing {
-		symptom.Status = diagnosis.UnknownStatus
-	}
-	if incident.Status == diagnosis.Resolved && symptom.Status != diagnosis.Resolved {
-		symptom.Status = diagnosis.Resolved
-		symptom.Until.Time = event.Later(symptom.Last.Time, incident.Until.Time)
-	}
-	return symptom
 }
 
 func (in *Incident) any(holds func(Symptom) bool) bool {

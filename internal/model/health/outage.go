@@ -291,25 +291,6 @@ func Turns(
 	}
 }
 
-// CountedStatus returns the status of an error whose lines were only counted, in a log from begin to end. It is ongoing
-// if it began well after the start of the log and was still recurring at its end.
-func CountedStatus(e Outage, count int, begin, end time.Time) diagnosis.Status {
-	const minCount, minSpan = 10, 5 * time.Minute
-	span := e.Last.Sub(e.From)
-	untimed := e.From.IsZero() || begin.IsZero()
-	if untimed || count < minCount || span < minSpan {
-		return diagnosis.UnknownStatus
-	}
-	// An error that has always occurred at this rate leaves gaps of a few intervals at either end of the log.
-	const startIntervals, endIntervals = 10, 3
-	interval := span / time.Duration(count-1)
-	isNew := e.From.Sub(begin) >= max(event.Related, startIntervals*interval)
-	if isNew && end.Sub(e.Last) <= max(event.Nearby, endIntervals*interval) {
-		return diagnosis.Ongoing
-	}
-	return diagnosis.UnknownStatus
-}
-
 // Failures returns one outage for each match that has a time. The matches must be in order.
 func Failures(ms []*event.Match) []Outage {
 	out := make([]Outage, 0, len(ms))

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -202,7 +203,7 @@ func entities(names ...string) inventory.Set {
 // describe the connection of a line.
 func incident(others ...string) option {
 	return func(c *finding.Linked) {
-		c.Incident = &finding.Incident{Occurrence: diagnosis.Occurrence{From: c.From, Last: stamp(10)}, Members: list(failureOf(c, c.Lines))}
+		c.Incident = &finding.Incident{Outcome: health.Outcome{Occurrence: diagnosis.Occurrence{From: c.From, Last: stamp(10)}}, Members: list(failureOf(c, c.Lines))}
 		for _, id := range others {
 			c.Incident.Members = append(c.Incident.Members, failureOf(linked(id+" 0"), c.Scope.Of(id)))
 		}

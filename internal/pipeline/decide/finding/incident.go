@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
 	"zlog/rules"
 )
 
@@ -42,7 +43,7 @@ type Failure struct {
 // An Incident is a set of failures with one cause.
 type Incident struct {
 	Members []*Failure // the most fundamental first; the first is the lead
-	diagnosis.Occurrence
+	health.Outcome
 
 	Fault     *Fault        // set if the cause follows from the failing connections
 	Changes   []Change      // shortly before it, in order

@@ -7,8 +7,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// Linked is a finding in its relation to the others. It is what package link returns. If it leads an incident, it has
-// the times, status and severity of the whole incident.
+// Linked is a finding in its relation to the others. It is what package link returns. If it has a part in incidents, its
+// Course is the one that package health derives from them. If it leads one, it has its severity too.
 type Linked struct {
 	Judged
 
@@ -28,7 +28,6 @@ type Linked struct {
 func NewLinked(j *Judged) *Linked {
 	c := &Linked{Judged: *j}
 	c.Lines = slices.Clone(j.Lines)
-	c.Occurrences = slices.Clone(j.Occurrences)
 	return c
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -41,7 +42,7 @@ func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 	})
 	c.Severity = c.Signature.Severity
 	c.Confidence = diagnosis.Possible
-	c.Status = diagnosis.UnknownStatus
+	c.Course = health.Undated()
 	c.Nodes = c.SummarizeLines()
 	return len(c.Lines) > 0
 }

@@ -29,7 +29,9 @@ func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
 func (j *judge) judgeRule(c *finding.Judged) {
 	evidence := j.findEvidence(c)
 	c.SetOccurrences(ruleOccurrences(c)...)
-	c.Status = cmp.Or(c.Status, diagnosis.UnknownStatus) // no line has a time
+	if len(c.Occurrences) == 0 {
+		c.Course = health.Undated()
+	}
 	sols := solutions(c)
 	c.Best = bestSolution(sols, c)
 	variant := c.Best.Variant
@@ -223,32 +225,18 @@ func (j *judge) isMisapplied(c *finding.Judged) bool {
 	})
 }
 
-// maxBriefPerDay is how many brief occurrences of a rule in a day are not yet a problem.
-const maxBriefPerDay = 4
-
-// isBrief reports whether every occurrence of c recovered within its rule's limit, no day had more than maxBriefPerDay
-// of them, and the logs continue long enough to show that. If the logs end too soon to tell, it marks c as provisional.
+// isBrief reports whether c always recovered within its rule's limit. If the logs end too soon to tell, it marks c as
+// provisional.
 func (j *judge) isBrief(c *finding.Judged) bool {
 	hasLimit := c.Rule.Retried != nil && c.Rule.Retried.Limit.Duration != 0
 	if !hasLimit || len(c.Occurrences) == 0 || j.End == nil {
 		return false
 	}
-	end := j.End("")
-	for i, o := range c.Occurrences {
-		until := o.End()
-		if o.Status != diagnosis.Resolved {
-			until = end
-		}
-		if until.Sub(o.From.Time) > c.Rule.Retried.Limit.Duration ||
-			i >= maxBriefPerDay && o.From.Sub(c.Occurrences[i-maxBriefPerDay].From.Time) < 24*time.Hour {
-			return false
-		}
+	brief, tooSoon := c.IsBrief(c.Rule.Retried.Limit.Duration, j.End(""))
+	if tooSoon {
+		c.ProvisionalAt = j.End("")
 	}
-	if c.Status != diagnosis.Resolved || end.Sub(c.Until.Time) < event.Settled {
-		c.ProvisionalAt = end
-		return false
-	}
-	return true
+	return brief
 }
 
 // bestSolution returns the most confident solution, preferring those in the occurrence that c reports.

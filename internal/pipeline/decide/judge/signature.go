@@ -101,7 +101,9 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	c.Confidence = diagnosis.Likely
 	c.Reason = c.ReasonIn(c.LastLine())
 	c.SetOccurrences(p.occurrences...)
-	c.Stale = j.isStale(c)
+	if !isDamage(sig) {
+		c.Age(c.Lines, func(node string) time.Time { return j.logOf(node).End })
+	}
 	c.Periodic = p.periodic
 	confirmedOngoing := p.confirmed && c.Status == diagnosis.Ongoing && j.Excerpt == nil
 	c.Lasting = confirmedOngoing && p.retried && policy.Once
@@ -178,15 +180,10 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	}
 }
 
-// isStale reports whether nothing shows a recovery from c, but its logs continue for a day without it. Damage that is
-// logged once does not go away with time. A crash does, since the log continues.
-func (j *judge) isStale(c *finding.Judged) bool {
-	sig := c.Signature
-	lasting := sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
-	return c.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
-		_, end := j.Span(m.Node)
-		return m.At.IsZero() || end.Sub(m.LastAt) < health.StaleAfter
-	})
+// isDamage reports whether the lines of sig show damage, which does not go away with time. A crash does, since the log
+// continues.
+func isDamage(sig *rules.Signature) bool {
+	return sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
 }
 
 // judgeControllerSide returns, of the dismissed signatures, the controller's lines that coincide with another program's

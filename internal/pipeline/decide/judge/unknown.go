@@ -16,22 +16,18 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	g := c.Unknown
 	c.Severity = diagnosis.Warning
 	c.Confidence = diagnosis.Possible
-	c.Status = diagnosis.UnknownStatus
 	c.Nodes = g.Nodes
 	c.Count = g.Count
 	c.First = g.First
-	c.From = g.First
 	c.Last = g.Last
-	if g.Severity >= event.LevelError {
+	isError := g.Severity >= event.LevelError
+	if isError {
 		c.Severity = diagnosis.Error
 		c.Exits = c.FailedCommand || j.endsProcess(g)
-		begin, end := j.spanAround(g)
-		c.Status = health.CountedStatus(health.Outage{From: g.First.Time, Last: g.Last.Time}, g.Count, begin, end)
 	}
+	begin, end := j.spanAround(g)
+	c.Course = health.Counted(health.Outage{From: g.First.Time, Last: g.Last.Time}, g.Count, isError, begin, end)
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
-	if !g.First.IsZero() {
-		c.Occurrences = []diagnosis.Occurrence{{From: g.First, Last: g.Last, Status: c.Status}}
-	}
 }
 
 // endsProcess reports whether the error is fatal, or is the last thing that one of OpenZiti's commands printed.

@@ -23,23 +23,20 @@ const maxLinkBackoff = time.Hour + event.Related
 // shows or implies that all of them have stopped.
 func (n *network) date(g *group) {
 	in := n.observe(g)
-	g.From.Time = g.start
 	for _, f := range datedMembers(g.Members) { // they are displaced only if all are
 		if jump := n.clockCorrection(f); jump > 0 {
-			g.From.Time = g.start.Add(-jump)
+			in.From = g.start.Add(-jump)
 			in.Last = g.last.Add(-jump)
 			in.ClockCorrected = true
 		}
 	}
-	g.Last.Time = in.Last
-	g.Status, g.Until.Time = in.Outcome()
-	g.stale = g.Status == diagnosis.UnknownStatus && in.IsStale()
+	g.Outcome = in.Outcome()
 }
 
 // observe gathers what the logs show about the end of an incident.
 func (n *network) observe(g *group) *health.Incident {
 	in := &health.Incident{
-		Lead: n.symptomOf(g.Lead()), Last: g.last, ObservedUntil: n.witnessedUntil(g),
+		Lead: n.symptomOf(g.Lead()), From: g.start, Last: g.last, ObservedUntil: n.witnessedUntil(g),
 		Reconnected: n.reconnectedAtEnd(g),
 	}
 	awaitsRedial := in.ObservedUntil.Sub(g.last) <= maxLinkBackoff &&

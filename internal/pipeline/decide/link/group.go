@@ -17,7 +17,6 @@ import (
 type group struct {
 	finding.Incident
 	start, last time.Time
-	stale       bool          // see health.Incident.IsStale
 	lastTurn    *group        // of its schedule, if it has one
 	core        inventory.Set // what its most fundamental failures are about
 	reach       inventory.Set // core, and what that depends on

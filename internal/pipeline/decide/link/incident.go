@@ -164,7 +164,7 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 	main := reported(led)
 	c.Incident = &main.Incident
 	c.Transient = false
-	var occurrences []diagnosis.Occurrence
+	var shares []health.Share
 	own := map[*event.Match]bool{}
 	for _, g := range led {
 		c.Led = append(c.Led, &g.Incident)
@@ -179,30 +179,17 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 				c.ProvisionalAt = time.Time{}
 			}
 		}
-		f := g.Lead()
-		sameTimes := g.start.Equal(f.Start) && len(f.Occurrences) == 1 && g.Until.Equal(final(f).Until.Time)
-		leadSpansIncident := sameTimes || len(g.Members) == 1 && !f.Own
-		if g.Status == final(f).Status && leadSpansIncident {
-			occurrences = append(occurrences, f.Occurrences...)
-		} else {
-			g.Nodes = final(f).Nodes
-			occurrences = append(occurrences, g.Occurrence)
-		}
+		isAlone := len(g.Members) == 1 && !g.Lead().Own
+		shares = append(shares, health.Share{Incident: g.Occurrence, Own: g.Lead().Occurrences, Conclusive: isAlone})
 	}
 	if lines := keep(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
 		len(lines) > 0 {
 		narrow(c, lines)
 	}
-	c.Occurrences = occurrences
-	c.Status = main.Status
-	c.From = main.From
-	c.Until = main.Until
+	c.Course = c.Leading(shares, main.Outcome, cmp.Or(main.Schedule, &finding.Schedule{}).Since)
 	if main.Schedule != nil && c.Status == diagnosis.Ongoing {
-		c.Pattern = diagnosis.Periodic
-		c.From.Time = main.Schedule.Since
 		c.Recurrence = nil
 	}
-	c.Stale = (c.Stale || main.stale) && c.Status == diagnosis.UnknownStatus
 	followsKnownLogFinding := c.Origin != nil && !isCheckOrUnknown(c.Origin)
 	if followsKnownLogFinding && !c.Origin.Transient && main.hasFailureOf(c.Origin) {
 		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
@@ -245,7 +232,7 @@ func coverIncidents(c *finding.Linked, led []*group) {
 	}
 }
 
-// follow makes a candidate that leads no incident a consequence, and ends its occurrences with their incidents.
+// follow makes a candidate that leads no incident a consequence.
 func follow(c *finding.Linked, in []*group) {
 	main := reported(in)
 	direct := c.Origin != nil && (isCheckOrUnknown(c.Origin) || main.hasFailureOf(c.Origin))
@@ -256,24 +243,13 @@ func follow(c *finding.Linked, in []*group) {
 		c.Origin = main.finding()
 		c.Origin.Explains = append(c.Origin.Explains, c.ID)
 	}
-	var occurrences []diagnosis.Occurrence
+	var shares []health.Share
 	for _, g := range in {
-		for _, f := range g.Members {
-			for i := 0; f.Of == c && i < len(f.Occurrences); i++ {
-				o := f.Occurrences[i]
-				if !fromHistory(f) {
-					o = health.EndWith(o, g.Occurrence)
-				}
-				occurrences = append(occurrences, o)
-			}
+		for _, f := range keep(g.Members, func(f *finding.Failure) bool { return f.Of == c }) {
+			shares = append(shares, health.Share{Incident: g.Occurrence, Own: f.Occurrences, Conclusive: fromHistory(f)})
 		}
 	}
-	slices.SortStableFunc(occurrences, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
-	if !slices.EqualFunc(occurrences, c.Occurrences,
-		func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
-		c.SetOccurrences(occurrences)
-	}
-	c.Stale = (c.Stale || main.stale) && c.Status == diagnosis.UnknownStatus
+	c.Course = c.Following(shares, main.Outcome)
 }
 
 // isCheckOrUnknown reports whether c is a failed check or an error that no signature matches.

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/rank"
 	"zlog/rules"
@@ -182,15 +183,13 @@ func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool
 
 // dateCheck gives a failed check the times of the first finding that it explains, or else of the lines that it does.
 func dateCheck(c *finding.Linked, all []*finding.Linked) {
-	c.Status = diagnosis.UnknownStatus
+	c.Course = health.Undated()
 	for _, d := range all {
 		if slices.Contains(c.Explains, d.ID) && !d.First.IsZero() && d.Kind != finding.Check {
 			c.First = d.First
 			c.Last = d.Last
-			c.From = d.From
-			c.Status = d.Status
+			c.Course = d.Explained()
 			c.Count = d.Count
-			c.Occurrences = slices.Clone(d.Occurrences)
 			c.Supporting = d.Lines
 			return
 		}

@@ -1,0 +1,72 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// A Share is the part that a finding has in one incident.
+type Share struct {
+	Incident diagnosis.Occurrence
+	Own      []diagnosis.Occurrence // as far as the finding's own lines show, in order
+	// Conclusive means that no other failure can date it better: it is alone in the incident, or the history of the
+	// cluster has weighed all logs.
+	Conclusive bool
+}
+
+// Leading returns the course of a finding that leads some incidents, which must be in order, and is reported with one
+// of them. If they return on a schedule, since is the start of the first.
+func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
+	out := Course{Status: reported.Status, From: reported.From, Until: reported.Until, Pattern: c.Pattern}
+	for _, s := range led {
+		last := s.Own[len(s.Own)-1]
+		sameTimes := s.Incident.From.Equal(s.Own[0].From.Time) && s.Incident.Until.Equal(last.Until.Time)
+		if s.Incident.Status == last.Status && (s.Conclusive || sameTimes && len(s.Own) == 1) {
+			out.Occurrences = append(out.Occurrences, s.Own...)
+		} else {
+			s.Incident.Nodes = last.Nodes
+			out.Occurrences = append(out.Occurrences, s.Incident)
+		}
+	}
+	if !since.IsZero() && out.Status == diagnosis.Ongoing {
+		out.Pattern = diagnosis.Periodic
+		out.From.Time = since
+	}
+	out.Stale = (c.Stale || reported.Stale) && out.Status == diagnosis.UnknownStatus
+	return out
+}
+
+// Following returns the course of a finding that is only a consequence in some incidents, and is reported with one of
+// them. It cannot outlast them.
+func (c Course) Following(shares []Share, reported Outcome) Course {
+	var all []diagnosis.Occurrence
+	for _, s := range shares {
+		for _, o := range s.Own {
+			if !s.Conclusive {
+				o = endWith(o, s.Incident)
+			}
+			all = append(all, o)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
+	if !slices.EqualFunc(all, c.Occurrences, func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
+		c.SetOccurrences(all)
+	}
+	c.Stale = (c.Stale || reported.Stale) && c.Status == diagnosis.UnknownStatus
+	return c
+}
+
+// endWith returns an occurrence of a symptom that does not outlast its incident.
+func endWith(symptom, incident diagnosis.Occurrence) diagnosis.Occurrence {
+	if incident.Status == diagnosis.UnknownStatus && symptom.Status == diagnosis.Ongoing {
+		symptom.Status = diagnosis.UnknownStatus
+	}
+	if incident.Status == diagnosis.Resolved && symptom.Status != diagnosis.Resolved {
+		symptom.Status = diagnosis.Resolved
+		symptom.Until.Time = event.Later(symptom.Last.Time, incident.Until.Time)
+	}
+	return symptom
+}
