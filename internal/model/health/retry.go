@@ -123,6 +123,17 @@ func (r Retries) Judge() (problems [][]Problem, interruptions []Outage) {
 	return problems, interruptions
 }
 
+// Episodes returns the episodes of all subjects, whether or not they are a problem.
+func (r Retries) Episodes() (all []Outage) {
+	r.Once = r.Once && !r.Log.HidesSuccesses
+	for _, subject := range r.Subjects {
+		track := r.track()
+		track.Successes = subject.Successes
+		all = append(all, track.Outages(Failures(subject.Lines))...)
+	}
+	return all
+}
+
 // judgeSubject returns the problems of one subject, in order, and its remaining episodes.
 func (r *Retries) judgeSubject(subject Subject) (problems []Problem, brief []Outage) {
 	tl := r.track()

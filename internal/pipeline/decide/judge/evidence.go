@@ -113,15 +113,9 @@ func (j *judge) connectionOutages(sig *rules.Signature) (all []health.Outage) {
 	if sig == nil || sig.Retried == nil || !sig.Retried.Once {
 		return nil
 	}
-	p := newRetryPolicy(j.Rules, sig)
-	for node, lines := range groupByNode(j.Of(sig.ID)) {
-		for _, ms := range groupBy(lines, p.subject) {
-			track := health.Track{Successes: j.successTimes(p.success, p.subject, ms[0])}
-			if j.HidesSuccesses(node) {
-				track.Gap = health.DefaultLimit
-			}
-			all = append(all, track.Outages(health.Failures(ms))...)
-		}
+	policy := newRetryPolicy(j.Rules, sig)
+	for _, lines := range groupByNode(j.Of(sig.ID)) {
+		all = append(all, j.retries(policy, lines).Episodes()...)
 	}
 	return all
 }

@@ -46,9 +46,6 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, 
 	j.isFull = j.hasFullLogs(found)
 	j.expected = newExpectedEventWindows(j, found)
 	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))
-	for _, c := range found {
-		j.dateLastFailures(c)
-	}
 	for _, c := range out {
 		j.limitToInput(c)
 	}

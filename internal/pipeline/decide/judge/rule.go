@@ -54,6 +54,7 @@ func (j *judge) judgeRule(c *finding.Judged) {
 	c.Lines = event.Logged(required...)
 	c.SummarizeLines()
 	j.collectSupport(c, evidence)
+	j.dateLastFailures(c)
 	interruptsLayer := c.Transient && c.Rule.Layer != ""
 	if interruptsLayer && (j.keptFailing(c.Supporting) || j.leftNoPath(c)) {
 		c.Transient = false
