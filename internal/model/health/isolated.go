@@ -98,6 +98,10 @@ func (s *Series) IsTwoBursts() bool {
 }
 
 func (s *Series) isolatedAmong(runs []*run) (found Periods) {
+	if !slices.ContainsFunc(runs, (*run).isSteady) {
+		return nil
+	}
+	runs = s.splitCoincidences(runs)
 	isolated := map[*run]bool{}
 	for i, outage := range runs {
 		if !outage.isSteady() {
@@ -125,17 +129,44 @@ func (s *Series) isFew(r *run) bool {
 	return r.attempts <= maxRequests
 }
 
-func (s *Series) runs(gap time.Duration) (runs []*run) {
+func (s *Series) runs(gap time.Duration) []*run { return s.split(s.Attempts, gap) }
+
+// split divides some attempts wherever they pause for longer than gap.
+func (s *Series) split(attempts []time.Time, gap time.Duration) (runs []*run) {
 	start := 0
-	for i, at := range s.Attempts {
-		if i+1 == len(s.Attempts) || s.Attempts[i+1].Sub(at) > gap {
-			period := Outage{From: s.Attempts[start], Last: at.Add(event.Simultaneous)}
-			sample := sync.OnceValue(func() []Failure { return s.Sample(period) })
-			runs = append(runs, &run{period, paceAt(s.Attempts[start : i+1]), sample})
+	for i, at := range attempts {
+		if i+1 == len(attempts) || attempts[i+1].Sub(at) > gap {
+			runs = append(runs, s.newRun(attempts[start:i+1]))
 			start = i + 1
 		}
 	}
 	return runs
+}
+
+func (s *Series) newRun(attempts []time.Time) *run {
+	period := Outage{From: attempts[0], Last: attempts[len(attempts)-1].Add(event.Simultaneous)}
+	return &run{period, paceAt(attempts), sync.OnceValue(func() []Failure { return s.Sample(period) })}
+}
+
+// splitCoincidences divides each run that is no steady outage where its error changes after a pause. A stray request
+// may follow a restart by chance, and the two must not pass for a longer failure.
+func (s *Series) splitCoincidences(runs []*run) (parts []*run) {
+	for _, r := range runs {
+		if r.isSteady() {
+			parts = append(parts, r)
+			continue
+		}
+		bursts := s.split(r.within(s.Attempts), event.Nearby)
+		part := r.Outage
+		for i, b := range bursts {
+			if i+1 == len(bursts) || !b.hasErrorsOf(bursts[i+1]) && !bursts[i+1].hasErrorsOf(b) {
+				part.Last = b.Last
+				parts = append(parts, s.newRun(part.within(s.Attempts)))
+				part.From = b.Last.Add(1)
+			}
+		}
+	}
+	return parts
 }
 
 // neighbors returns the runs on one side of runs[i], up to the next steady one or MaxLull.
@@ -176,9 +207,10 @@ func (s *Series) belongs(burst, outage *run, near []*run) bool {
 	}
 	hasStopped := s.isFew(burst) && silence > max(patience, RetryGap)
 	patience = max(patience, event.Settled) // demand comes and goes
-	mayGoOn := follows && (awaited || silence <= patience && !hasStopped)
+	mayGoOn := follows && silence <= patience && !hasStopped
 	recurs := len(alike) > 0 && alike[0].From.After(outage.From) == follows
-	return mayGoOn || recurs || s.OneUser || pause <= outage.overdue()
+	mayHavePaused := follows && awaited || recurs || s.OneUser || pause <= outage.overdue()
+	return mayGoOn || mayHavePaused && (!follows || !restored(outage))
 }
 
 // recoveredBetween reports whether a service of a burst worked between it and an outage and, if not, whether that would
@@ -212,24 +244,29 @@ func (r *run) distance(other *run) time.Duration {
 	return max(r.From.Sub(other.Last), other.From.Sub(r.Last))
 }
 
-// resembles reports whether most failures of r have a usual error of another run and, if both name services, whether
-// they have one in common.
+// resembles reports whether r has the errors of another run and, if both name services, one of its services.
 func (r *run) resembles(other *run) bool {
-	const usualShare = 30
-	errors, services := map[string]int{}, map[string]bool{}
+	services := map[string]bool{}
 	for _, f := range other.sample() {
-		errors[f.Error]++
 		services[f.Service] = true
 	}
 	delete(services, "")
+	shared := slices.ContainsFunc(r.sample(), func(f Failure) bool { return services[f.Service] })
+	return (shared || len(services) == 0 || r.service() == "") && r.hasErrorsOf(other)
+}
+
+// hasErrorsOf reports whether most failures of r have a usual error of another run.
+func (r *run) hasErrorsOf(other *run) bool {
+	const usualShare = 30
+	errors := map[string]int{}
+	for _, f := range other.sample() {
+		errors[f.Error]++
+	}
 	var usual int
-	var named, shared bool
 	for _, f := range r.sample() {
-		named = named || f.Service != "" && len(services) > 0
-		shared = shared || services[f.Service]
 		if usualShare*errors[f.Error] >= len(other.sample()) {
 			usual++
 		}
 	}
-	return 2*usual > len(r.sample()) && named == shared
+	return 2*usual > len(r.sample())
 }
