@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 )
 
 // correlate determines the service and client of each observation.
@@ -39,6 +41,7 @@ func (n *Network) correlate() {
 func (n *Network) indexByService() {
 	n.outcomesOf = map[string][]*observation{}
 	n.successes = map[route][]time.Time{}
+	n.isolatedInNetwork = sync.OnceValue(func() health.Periods { return n.isolatedAmong(n.outcomes("")) })
 	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
 		l.failures = nil

@@ -34,8 +34,12 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 	if len(since) == 0 {
 		return nil
 	}
-	bursts := n.seriesOf(slices.DeleteFunc(slices.Clone(failures), n.isWaking)).Isolated()
-	isIsolated := func(k *observation) bool { return n.isWaking(k) || bursts.Contain(k.firstTime(), k.lastTime()) }
+	// A rarely dialed service may have too few failures of its own to tell a stray one from an outage of many services.
+	bursts := []health.Periods{n.isolatedAmong(failures), n.isolatedInNetwork()}
+	isIsolated := func(k *observation) bool {
+		return n.isWaking(k) ||
+			slices.ContainsFunc(bursts, func(p health.Periods) bool { return p.Contain(k.firstTime(), k.lastTime()) })
+	}
 	if rest := slices.DeleteFunc(slices.Clone(since), isIsolated); len(rest) > 0 {
 		since = rest
 	}
@@ -46,13 +50,19 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 	})
 }
 
+// isolatedAmong returns the isolated bursts among the failures of some dials.
+func (n *Network) isolatedAmong(dials []*observation) health.Periods {
+	failures := slices.DeleteFunc(slices.Clone(dials), func(k *observation) bool { return k.ok || n.isWaking(k) })
+	return n.seriesOf(failures).Isolated()
+}
+
 // isWaking reports whether a client logged a failure as it woke.
 func (n *Network) isWaking(k *observation) bool {
 	return len(n.Wakings) > 0 && k.loggedBy == "client" &&
 		n.Wakings[n.nodeOf(k.log.source, k.log.stream)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
 }
 
-// seriesOf returns the series of some failures of one service.
+// seriesOf returns the series of some failures.
 func (n *Network) seriesOf(failures []*observation) *health.Series {
 	type failureAt struct {
 		health.Failure

@@ -58,6 +58,15 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 	}
 }
 
+func TestAnalyzeService_StrayDialBeforeOutageOfManyServices(t *testing.T) {
+	lines := slices.Concat(failedDials("controller", "host nobody-hosts", "service wiki", 0, 62, 70),
+		failedDials("controller", "host nobody-hosts", "service crm", minuteRange(61, 81, 2)...))
+	slices.SortFunc(lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
+	if got := newNetwork(lines...).AnalyzeService("wiki").Since().Format("15:04"); got != "09:02" {
+		t.Errorf("since %s, want 09:02", got)
+	}
+}
+
 func TestAnalyzeService_RouterServesManyUsers(t *testing.T) {
 	for earlier, want := range map[string]string{"anna": "08:00", "ben": "09:00"} {
 		var lines []*event.Match
