@@ -3,7 +3,6 @@ package health
 import (
 	"slices"
 	"sort"
-	"sync"
 	"time"
 
 	"zlog/internal/data/event"
@@ -54,7 +53,8 @@ func (p Periods) Contain(from, to time.Time) bool {
 type run struct {
 	Outage
 	pace
-	sample func() []Failure
+	series   *Series
+	failures []Failure // cache for sample
 }
 
 // Isolated returns the bursts before and after a steady outage that are no part of it. An outage that flaps is steady
@@ -145,7 +145,7 @@ func (s *Series) split(attempts []time.Time, gap time.Duration) (runs []*run) {
 
 func (s *Series) newRun(attempts []time.Time) *run {
 	period := Outage{From: attempts[0], Last: attempts[len(attempts)-1].Add(event.Simultaneous)}
-	return &run{period, paceAt(attempts), sync.OnceValue(func() []Failure { return s.Sample(period) })}
+	return &run{Outage: period, pace: paceAt(attempts), series: s}
 }
 
 // splitCoincidences divides each run that is no steady outage where its error changes after a pause. A stray request
@@ -223,6 +223,13 @@ func (s *Series) recoveredBetween(burst, outage *run) (recovered, awaited bool) 
 	times := s.Successes(burst.service(), from, to)
 	_, recovered = FirstBetween(times, from, to)
 	return recovered, !recovered && len(times) > 0
+}
+
+func (r *run) sample() []Failure {
+	if r.failures == nil {
+		r.failures = r.series.Sample(r.Outage)
+	}
+	return r.failures
 }
 
 // service returns the first service that the failures name, if any.

@@ -15,9 +15,9 @@ type Wakings map[string]Periods
 func FindWakings(failures [][]*event.Match, until time.Time, lacksDNS func(*event.Match) bool) Wakings {
 	byNode := map[string][]Outage{}
 	for _, lines := range failures {
-		for _, e := range (&Track{Gap: RetryGap}).Outages(Failures(lines)) {
-			if first := e.Lines[0]; lacksDNS(first) {
-				byNode[first.Node] = append(byNode[first.Node], e)
+		for _, episode := range SplitAtGaps(Failures(lines), RetryGap) {
+			if first := episode[0].Lines[0]; lacksDNS(first) {
+				byNode[first.Node] = append(byNode[first.Node], Merge(episode))
 			}
 		}
 	}

@@ -2,8 +2,6 @@ package analysis
 
 import (
 	"cmp"
-	"maps"
-	"slices"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -22,24 +20,23 @@ func findWakings(hist *history.History, set *rules.Set) health.Wakings {
 	if len(hist.Nodes) <= 2 { // no other log shows that the network works, so this may be the start of an outage
 		until = until.Add(-event.Settled)
 	}
-	view := hist.View()
-	isClient := map[string]bool{}
-	for _, n := range view.Nodes {
-		isClient[n.Name] = n.Kind != diagnosis.Controller && n.Kind != diagnosis.Router
-	}
-	series := map[[2]string][]*event.Match{}
-	for _, m := range view.Matches {
-		if !isClient[m.Node] {
+	var series [][]*event.Match
+	for _, n := range hist.Nodes {
+		if kind := n.Kind(); kind == diagnosis.Controller || kind == diagnosis.Router {
 			continue
 		}
-		sig := set.Signature(m.Signature)
-		if sig != nil && sig.Severity != diagnosis.Info && set.LayerOf(sig).IsConnection() {
-			key := [2]string{m.Node, m.Signature}
-			series[key] = append(series[key], m)
+		bySignature := map[string][]*event.Match{}
+		for _, m := range n.Matches {
+			bySignature[m.Signature] = append(bySignature[m.Signature], m)
+		}
+		for id, lines := range bySignature {
+			if sig := set.Signature(id); sig != nil && sig.Severity != diagnosis.Info && set.LayerOf(sig).IsConnection() {
+				series = append(series, lines)
+			}
 		}
 	}
 	lacksDNS := map[*event.Match]bool{} // repeats share their text
-	return health.FindWakings(slices.Collect(maps.Values(series)), until, func(m *event.Match) bool {
+	return health.FindWakings(series, until, func(m *event.Match) bool {
 		m = m.Quotable()
 		if _, known := lacksDNS[m]; !known {
 			r := set.InnermostReason(cmp.Or(m.Capture("error"), m.Text))

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/panics"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
@@ -60,12 +61,17 @@ func Run(in Input, r *diagnosis.Result) {
 
 	linked := link.Run(append(all, judge.Checks(checks)...))
 	found := linked.Found
-	for i, s := range in.Clusters {
-		r.Interruptions = r.Interruptions.Merge(append(brief[i], linked.Brief[s]...).Summarize(found))
-	}
-
+	var interruptions *diagnosis.Interruptions
+	var summary panics.Group // weeks of logs have thousands
+	summary.Go(func() {
+		for i, s := range in.Clusters {
+			interruptions = interruptions.Merge(append(brief[i], linked.Brief[s]...).Summarize(found))
+		}
+	})
 	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
 	r.Signatures = describe.Signatures(r, in.Clusters, found)
+	summary.Wait()
+	r.Interruptions = interruptions
 	r.NotAssessable = mergeUndecided(undecided)
 	in.Complete(r, report)
 

@@ -140,8 +140,10 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *histo
 			look(m.Node, m.Text)
 		}
 	}
-	for _, m := range history.Matches {
-		look(m.Node, m.Text)
+	for _, n := range history.Nodes {
+		for _, m := range n.Matches[:min(len(n.Matches), maxDetectionLines)] {
+			look(m.Node, m.Text)
+		}
 	}
 }
 
