@@ -11,18 +11,17 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 )
 
 // Facts lists the facts that a Network provides to the rules.
 var Facts = []string{"dial-fails", "link-unsteady", "link-lost", "service-not-offered"}
 
-// A failed dial usually succeeds when it is retried. So unless the user asks about a service, its failures are reported
-// only if they persist and are recent.
+// The limits of package health, as they apply to dials and links.
 const (
-	minFailures         = 2
-	minIncidentDuration = 5 * time.Minute
-	maxIncidentAge      = time.Hour
-	maxBurst            = 2 * time.Minute
+	minIncidentDuration = health.DefaultLimit
+	maxIncidentAge      = health.DemandPatience
+	maxBurst            = health.RetryGap
 )
 
 // maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
@@ -37,8 +36,9 @@ type NodeResolver struct {
 }
 
 // isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
-// user did not ask about that service.
+// user did not ask about that service. A failed dial usually succeeds when it is retried.
 func (n *Network) isWorthReporting(d *Dial, logs NodeResolver) bool {
+	const minFailures = 2
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
@@ -47,12 +47,10 @@ func (n *Network) isWorthReporting(d *Dial, logs NodeResolver) bool {
 		return false
 	}
 	last := d.lastFailure()
-	lasted := last.lastTime().Sub(d.Since())
-	end := logs.End(logs.Node(last.log.source, last.log.stream))
-	if max(lasted, logs.End("").Sub(last.lastTime())) >= event.Settled && n.seriesOf(d.failing).IsTwoBursts() {
-		return false
-	}
-	return lasted >= minIncidentDuration && end.Sub(last.lastTime()) <= max(maxIncidentAge, lasted)
+	s := n.seriesOf(d.failing)
+	s.End = logs.End("")
+	logEnd := logs.End(logs.Node(last.log.source, last.log.stream))
+	return s.Persists(health.Outage{From: d.Since(), Last: last.lastTime()}, logEnd)
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that

@@ -89,6 +89,16 @@ func (s *Series) LastStart() (start time.Time) {
 	return start
 }
 
+// Persists reports whether the requests, of which none succeeded in a period, have failed for long enough to be an
+// outage, and so close to the end of their log that it may be current.
+func (s *Series) Persists(failed Outage, logEnd time.Time) bool {
+	lasted := failed.Last.Sub(failed.From)
+	if max(lasted, s.End.Sub(failed.Last)) >= event.Settled && s.IsTwoBursts() {
+		return false
+	}
+	return lasted >= DefaultLimit && logEnd.Sub(failed.Last) <= max(DemandPatience, lasted)
+}
+
 // IsTwoBursts reports whether all attempts are close to the first or the last one. Two interruptions explain that as
 // well as one outage does.
 func (s *Series) IsTwoBursts() bool {
