@@ -1,0 +1,109 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// A run is the attempts of a Series between two pauses.
+type run struct {
+	Outage
+	pace
+	series   *Series
+	failures []Failure // cache for sample
+}
+
+func (s *Series) runs(gap time.Duration) []*run { return s.split(s.Attempts, gap) }
+
+// split divides some attempts wherever they pause for longer than gap.
+func (s *Series) split(attempts []time.Time, gap time.Duration) (runs []*run) {
+	start := 0
+	for i, at := range attempts {
+		if i+1 == len(attempts) || attempts[i+1].Sub(at) > gap {
+			runs = append(runs, s.newRun(attempts[start:i+1]))
+			start = i + 1
+		}
+	}
+	return runs
+}
+
+func (s *Series) newRun(attempts []time.Time) *run {
+	period := Outage{From: attempts[0], Last: attempts[len(attempts)-1].Add(event.Simultaneous)}
+	return &run{Outage: period, pace: paceAt(attempts), series: s}
+}
+
+// splitCoincidences divides each run that is no steady outage where its error changes after a pause. A stray request
+// may follow a restart by chance, and the two must not pass for a longer failure.
+func (s *Series) splitCoincidences(runs []*run) (parts []*run) {
+	for _, r := range runs {
+		if r.isSteady() {
+			parts = append(parts, r)
+			continue
+		}
+		bursts := s.split(r.within(s.Attempts), event.Nearby)
+		part := r.Outage
+		for i, b := range bursts {
+			if i+1 == len(bursts) || !b.hasErrorsOf(bursts[i+1]) && !bursts[i+1].hasErrorsOf(b) {
+				part.Last = b.Last
+				parts = append(parts, s.newRun(part.within(s.Attempts)))
+				part.From = b.Last.Add(1)
+			}
+		}
+	}
+	return parts
+}
+
+func (r *run) sample() []Failure {
+	if r.failures == nil {
+		r.failures = r.series.Sample(r.Outage)
+	}
+	return r.failures
+}
+
+// service returns the first service that the failures name, if any.
+func (r *run) service() string {
+	for _, f := range r.sample() {
+		if f.Service != "" {
+			return f.Service
+		}
+	}
+	return ""
+}
+
+func (r *run) continues(previous *run) bool {
+	bothLast := min(r.span, previous.span) > RetryGap
+	return r.distance(previous) <= MaxLull && (bothLast || r.resembles(previous) || previous.resembles(r))
+}
+
+func (r *run) distance(other *run) time.Duration {
+	return max(r.From.Sub(other.Last), other.From.Sub(r.Last))
+}
+
+// resembles reports whether r has the errors of another run and, if both name services, one of its services.
+func (r *run) resembles(other *run) bool {
+	services := map[string]bool{}
+	for _, f := range other.sample() {
+		services[f.Service] = true
+	}
+	delete(services, "")
+	shared := slices.ContainsFunc(r.sample(), func(f Failure) bool { return services[f.Service] })
+	return (shared || len(services) == 0 || r.service() == "") && r.hasErrorsOf(other)
+}
+
+// hasErrorsOf reports whether most failures of r have a usual error of another run.
+func (r *run) hasErrorsOf(other *run) bool {
+	const usualShare = 30
+	errors := map[string]int{}
+	for _, f := range other.sample() {
+		errors[f.Error]++
+	}
+	var usual int
+	for _, f := range r.sample() {
+		if usualShare*errors[f.Error] >= len(other.sample()) {
+			usual++
+		}
+	}
+	return 2*usual > len(r.sample())
+}
