@@ -30,8 +30,8 @@ const maxBriefPerDay = 4
 // Undated returns the course of a finding whose lines show neither a time nor a recovery.
 func Undated() Course { return Course{Status: diagnosis.UnknownStatus} }
 
-// Counted returns the course of a message whose lines were only counted, in a log from begin to end. An error is ongoing
-// if it began well after the start of the log and was still recurring at its end.
+// Counted returns the course of a message whose lines were only counted, in a log from begin to end. An error is
+// ongoing if it began well after the start of the log and was still recurring at its end.
 func Counted(e Outage, count int, isError bool, begin, end time.Time) Course {
 	const minCount, minSpan = 10, 5 * time.Minute
 	// An error that has always occurred at this rate leaves gaps of a few intervals at either end of the log.

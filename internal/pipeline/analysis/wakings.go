@@ -30,7 +30,8 @@ func findWakings(hist *history.History, set *rules.Set) health.Wakings {
 			bySignature[m.Signature] = append(bySignature[m.Signature], m)
 		}
 		for id, lines := range bySignature {
-			if sig := set.Signature(id); sig != nil && sig.Severity != diagnosis.Info && set.LayerOf(sig).IsConnection() {
+			sig := set.Signature(id)
+			if sig != nil && sig.Severity != diagnosis.Info && set.LayerOf(sig).IsConnection() {
 				series = append(series, lines)
 			}
 		}

@@ -7,8 +7,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// Linked is a finding in its relation to the others. It is what package link returns. If it has a part in incidents, its
-// Course is the one that package health derives from them. If it leads one, it has its severity too.
+// Linked is a finding in its relation to the others. It is what package link returns. If it has a part in incidents,
+// its Course is the one that package health derives from them. If it leads one, it has its severity too.
 type Linked struct {
 	Judged
 

@@ -101,7 +101,7 @@ func (p *retryPolicy) harmlessUntimed(sv *judge, m *event.Match, n int) bool {
 	})
 }
 
-// retries returns the failures of one signature on one node, which must be in order, with the successes of each subject.
+// retries returns the failures of one signature on one node, which must be in order, and their context.
 func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	node := ms[0].Node
 	r := health.Retries{

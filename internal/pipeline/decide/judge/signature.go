@@ -65,7 +65,7 @@ type problems struct {
 	latest        *health.Problem // the last problem that consists of several episodes
 	retried       bool            // some lines were judged by episode
 	periodic      bool            // some problem is periodic
-	confirmed     bool            // there is a failure that is not retried, or a current problem that is not provisional
+	confirmed     bool            // some failure is not retried, or some current problem is not provisional
 	provisionalAt time.Time       // the latest end of a log that has a provisional problem
 }
 

@@ -246,7 +246,8 @@ func follow(c *finding.Linked, in []*group) {
 	var shares []health.Share
 	for _, g := range in {
 		for _, f := range keep(g.Members, func(f *finding.Failure) bool { return f.Of == c }) {
-			shares = append(shares, health.Share{Incident: g.Occurrence, Own: f.Occurrences, Conclusive: fromHistory(f)})
+			share := health.Share{Incident: g.Occurrence, Own: f.Occurrences, Conclusive: fromHistory(f)}
+			shares = append(shares, share)
 		}
 	}
 	c.Course = c.Following(shares, main.Outcome)
