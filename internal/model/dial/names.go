@@ -118,7 +118,7 @@ func (n *Network) identifyRoutersByLinks() {
 }
 
 // identifyDisconnectedRouter identifies a router whose circuit requests get no response, provided that it is the only
-// such router and that the controllers have lost only one.
+// such router and that the controllers have lost only one. It cannot be a router to which it has a link.
 func (n *Network) identifyDisconnectedRouter() {
 	var unanswered []*processLog
 	offline := map[string]bool{}
@@ -138,7 +138,9 @@ func (n *Network) identifyDisconnectedRouter() {
 		return
 	}
 	for id := range offline {
-		if len(n.logsOfRouter(n.names.Routers.Name(id))) == 0 {
+		isPeer := func(e connection.Event) bool { return e.Kind == diagnosis.RouterLink && e.Peer == id }
+		hasLog := len(n.logsOfRouter(n.names.Routers.Name(id))) > 0
+		if !hasLog && !slices.ContainsFunc(unanswered[0].connections.Events(), isPeer) {
 			unanswered[0].router = id
 		}
 	}

@@ -239,6 +239,19 @@ func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
 	}
 }
 
+func TestRouters_DisconnectedRouterIsNotItsOwnPeer(t *testing.T) {
+	for peer, want := range map[string]string{"other": "lost", "lost": ""} {
+		n := newNetwork(
+			newMatch("router", 1, at("08:00:00"), effect.DialName, "connection-type link", "state down", "remote "+peer),
+			newMatch("ctrl", 1, at("08:00:00"), effect.DialName, "connection-type router", "state down", "remote lost"),
+			failedDial("router", 2, at("08:20:00"), "ingress-router", "controller no-answer"),
+		)
+		if n.correlate(); n.orderedLogs[0].router != want {
+			t.Errorf("with a link to %s: identified as %q, want %q", peer, n.orderedLogs[0].router, want)
+		}
+	}
+}
+
 func TestDial_FailureBeforeTheCauseIsNotPartOfIt(t *testing.T) {
 	d := newNetwork(
 		newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
