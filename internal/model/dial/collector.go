@@ -40,10 +40,10 @@ type Network struct {
 	registered  []*event.Match             // the creations of terminators
 	hostedAt    map[string][]time.Time     // their times, in order, by service; set by correlate
 	successes   map[route][]time.Time      // cache for successesOn
+	byService   map[string][]*observation  // by service, in time order; set by correlate
+	outcomesOf  map[string][]*observation  // cache for outcomes
 
-	isolatedInNetwork func() health.Periods     // isolatedAmong for all dials
-	byService         map[string][]*observation // by service, in time order; set by correlate
-	outcomesOf        map[string][]*observation // cache for outcomes
+	isolatedInNetwork func() health.Periods // isolatedAmong for all dials, computed once
 
 	linkEnds  map[string][2]string                     // the IDs of the routers of each link; set by correlate
 	spans     map[string]health.Spans                  // by node; see UseConnections

@@ -54,7 +54,7 @@ func Counted(e Outage, count int, isError bool, begin, end time.Time) Course {
 
 // Explained returns the course of a failed check that explains c. The check fails now, so it has no end.
 func (c *Course) Explained() Course {
-	return Course{Status: c.Status, From: c.From, Occurrences: c.Occurrences}
+	return Course{Status: c.Status, From: c.From, Occurrences: slices.Clone(c.Occurrences)}
 }
 
 // Past reports whether c has recovered or is stale.
