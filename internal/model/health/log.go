@@ -17,30 +17,28 @@ type Log struct {
 	HidesSuccesses bool // it has only warnings and errors
 	SilentWhenWell bool // its program logs nothing while all is well
 
-	idle []interval // in order and disjoint
+	idle Periods
 }
-
-type interval struct{ from, to time.Time }
 
 // AddIdle records that the program was stopped, or its host asleep, for a period. Periods must be added in order.
 func (l *Log) AddIdle(from, to time.Time) {
 	if n := len(l.idle); n > 0 {
-		from = event.Later(from, l.idle[n-1].to)
+		from = event.Later(from, l.idle[n-1].Last)
 	}
 	if to.After(from) {
-		l.idle = append(l.idle, interval{from, to})
+		l.idle = append(l.idle, Outage{From: from, Last: to})
 	}
 }
 
 // idleBetween returns how long the program did not run between two times.
 func (l *Log) idleBetween(from, to time.Time) time.Duration {
 	var total time.Duration
-	i, _ := slices.BinarySearchFunc(l.idle, from, func(v interval, t time.Time) int { return v.to.Compare(t) })
+	i, _ := slices.BinarySearchFunc(l.idle, from, func(v Outage, t time.Time) int { return v.Last.Compare(t) })
 	for _, v := range l.idle[i:] {
-		if !v.from.Before(to) {
+		if !v.From.Before(to) {
 			break
 		}
-		total += min(v.to.Sub(from), to.Sub(from)) - max(0, v.from.Sub(from))
+		total += min(v.Last.Sub(from), to.Sub(from)) - max(0, v.From.Sub(from))
 	}
 	return total
 }
@@ -49,14 +47,14 @@ func (l *Log) idleBetween(from, to time.Time) time.Duration {
 // not count toward a problem, so it must not count toward an interruption either.
 func (l *Log) splitAtIdle(e Outage) []Outage {
 	var parts []Outage
-	i, _ := slices.BinarySearchFunc(l.idle, e.From, func(v interval, t time.Time) int { return v.from.Compare(t) })
+	i, _ := slices.BinarySearchFunc(l.idle, e.From, func(v Outage, t time.Time) int { return v.From.Compare(t) })
 	for _, v := range l.idle[i:] {
-		if !v.from.Before(event.Later(e.Last, e.Until)) {
+		if !v.From.Before(event.Later(e.Last, e.Until)) {
 			break
 		}
 		part := Outage{From: e.From, Last: e.From, End: Silence}
-		for len(e.Lines) > 0 && e.Lines[0].At.Before(v.to) {
-			if m := e.Lines[0]; !m.LastAt.After(v.from) {
+		for len(e.Lines) > 0 && e.Lines[0].At.Before(v.Last) {
+			if m := e.Lines[0]; !m.LastAt.After(v.From) {
 				part.Last = event.Later(part.Last, m.LastAt)
 			}
 			part.Lines = append(part.Lines, e.Lines[0])
