@@ -68,6 +68,11 @@ func (s *Series) Stray() (found Periods) {
 	return found
 }
 
+// IsUnrepeated reports whether there was only one attempt, although the logs continue until a retry is overdue.
+func (s *Series) IsUnrepeated() bool {
+	return len(s.Attempts) == 1 && s.End.Sub(s.Attempts[0]) > RetryGap
+}
+
 // LastStart returns when the last outage began, among requests of which none succeeded. A burst that fails in another
 // way neither begins nor extends one.
 func (s *Series) LastStart() (start time.Time) {

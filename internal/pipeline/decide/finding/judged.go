@@ -38,6 +38,7 @@ type Judged struct {
 	Exits        bool            // for an Unknown: the process exited with this error
 	Conditional  bool            // it is a finding only if it explains another one
 	Unconfirmed  bool            // the input is too short to tell it from a brief disruption
+	Stray        bool            // it is one failure that was not retried, and no problem unless others join it
 	Bugs         Bugs
 	JudgedOthers []*Judged // Others, judged
 }

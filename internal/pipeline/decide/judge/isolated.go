@@ -92,6 +92,12 @@ func (j *judge) findStray(c *finding.Judged, lines []*event.Match) health.Period
 	return (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
 }
 
+// isStrayRetry reports whether c is one failure in full logs that would have been retried if it had lasted.
+func (j *judge) isStrayRetry(c *finding.Judged, once bool) bool {
+	s := health.Series{Attempts: health.Attempts(c.Lines), End: event.Later(j.networkEnd, c.ProvisionalAt)}
+	return j.isFull && !once && j.depthOfOwnError(c) > rules.ProcessLayer.Depth() && s.IsUnrepeated()
+}
+
 // hasFullLogs reports whether the logs are long or show an outage, given the rules that hold. Otherwise the user has
 // probably chosen them for their few failures.
 func (j *judge) hasFullLogs(found []*finding.Judged) bool {

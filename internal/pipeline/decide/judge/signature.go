@@ -109,6 +109,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	c.Lasting = confirmedOngoing && p.retried && policy.Once
 	if !p.confirmed {
 		c.ProvisionalAt = p.provisionalAt
+		c.Stray = !c.ProvisionalAt.IsZero() && j.isStrayRetry(c, policy.Once)
 	}
 	if l := p.latest; l != nil && !l.Last.Before(c.From.Time) {
 		c.Pattern = l.Pattern

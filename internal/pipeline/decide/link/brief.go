@@ -80,16 +80,20 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 	return slices.Contains(c.Nodes, node) || slices.Contains(c.Incident.Dialers.Names(), node)
 }
 
-// isInterruption reports whether an incident alarmed only because the logs of its observers end, and another log shows
-// the recovery.
+// isInterruption reports whether an incident alarmed only because the logs of its observers end, and either another log
+// shows the recovery or it is one stray failure.
 func (g *group) isInterruption() bool {
 	provisional := every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
-	return provisional && g.Status == diagnosis.Resolved && final(g.Lead()).Status != diagnosis.Resolved
+	recoveredElsewhere := g.Status == diagnosis.Resolved && final(g.Lead()).Status != diagnosis.Resolved
+	return provisional && (recoveredElsewhere || len(g.Members) == 1 && g.Lead().Of.Stray)
 }
 
 // episode returns an incident that is only an interruption as one brief failure.
 func (g *group) episode() health.Outage {
 	e := health.Outage{From: g.start, Last: g.Last.Time, Until: g.End(), End: health.PeerSuccess}
+	if g.Status != diagnosis.Resolved {
+		e.End = health.Unobserved
+	}
 	for _, f := range g.Members {
 		e.Lines = append(e.Lines, f.Lines...)
 	}

@@ -67,6 +67,8 @@ func TestRun_Interruptions(t *testing.T) {
 		{"another log shows the recovery", "a dial 10 t1>s1 op=dial provisional; t2 dials 12 s1", "brief=a 2"},
 		{"a confirmed failure stays", "a dial 10 t1>s1 op=dial; t2 dials 12 s1", "a"},
 		{"its own recovery has been judged", "a dial 10 t1>s1 op=dial provisional resolved", "a"},
+		{"a stray failure alone", "a edge 10 t1> provisional stray", "brief=a 0"},
+		{"not with others", "a edge 10 t1>r1 provisional stray; z dial 10 t1>s1 op=dial provisional", "a explains=z; z<a"},
 		{"other logs only continue", "a edge 10 t1> provisional; r9 logs 30", "a"},
 	})
 }

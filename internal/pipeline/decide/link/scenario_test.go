@@ -154,7 +154,7 @@ func (s *scenario) addOccurrence(c *finding.Judged, layer rules.Layer, at []time
 	flags := map[string]*bool{
 		"symptom": &c.Symptom, "retried": &c.Retried, "transient": &c.Transient, "conditional": &c.Conditional,
 		"unconfirmed": &c.Unconfirmed, "periodic": &c.Periodic, "command": &c.FailedCommand, "exits": &c.Exits,
-		"stale": &c.Stale, "supporting": &supporting,
+		"stale": &c.Stale, "stray": &c.Stray, "supporting": &supporting,
 	}
 	for _, trait := range traits {
 		switch key, value, _ := strings.Cut(trait, "="); key {
