@@ -193,9 +193,11 @@ func TestOutage_RequestFailsWhileUnloggedControllerRestarts(t *testing.T) {
 	for lines, want := range map[string]diagnosis.Verdict{restart: diagnosis.Healthy, "": diagnosis.Problem} {
 		logs := workingNetwork()
 		logs["router-a.log"] += lines
-		logs["app.log"] = goLine("07:00:00", "info", "loading identity: /etc/ziti/app.json") +
-			goLine("10:27:05", "error", "failed to check if service list update is available",
+		logs["app.log"] = goLine("07:00:00", "info", "loading identity: /etc/ziti/app.json")
+		for _, at := range []string{"10:27:02", "10:27:17"} { // one alone would be stray
+			logs["app.log"] += goLine(at, "error", "failed to check if service list update is available",
 				"error", `Get "https://ctrl2.example:1280/edge/client/v1/services": dial tcp 192.0.2.2:1280: connect: connection refused`)
+		}
 		for i := range 80 {
 			logs["router-b.log"] += goLine("10:30:00", "info", fmt.Sprint("still running ", i))
 		}
