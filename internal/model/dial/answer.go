@@ -257,3 +257,6 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 	}
 	return hops
 }
+
+// HasDials reports whether the logs show a dial of a service.
+func (n *Network) HasDials(service string) bool { return len(n.outcomes(service)) > 0 }

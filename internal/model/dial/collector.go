@@ -8,6 +8,7 @@ package dial
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
+	"zlog/internal/input/streams"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
@@ -25,6 +27,9 @@ import (
 type Network struct {
 	Wakings health.Wakings
 	End     time.Time // when most logs end, which may be long after their last dial; zero if there are too few
+
+	traced []*record.Log
+	joins  [][]streams.Key // the arguments of Join
 
 	logs        map[logKey]*processLog
 	orderedLogs []*processLog
@@ -125,9 +130,22 @@ type kind struct {
 }
 
 // Trace returns what the lines in a store say about dials.
-func Trace(store *record.Store) *Network {
-	logs := store.Logs()
+func Trace(store *record.Store) *Network { return trace(store.Logs()) }
+
+// Only returns a new Network for the logs that are selected, as if there were no others. Their pieces are joined as
+// they are in n.
+func (n *Network) Only(selected func(source, stream string) bool) *Network {
+	part := trace(slices.DeleteFunc(slices.Clone(n.traced),
+		func(l *record.Log) bool { return !selected(l.Source, l.Stream) }))
+	for _, pieces := range n.joins {
+		part.Join(pieces)
+	}
+	return part
+}
+
+func trace(logs []*record.Log) *Network {
 	n := emptyNetwork()
+	n.traced = logs
 	parts := make([]*Network, len(logs))
 	panics.Each(len(logs), len(logs), func() func(int) {
 		f := &folder{counted: map[sighting]bool{}, began: map[socket]time.Time{}}

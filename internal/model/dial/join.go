@@ -10,6 +10,7 @@ import (
 
 // Join makes one log of the consecutive pieces that a process wrote.
 func (n *Network) Join(pieces []streams.Key) {
+	n.joins = append(n.joins, pieces)
 	var whole *processLog
 	for _, key := range pieces {
 		l := n.logs[logKey{key.Source, key.Stream}].joined()

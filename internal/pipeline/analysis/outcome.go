@@ -30,9 +30,10 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	if a.Node != "" {
 		filter.selectClient(sess.network)
 	}
-	clusters, whole := sess.buildScopes(history, all, unknown)
+	clusters, whole := sess.buildScopes(history, all, unknown, filter.client)
 	res.Excerpt = whole.Excerpt
 	out.scopes = clusters
+	out.Network = out.networkOf(a.Service)
 
 	var missingLogs []diagnosis.Unassessed
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
@@ -57,10 +58,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		},
 	}, res)
 	if res.Verdict == diagnosis.Healthy && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
-		if filter.client != nil {
-			sess.network.KeepDialsOf(filter.client)
-		}
-		res.Unrecovered = sess.network.Unrecovered(history.End())
+		res.Unrecovered = unrecoveredDials(clusters, filter.client)
 		res.Disconnected = out.Views.Disconnected()
 	}
 	res.RestoreLineNumbers()

@@ -7,43 +7,36 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
-	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
 
 // buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
-// scope holds what belongs to none or concerns several.
+// scope holds what belongs to none or concerns several. client is the one that the user asks about, or nil.
 func (sess *Session) buildScopes(
-	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
+	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup, client *diagnosis.Subject,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
 	sess.quiet = sess.markQuietNodes(hist)
-	sess.network.Wakings = findWakings(hist, sess.analyzer.Rules)
-	_, sess.network.End = hist.Period()
-	dials := sess.network.Facts(dial.NodeResolver{Node: hist.NodeOf, End: sess.observedUntil(hist)},
-		sess.analyzer.Service)
+	sess.setPeriod(sess.network, hist)
 	if len(parts) == 1 {
-		whole = sess.newScope(hist, all, hist.View(), dials)
+		whole = sess.newScope(hist, all, hist.View(), sess.network, sess.dialFacts(sess.network, hist))
 		scopes = []*finding.Scope{whole}
 	} else {
-		whole = sess.newScope(hist, all, hist.View(), nil)
+		whole = sess.newScope(hist, all, hist.View(), sess.network, nil)
 		for _, p := range parts {
-			var own []*event.Match
-			dials = slices.DeleteFunc(dials, func(f *event.Match) bool {
-				here := slices.ContainsFunc(p.Nodes, func(n *nodes.Node) bool { return n.Name == f.Node })
-				if here {
-					own = append(own, f)
-				}
-				return here
-			})
-			s := sess.newScope(p.History, p.Sources, p.View(), own)
+			network := sess.traceCluster(p.History)
+			if client != nil && sess.analyzer.ClipDials {
+				network.KeepDialsOf(client)
+			}
+			s := sess.newScope(p.History, p.Sources, p.View(), network, sess.dialFacts(network, p.History))
 			s.Cluster = p.Name
 			s.ClusterID = p.ID
 			scopes = append(scopes, s)
 		}
-		rest := sess.newScope(hist, all, history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}, dials)
+		shared := history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}
+		rest := sess.newScope(hist, all, shared, sess.network, nil)
 		rest.History = nil
 		rest.Blind = hist.Coverage.MixedSources()
 		scopes = append(scopes, rest)
@@ -59,7 +52,7 @@ func (sess *Session) buildScopes(
 }
 
 func (sess *Session) newScope(
-	h *history.History, sources []diagnosis.Source, v history.View, dials []*event.Match,
+	h *history.History, sources []diagnosis.Source, v history.View, network *dial.Network, dials []*event.Match,
 ) *finding.Scope {
 	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
@@ -70,8 +63,8 @@ func (sess *Session) newScope(
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.Coverage.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
 		}),
-		History: h, Inventory: h.Inventory, Sources: sources, Dials: sess.network, Since: sess.from,
-		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted, Wakings: sess.network.Wakings,
+		History: h, Inventory: h.Inventory, Sources: sources, Dials: network, Since: sess.from,
+		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted, Wakings: network.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
 }

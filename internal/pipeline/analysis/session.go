@@ -12,6 +12,7 @@ import (
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/health"
 	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
@@ -33,8 +34,9 @@ type Session struct {
 	settled
 	edges   streams.Edges
 	unknown *rules.Unknowns
-	network *dial.Network   // set by buildHistory
-	quiet   map[string]bool // see markQuietNodes
+	network *dial.Network           // set by buildHistory
+	spans   map[string]health.Spans // the connections of each node; set by buildHistory
+	quiet   map[string]bool         // see markQuietNodes
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	following  bool                    // the lines that were given up had been diagnosed before

@@ -177,7 +177,8 @@ func (o *Outcome) precedingChanges(d *diagnosis.Diagnosis, known []diagnosis.Mom
 		return nil
 	}
 	var events []diagnosis.Moment
-	for _, c := range o.Network.PrecedingChanges(o.Network.AnalyzeService(d.Dial.Service)) {
+	network := o.networkOf(d.Dial.Service)
+	for _, c := range network.PrecedingChanges(network.AnalyzeService(d.Dial.Service)) {
 		cites := func(m diagnosis.Moment) bool { return m.Source == c.Source && m.Line == c.Line }
 		if c.Label != "" && !slices.ContainsFunc(known, cites) {
 			events = append(events, diagnosis.Moment{

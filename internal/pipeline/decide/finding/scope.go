@@ -26,7 +26,7 @@ type Scope struct {
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
-	Dials     *dial.Network // of all clusters; may be nil
+	Dials     *dial.Network // may be nil
 	Wakings   health.Wakings
 	Since     time.Time // the start of the requested time range
 
