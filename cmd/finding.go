@@ -19,10 +19,11 @@ func selectFinding(r *diagnosis.Result, n int) error {
 	if n < 0 || n > len(found) {
 		return fmt.Errorf("--finding %d: the report has %s", n, textutil.Count(len(found), "finding", "findings"))
 	}
-	id := found[n-1].ID
-	nodes := found[n-1].Nodes
+	chosen := *found[n-1]
 	r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool {
-		return (d.ID != id || !slices.Equal(d.Nodes, nodes)) && d.ExplainedBy != id
+		isChosen := d.ID == chosen.ID && d.Subject == chosen.Subject && slices.Equal(d.Nodes, chosen.Nodes)
+		d.Cluster = chosen.Cluster // a rule may explain a finding in another cluster
+		return !isChosen && !d.IsExplainedBy(&chosen)
 	})
 	return nil
 }

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -87,5 +88,54 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 	d := found[0]
 	if d.Headline != "DNS resolution failed on the client for 20m1s" || !strings.Contains(d.Summary, "routers Site down") {
 		t.Errorf("got %s: %s\n%s", d.ID, d.Headline, d.Summary)
+	}
+}
+
+func TestIncidents_ConcurrentBackends(t *testing.T) {
+	const refused, silent = "connection refused", "connection timed out"
+	for _, c := range []struct {
+		name string
+		logs map[string][]phase
+		want string // the services, start and status of each incident
+	}{
+		{"on two hosts", map[string][]phase{
+			"alice": {backendFails(60, 240, "crm", refused)}, "bob": {backendFails(90, 240, "wiki", refused)},
+		}, "[crm] 09:00 ongoing; [wiki] 09:30 ongoing"},
+		{"on one host, at once", map[string][]phase{
+			"alice": {backendFails(60, 240, "crm", refused), backendFails(60, 240, "wiki", refused)},
+		}, "[crm] 09:00 ongoing; [wiki] 09:00 ongoing"},
+		{"one ends during the other", map[string][]phase{
+			"alice": {backendFails(60, 240, "crm", refused), backendFails(90, 120, "wiki", refused)},
+		}, "[crm] 09:00 ongoing; [wiki] 09:30 over"},
+		{"both have ended", map[string][]phase{
+			"alice": {backendFails(60, 120, "crm", refused)}, "bob": {backendFails(90, 150, "wiki", refused)},
+		}, "[crm] 09:00 over; [wiki] 09:30 over"},
+		{"timeouts on two hosts", map[string][]phase{
+			"alice": {backendFails(60, 240, "crm", silent)}, "bob": {backendFails(90, 240, "wiki", silent)},
+		}, "[crm] 09:00 ongoing; [wiki] 09:30 ongoing"},
+		{"timeouts on one host may be due to its network", map[string][]phase{
+			"alice": {backendFails(60, 240, "crm", silent), backendFails(61, 240, "wiki", silent)},
+		}, "[crm wiki] 09:00 ongoing"},
+	} {
+		current, earlier := diagnoseJSON(t, "", writeTunnelers(t, c.logs)).Incidents()
+		var got []string
+		for _, d := range append(current, earlier...) {
+			got = append(got, fmt.Sprint(d.Impact.Services, " ", d.From.Format("15:04"), " ", d.Status))
+		}
+		if slices.Sort(got); strings.Join(got, "; ") != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
+	dir := writeTunnelers(t, map[string][]phase{"alice": {
+		backendFails(60, 240, "crm", "connection refused"), backendFails(90, 240, "wiki", "connection refused"),
+	}})
+	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "crm.test:80") || !strings.Contains(out, "wiki.test:80") {
+		t.Errorf("want both servers:\n%s", out)
+	}
+	if _, out, _ := runZlog(t, "", dir, "--finding", "2"); strings.Contains(out, "crm") || !strings.Contains(out, "wiki.test 80") {
+		t.Errorf("want the steps for only the second server:\n%s", out)
 	}
 }

@@ -30,7 +30,7 @@ func routerFails(from, to int, router, reason string) phase {
 
 func backendFails(from, to int, service, reason string) phase {
 	return phase{from, to, "  ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[" + service +
-		"] client[laptop] client_src_addr[tcp:100.64.0.1:4000]: connect to " + service + ".test:80 failed: " + reason}
+		"] client[laptop] client_src_addr[tcp:100.64.0.1:" + fmt.Sprint(4000+len(service)) + "]: connect to " + service + ".test:80 failed: " + reason}
 }
 
 // writeTunnelers writes one log per tunneler, and returns their directory.

@@ -56,7 +56,7 @@ func withConsequences(r *diagnosis.Result, d *diagnosis.Diagnosis) []*diagnosis.
 	}
 	all := []*diagnosis.Diagnosis{d}
 	for i := range r.Diagnoses {
-		if c := &r.Diagnoses[i]; c != d && c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() {
+		if c := &r.Diagnoses[i]; c != d && c.IsExplainedBy(d) && c.Alarming() {
 			all = append(all, c)
 		}
 	}

@@ -246,7 +246,7 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 		files[i] = file
 		for k := range all {
 			d := &all[k]
-			isSymptom := d.Role == Consequence && d.ExplainedBy == all[i].ID && d.Cluster == all[i].Cluster
+			isSymptom := d.Role == Consequence && d.IsExplainedBy(&all[i])
 			isGuess := d.Unmatched && d.ID == all[i].ExplainedBy // it is reported only because of this symptom
 			if files[k] == "" && (isGuess || isSymptom && d.Severity.Rank() <= limit.Rank()) {
 				accept(k, file, limit)

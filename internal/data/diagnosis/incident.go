@@ -108,8 +108,26 @@ func TotalDuration(all []Occurrence) (total time.Duration) {
 // Current reports whether d or one of its consequences among all is still a problem when the logs end.
 func (d *Diagnosis) Current(all []Diagnosis) bool {
 	return !d.Past() || slices.ContainsFunc(all, func(c Diagnosis) bool {
-		return c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() && c.Status == Ongoing
+		return c.IsExplainedBy(d) && c.Alarming() && c.Status == Ongoing
 	})
+}
+
+// IsExplainedBy reports whether cause is the finding that d's ExplainedBy refers to.
+func (d *Diagnosis) IsExplainedBy(cause *Diagnosis) bool {
+	return d.ExplainedBy == cause.ID && d.Cluster == cause.Cluster &&
+		(d.Subject == cause.Subject || cause.Layer == "" && cause.Subject == "") // a failed check has neither
+}
+
+// FailingServices returns the services at which the incident that d leads began, or nil if it began at a node.
+func (d *Diagnosis) FailingServices() []string {
+	switch {
+	case d.Layer != "bind" && d.Layer != "backend" && d.Layer != "dial":
+	case d.Dial != nil && len(d.Dial.Services) > 0:
+		return d.Dial.Services
+	case d.Impact != nil:
+		return d.Impact.Services
+	}
+	return nil
 }
 
 // Reaches reports whether d was, or may have been, present at or after a time. Critical damage that is logged once

@@ -101,18 +101,19 @@ func (f *filter) apply(r *diagnosis.Result) {
 
 // dropEarlierFindings removes the findings that had ended before a time, unless a consequence had not.
 func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis.Diagnosis {
-	type key struct{ cluster, id string }
+	type key struct{ cluster, subject, id string }
 	keep := map[key]bool{}
 	for i := range all {
 		if d := &all[i]; d.Reaches(since) {
-			keep[key{d.Cluster, d.ID}] = true
-			keep[key{d.Cluster, d.ExplainedBy}] = true
+			keep[key{d.Cluster, d.Subject, d.ID}] = true
+			keep[key{d.Cluster, d.Subject, d.ExplainedBy}] = true
 		}
 	}
-	all = slices.DeleteFunc(all, func(d diagnosis.Diagnosis) bool { return !keep[key{d.Cluster, d.ID}] })
+	all = slices.DeleteFunc(all, func(d diagnosis.Diagnosis) bool { return !keep[key{d.Cluster, d.Subject, d.ID}] })
 	for i := range all {
 		d := &all[i]
-		d.Explains = slices.DeleteFunc(d.Explains, func(id string) bool { return !keep[key{d.Cluster, id}] })
+		d.Explains = slices.DeleteFunc(d.Explains,
+			func(id string) bool { return !keep[key{d.Cluster, d.Subject, id}] })
 	}
 	return all
 }

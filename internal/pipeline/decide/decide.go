@@ -39,7 +39,7 @@ type Input struct {
 
 // Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages.
 func Run(in Input, r *diagnosis.Result) {
-	var all, doubts []*finding.Judged
+	var doubts []*finding.Judged
 	var undecided []diagnosis.Unassessed
 	listed := make([][]*finding.Candidate, len(in.Clusters))
 	for i, s := range in.Clusters {
@@ -51,15 +51,14 @@ func Run(in Input, r *diagnosis.Result) {
 	checks := candidates.FromChecks(in.Whole, report.Outcomes)
 
 	brief := make([]link.BriefFailures, len(in.Clusters))
+	judged := make([][]*finding.Judged, len(in.Clusters))
 	for i, s := range in.Clusters {
-		var judged []*finding.Judged
-		judged, brief[i] = judge.Run(s, listed[i])
-		doubts = append(doubts, finding.OfKind(judged, finding.Doubt)...)
-		all = append(all,
-			slices.DeleteFunc(judged, func(c *finding.Judged) bool { return c.Kind == finding.Doubt })...)
+		judged[i], brief[i] = judge.Run(s, listed[i])
+		doubts = append(doubts, finding.OfKind(judged[i], finding.Doubt)...)
+		judged[i] = slices.DeleteFunc(judged[i], func(c *finding.Judged) bool { return c.Kind == finding.Doubt })
 	}
 
-	linked := link.Run(append(all, judge.Checks(checks)...))
+	linked := linkBySubject(in.Clusters, judged, judge.Checks(checks))
 	found := linked.Found
 	var interruptions *diagnosis.Interruptions
 	var summary panics.Group // weeks of logs have thousands

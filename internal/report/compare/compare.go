@@ -193,6 +193,10 @@ func (c *comparison) latestRecurrence(d *diagnosis.Diagnosis, nodes []string) *d
 // sameProblem reports whether two findings have the same rule or share a symptom. Shorter logs may show the symptom
 // without its cause.
 func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
+	if was, is := earlier.FailingServices(), current.FailingServices(); earlier.Subject != current.Subject &&
+		len(was) > 0 && len(is) > 0 && !textutil.Intersect(was, is) {
+		return false
+	}
 	if slices.Contains(slices.Concat(current.IDLists(c.rules.AllIDs)...), earlier.ID) {
 		return true
 	}

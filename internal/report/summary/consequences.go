@@ -30,8 +30,7 @@ func LinkConsequences(r *diagnosis.Result) CausedBy {
 func (c CausedBy) link(effect *diagnosis.Diagnosis, candidates []*diagnosis.Diagnosis) {
 	bestScore := -1
 	for _, d := range candidates {
-		explains := d.ID == effect.ExplainedBy && d.Cluster == effect.Cluster
-		if !explains || c.followsFrom(d, effect) {
+		if !effect.IsExplainedBy(d) || c.followsFrom(d, effect) {
 			continue
 		}
 		score := 0

@@ -169,8 +169,7 @@ func (a *Answer) withoutQuotation() string {
 // consequenceNote names a consequence of d that has outlasted it.
 func consequenceNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	for _, c := range r.Diagnoses {
-		if d.Past() && c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() &&
-			c.Status == diagnosis.Ongoing {
+		if d.Past() && c.IsExplainedBy(d) && c.Alarming() && c.Status == diagnosis.Ongoing {
 			return []string{"Still ongoing as a consequence: " + EnsurePeriod(Title(&c))}
 		}
 	}

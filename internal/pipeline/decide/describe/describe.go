@@ -25,7 +25,8 @@ func Findings(
 		d := &out[i]
 		*d = One(c, r.Nodes)
 		for _, effect := range found {
-			if slices.Contains(c.Explains, effect.ID) && !slices.Contains(d.Explains, effect.ID) {
+			sameSubject := c.Kind == finding.Check || c.Scope.Subject == effect.Scope.Subject
+			if sameSubject && slices.Contains(c.Explains, effect.ID) && !slices.Contains(d.Explains, effect.ID) {
 				d.Explains = append(d.Explains, effect.ID)
 			}
 			if effect.Origin == c && c.IsControllerSideOf(&effect.Candidate) && effect.Symptom {

@@ -45,6 +45,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 	if c.Kind == finding.Rule && inc.Fault == nil && isMisconfigured {
 		addConfigurationError(d, c, r)
 	}
+	nameServer(d, c)
 	titleOccurrencesByIncident(d, c)
 	addIncidentEvidence(d, c)
 	describeShape(d, c)
@@ -56,6 +57,19 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 		impact.Statement = impactStatement(c, &impact)
 		d.Impact = &impact
 		impact.Statement = strings.TrimSpace(impact.Statement + " " + affectedHosts(d, c))
+	}
+}
+
+// nameServer adds the address of the failing server to the headline of one of several concurrent outages, since the
+// answer shows only the headlines of the others.
+func nameServer(d *diagnosis.Diagnosis, c *finding.Linked) {
+	if d.Dial == nil || d.Headline == "" || c.Scope.Whole() == c.Scope {
+		return
+	}
+	for _, hop := range d.Dial.Path {
+		if hop.Role == "server" && hop.State == diagnosis.StepFailed && !strings.Contains(d.Headline, hop.Node) {
+			d.Headline = strings.Replace(d.Headline, "backend server", "backend server "+hop.Node, 1)
+		}
 	}
 }
 

@@ -96,7 +96,7 @@ func explainers(s *finding.Scope, found []*finding.Linked) map[string]string {
 	}) {
 		lines := c.Lines
 		var listed []string
-		if c.Kind == finding.Rule && c.Scope == s {
+		if c.Kind == finding.Rule && c.Scope.Whole() == s {
 			lines = c.AllLines()
 			listed = c.Rule.Evidence
 		} else if c.Kind != finding.Check {

@@ -34,7 +34,8 @@ func NewLinked(j *Judged) *Linked {
 // Outline returns everything that has been decided about c, as a Diagnosis without text, evidence or steps.
 func (c *Linked) Outline() *diagnosis.Diagnosis {
 	d := &diagnosis.Diagnosis{
-		ID: c.ID, Cluster: c.Scope.Cluster, Unmatched: c.Kind == Unknown, LineIDs: c.LineIDs,
+		ID: c.ID, Cluster: c.Scope.Cluster, Subject: c.Scope.Subject,
+		Unmatched: c.Kind == Unknown, LineIDs: c.LineIDs,
 		Severity: c.Severity, Confidence: c.Confidence, Nodes: c.Nodes, First: c.First, Last: c.Last, Count: c.Count,
 		Status: c.Status, From: c.From, Until: c.Until, Occurrences: c.Occurrences, Stale: c.Stale, Pattern: c.Pattern,
 		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt,

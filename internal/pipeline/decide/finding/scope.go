@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -22,6 +23,7 @@ type Scope struct {
 	*solve.Logs
 	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
 	ClusterID string
+	Subject   string // see Part
 	History   *history.History
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
@@ -37,9 +39,28 @@ type Scope struct {
 	Blind  []diagnosis.Unassessed
 	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
 
+	whole    *Scope                        // see Part
 	versions map[string]rules.VersionRange // by node; see PossibleVersions
 	readings map[readingKey]*rules.Reading
 }
+
+// Part returns a scope with only some of the matches and facts of s. subject names the services that it is about, or is
+// "" for the rest of the cluster, which keeps the unknown messages.
+func (s *Scope) Part(subject string, includes func(*event.Match) bool) *Scope {
+	excludes := func(m *event.Match) bool { return !includes(m) }
+	in := s.Input
+	in.Matches = slices.DeleteFunc(slices.Clone(in.Matches), excludes)
+	in.Facts = slices.DeleteFunc(slices.Clone(in.Facts), excludes)
+	part := *s
+	part.Logs, part.Subject, part.whole = solve.NewLogs(s.Rules, in), subject, s
+	if subject != "" {
+		part.Unknown = nil
+	}
+	return &part
+}
+
+// Whole returns the scope of which s is a part, or s.
+func (s *Scope) Whole() *Scope { return cmp.Or(s.whole, s) }
 
 // maxVersionLines is how many of a node's first lines are searched for signs of its version.
 const maxVersionLines = 200

@@ -58,7 +58,7 @@ func Run(judged []*finding.Judged) Result {
 	for _, s := range scopes {
 		kept, brief := linkIncidents(s, byScope[s])
 		out.Found = append(out.Found, kept...)
-		out.Brief[s] = brief
+		out.Brief[s.Whole()] = append(out.Brief[s.Whole()], brief...)
 	}
 	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
 	for _, c := range finding.OfKind(out.Found, finding.Check) {

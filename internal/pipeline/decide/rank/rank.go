@@ -28,14 +28,14 @@ func Findings(all []diagnosis.Diagnosis) {
 // consequences and transient events. Within a section, ongoing outages come first, then root causes, then findings that
 // have a rule, then the most severe, most certain and oldest.
 func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
-	type key struct{ cluster, id string }
+	type key struct{ cluster, subject, id string }
 	lasting := map[key]bool{} // the findings with an ongoing consequence
 	lines := map[key]int{}    // of each finding and its consequences
 	for i := range list {
 		d := of(list[i])
-		lines[key{d.Cluster, cmp.Or(d.ExplainedBy, d.ID)}] += d.Count
+		lines[key{d.Cluster, d.Subject, cmp.Or(d.ExplainedBy, d.ID)}] += d.Count
 		if d.Alarming() && d.Status == diagnosis.Ongoing {
-			lasting[key{d.Cluster, d.ExplainedBy}] = true
+			lasting[key{d.Cluster, d.Subject, d.ExplainedBy}] = true
 		}
 	}
 	section := func(d *diagnosis.Diagnosis) int {
@@ -46,7 +46,7 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 			return consequenceSection
 		case !d.Alarming():
 			return infoSection
-		case d.Past() && !lasting[key{d.Cluster, d.ID}]:
+		case d.Past() && !lasting[key{d.Cluster, d.Subject, d.ID}]:
 			return earlierSection
 		}
 		return currentSection
@@ -55,7 +55,8 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 		a, b := of(x), of(y)
 		order := cmp.Compare(section(a), section(b))
 		if order == 0 && section(a) == earlierSection {
-			order = cmp.Compare(impact(b, lines[key{b.Cluster, b.ID}]), impact(a, lines[key{a.Cluster, a.ID}]))
+			order = cmp.Compare(impact(b, lines[key{b.Cluster, b.Subject, b.ID}]),
+				impact(a, lines[key{a.Cluster, a.Subject, a.ID}]))
 		}
 		return cmp.Or(order,
 			trueFirst(a.IsOutage() && a.Status == diagnosis.Ongoing, b.IsOutage() && b.Status == diagnosis.Ongoing),

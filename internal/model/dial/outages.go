@@ -1,0 +1,161 @@
+package dial
+
+import (
+	"net"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+)
+
+const (
+	// maxOutagePause is the longest pause between the failures of one outage, as in an incident.
+	maxOutagePause = 4 * event.Related
+	// staggered is how much later than one service another must still work to show that its failure has another cause.
+	staggered = 3 * event.Nearby
+)
+
+// An Outage is a period in which the dials of some services fail for what may be one cause.
+type Outage struct {
+	Services   []string
+	From, Last time.Time
+	Failures   []time.Time // in order
+	AtBackend  bool        // the overlay delivers the dials
+}
+
+// serviceOutage is the part of an Outage that concerns one service.
+type serviceOutage struct {
+	Outage
+	servers map[server]bool
+	refused bool // every server refuses connections
+	total   bool // hardly any dial succeeds
+}
+
+// A server is a backend as one hosting process sees it.
+type server struct {
+	from    *processLog
+	address string
+}
+
+// SeparateOutages returns the outages that overlap a period, in order of their first service. Services share one unless
+// the logs show that they fail for different causes. Those whose failures are too brief to report are left out.
+func (n *Network) SeparateOutages(from, to time.Time) []Outage {
+	n.correlate()
+	var groups [][]*serviceOutage
+	for _, service := range textutil.SortedKeys(n.byService) {
+		for _, o := range n.outagesOf(service, from, to) {
+			joined := []*serviceOutage{o}
+			groups = slices.DeleteFunc(groups, func(g []*serviceOutage) bool {
+				isRelated := slices.ContainsFunc(g, func(p *serviceOutage) bool { return !n.areIndependent(o, p) })
+				if isRelated {
+					joined = slices.Concat(g, joined)
+				}
+				return isRelated
+			})
+			groups = append(groups, joined)
+		}
+	}
+	all := make([]Outage, len(groups))
+	for i, g := range groups {
+		o := Outage{AtBackend: true}
+		for _, p := range g {
+			o.Services = append(o.Services, p.Services...)
+			o.Failures = append(o.Failures, p.Failures...)
+			o.AtBackend = o.AtBackend && p.AtBackend
+		}
+		slices.Sort(o.Services)
+		o.Services = slices.Compact(o.Services)
+		slices.SortFunc(o.Failures, time.Time.Compare)
+		o.From, o.Last = o.Failures[0], o.Failures[len(o.Failures)-1]
+		all[i] = o
+	}
+	return all
+}
+
+// outagesOf returns the outages of one service that overlap a period.
+func (n *Network) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
+	dials := n.outcomes(service)
+	failures := timesOf(dials, false, (*observation).firstTime)
+	for len(failures) > 0 {
+		end := 1
+		for end < len(failures) && failures[end].Sub(failures[end-1]) <= maxOutagePause {
+			end++
+		}
+		o := &serviceOutage{servers: map[server]bool{}, refused: true}
+		o.Outage = Outage{Services: []string{service}, From: failures[0], Last: failures[end-1], Failures: failures[:end]}
+		failures = failures[end:]
+		if o.Last.Before(from) || o.From.After(to) || len(health.AttemptsAt(slices.Clone(o.Failures))) < 2 {
+			continue
+		}
+		failed := selectDials(dials, false, o.From, o.Last)
+		atBackend := slices.DeleteFunc(slices.Clone(failed), func(k *observation) bool { return k.step != "server" })
+		for _, k := range atBackend {
+			if k.server != "" {
+				o.servers[server{k.log, k.server}] = true
+				o.refused = o.refused && k.reason == "refused"
+			}
+		}
+		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
+		o.total = 10*countDials(selectDials(dials, true, o.From.Add(staggered), o.Last.Add(-staggered))) <= countDials(failed)
+		if o.Last.Sub(o.From) >= minIncidentDuration || n.hasFact(service) {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// areIndependent reports whether the logs show that the outages of two services have different causes.
+func (n *Network) areIndependent(a, b *serviceOutage) bool {
+	if a.Services[0] == b.Services[0] {
+		return false
+	}
+	sameServer, sameNetwork := false, false
+	for x := range a.servers {
+		for y := range b.servers {
+			sameServer = sameServer || x.isAt(y) && x.address == y.address
+			sameNetwork = sameNetwork || x.from == y.from || x.isAt(y)
+		}
+	}
+	switch {
+	case sameServer:
+		return false
+	case a.AtBackend && b.AtBackend && len(a.servers) > 0 && len(b.servers) > 0:
+		// A server refuses connections itself, whereas a timeout may be due to the network that leads to both.
+		if a.refused || b.refused || !sameNetwork {
+			return true
+		}
+	}
+	return a.total && b.total && (n.workedDuring(a, b) || n.workedDuring(b, a))
+}
+
+// workedDuring reports whether the service of o was dialed while other was well under way, before or after o itself.
+func (n *Network) workedDuring(o, other *serviceOutage) bool {
+	from, to := other.From.Add(staggered), other.Last.Add(-staggered)
+	return slices.ContainsFunc(n.Successes(o.Services[0], from, to), func(at time.Time) bool {
+		return at.After(from) && at.Before(to) && (at.Before(o.From) || at.After(o.Last))
+	})
+}
+
+// isAt reports whether two servers are on one host.
+func (s server) isAt(other server) bool {
+	host := func(address string) string {
+		if host, _, err := net.SplitHostPort(address); err == nil {
+			return host
+		}
+		return address
+	}
+	return host(s.address) == host(other.address) && (s.from == other.from || !inventory.IsLoopback(host(s.address)))
+}
+
+// hasFact reports whether Facts has reported the failing dials of a service.
+func (n *Network) hasFact(service string) bool {
+	for _, about := range n.incidents {
+		if slices.Contains(about.Services, service) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,118 @@
+package link
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// maxSubjects limits the outages into which one incident is split. More of them at once have a common cause.
+const maxSubjects = 8
+
+// A Subject is an outage that must be decided apart from the rest of its cluster. A candidate holds all the lines of
+// its rule, so two backends that fail at once would otherwise be one incident, with the text and steps of only one.
+type Subject struct {
+	Name  string
+	Lines map[*event.Match]bool // its matches and facts
+}
+
+// Subjects returns the outages that the findings of a cluster have mixed up with another one.
+func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
+	var incidents []*finding.Incident
+	for _, c := range found {
+		if c.Scope == s && s.Dials != nil {
+			incidents = append(incidents, c.Led...)
+		}
+	}
+	taken := map[*event.Match]bool{}
+	for _, inc := range incidents {
+		for _, o := range otherOutages(s, inc, incidents) {
+			if lines := linesOf(s, o, taken); len(lines) > 0 {
+				all = append(all, Subject{strings.Join(o.Services, ", "), lines})
+			}
+		}
+	}
+	return all
+}
+
+// isAboutServices reports whether an incident begins at a service, and not at a node that services depend on.
+func isAboutServices(inc *finding.Incident) bool {
+	return inc.Lead().Layer.Depth() >= rules.BindLayer.Depth() && len(inc.Services) > 0
+}
+
+// otherOutages returns the independent outages that an incident includes, except for the one with the most failures.
+func otherOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Incident) []dial.Outage {
+	if !isAboutServices(inc) {
+		return nil
+	}
+	outages := slices.DeleteFunc(s.Dials.SeparateOutages(inc.From.Time, inc.Last.Time), func(o dial.Outage) bool {
+		affects := func(i *finding.Incident) bool {
+			return i.Overlaps(o.From, o.Last) && textutil.Intersect(i.Services.Names(), o.Services)
+		}
+		hasDeeperCause := func(i *finding.Incident) bool { return !isAboutServices(i) && affects(i) }
+		// A rule accounts for similar lines during its own, even if they are about a service that it does not name.
+		isAbsorbed := o.AtBackend && inc.Lead().Layer == rules.BackendLayer
+		return !affects(inc) && !isAbsorbed || !o.AtBackend && slices.ContainsFunc(all, hasDeeperCause)
+	})
+	if len(outages) < 2 || len(outages) > maxSubjects {
+		return nil
+	}
+	slices.SortStableFunc(outages, func(a, b dial.Outage) int { return len(b.Failures) - len(a.Failures) })
+	return outages[1:]
+}
+
+// linesOf returns the facts about an outage and the lines that report it, and adds them to taken. A line that names no
+// service counts if it was logged together with one of the failed dials.
+func linesOf(s *finding.Scope, o dial.Outage, taken map[*event.Match]bool) map[*event.Match]bool {
+	own := map[*event.Match]bool{}
+	take := func(m *event.Match) {
+		if !taken[m] {
+			own[m], taken[m] = true, true
+		}
+	}
+	isDuring := func(m *event.Match) bool { // a host logs that it lost a service before any dial fails
+		return m.At.Sub(o.Last) <= event.Nearby && o.From.Sub(m.LastAt) <= 2*lag
+	}
+	for _, m := range s.Facts {
+		if d := s.Dials.Incident(m); d != nil && isDuring(m) && textutil.Intersect(d.Services, o.Services) {
+			if !every(d.Services, func(name string) bool { return slices.Contains(o.Services, name) }) {
+				return nil // the fact has found one cause for them
+			}
+			take(m)
+		}
+	}
+	lines := keep(s.Matches, func(m *event.Match) bool { return isDuring(m) && isServiceFailure(s, m) })
+	for i, text := range s.Read(lines...) {
+		named := inventory.Set{}
+		for _, ref := range text.References {
+			if ref.Kind == string(inventory.Service) {
+				named.Add(s.Inventory.Add(ref, lines[i].Node))
+			}
+		}
+		at := lines[i].At
+		next := sort.Search(len(o.Failures), func(k int) bool { return at.Sub(o.Failures[k]) <= event.Simultaneous })
+		coincides := next < len(o.Failures) && o.Failures[next].Sub(at) <= event.Simultaneous
+		if textutil.Intersect(named.Names(), o.Services) || len(named) == 0 && coincides {
+			take(lines[i])
+		}
+	}
+	return own
+}
+
+// isServiceFailure reports whether a line is a warning or an error that may be about one service.
+func isServiceFailure(s *finding.Scope, m *event.Match) bool {
+	sig := s.Rules.Signature(m.Signature)
+	if sig == nil || sig.Severity == diagnosis.Info {
+		return false
+	}
+	layer := s.Rules.LayerOf(sig)
+	return layer == "" || layer.Depth() >= rules.BindLayer.Depth()
+}

@@ -1,0 +1,59 @@
+package decide
+
+import (
+	"maps"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/candidates"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/judge"
+	"zlog/internal/pipeline/decide/link"
+)
+
+// linkBySubject links the judged candidates of each cluster, and the checks. If that shows that an incident has several
+// independent subjects, it judges those apart and links again.
+func linkBySubject(clusters []*finding.Scope, judged [][]*finding.Judged, checks []*finding.Judged) link.Result {
+	linked := link.Run(append(slices.Concat(judged...), checks...))
+	judged = slices.Clone(judged)
+	changed := false
+	for i, s := range clusters {
+		if apart := judgeApart(s, link.Subjects(s, linked.Found)); apart != nil {
+			judged[i], changed = apart, true
+		}
+	}
+	if changed {
+		linked = link.Run(append(slices.Concat(judged...), checks...))
+	}
+	return linked
+}
+
+// judgeApart judges each subject of a cluster as if nothing else had failed, and the rest of the cluster without them.
+// It returns nil if no subject is a problem on its own.
+func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judged) {
+	apart := map[*event.Match]bool{}
+	for _, subject := range subjects {
+		own := slices.DeleteFunc(judgeScope(s.Part(subject.Name, func(m *event.Match) bool {
+			sig := s.Rules.Signature(m.Signature)
+			return subject.Lines[m] || sig != nil && sig.Severity == diagnosis.Info
+		})), func(c *finding.Judged) bool {
+			return !slices.ContainsFunc(slices.Concat(c.Lines, c.Facts()),
+				func(m *event.Match) bool { return subject.Lines[m] })
+		})
+		if slices.ContainsFunc(own, (*finding.Judged).IsProblem) {
+			all = append(all, own...)
+			maps.Copy(apart, subject.Lines)
+		}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return append(judgeScope(s.Part("", func(m *event.Match) bool { return !apart[m] })), all...)
+}
+
+func judgeScope(s *finding.Scope) []*finding.Judged {
+	listed, _ := candidates.FromLogs(s)
+	judged, _ := judge.Run(s, listed)
+	return judged
+}
