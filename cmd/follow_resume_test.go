@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -75,5 +76,83 @@ func TestFollow_UnknownErrorStaysOpenAfterRestart(t *testing.T) {
 	run.stop(t)
 	if _, report := run.events(t); len(report.Unrecognized) > 0 {
 		t.Errorf("still unknown after a rule was added: %+v", report.Unrecognized)
+	}
+}
+
+// hostedDials returns a dial of a service for each minute of a period, which its backend refuses if down is set.
+func hostedDials(service string, from, to int, down bool) (lines []string) {
+	for minute := from; minute < to; minute++ {
+		prefix := fmt.Sprintf("[2026-04-02T%02d:%02d:00.000Z] ", 8+minute/60, minute%60)
+		dial := "on_hosted() hosted_service[" + service + "] client[anna]"
+		lines = append(lines, prefix+"   INFO tunnel-cbs:ziti_hosting.c:751 "+dial+" dst_addr[tcp:"+service+":80]: incoming connection\n")
+		if down {
+			lines = append(lines, prefix+"  ERROR tunnel-cbs:ziti_hosting.c:275 "+dial+": connect to "+service+":80 failed: connection refused\n")
+		}
+	}
+	return lines
+}
+
+func TestFollow_EachBackendIsAnIncident(t *testing.T) {
+	dir := t.TempDir()
+	for i, step := range []struct {
+		crmDown, wikiDown bool
+		want              string
+	}{
+		{false, false, ""},
+		{true, false, "open dial-server-refuses [crm]"},
+		{true, true, "open dial-server-refuses:2 [wiki]"},
+		{false, true, "resolved dial-server-refuses [crm]"},
+		{true, true, "open dial-server-refuses [crm]"},
+		{true, false, "resolved dial-server-refuses:2 [wiki]"},
+		{false, false, "resolved dial-server-refuses [crm]"},
+	} {
+		appendTo(t, filepath.Join(dir, "host1.log"), hostedDials("crm", 30*i, 30*i+30, step.crmDown)...)
+		appendTo(t, filepath.Join(dir, "host2.log"), hostedDials("wiki", 30*i, 30*i+30, step.wikiDown)...)
+		run := startFollow(t, nil, "-o", "json", "--resume", filepath.Join(dir, "zlog.state"), dir)
+		run.stop(t)
+		events, _ := run.events(t)
+		var got []string
+		for _, e := range events {
+			if e.Diagnosis.ID != "dial-server-refuses" {
+				t.Errorf("step %d: %s of %s, which was never opened", i, e.Event, e.Diagnosis.ID)
+			}
+			if e.Event != "update" {
+				got = append(got, fmt.Sprint(e.Event, " ", e.Incident, " ", e.Diagnosis.Impact.Services))
+			}
+		}
+		if strings.Join(got, ", ") != step.want {
+			t.Errorf("step %d: got %q, want %q", i, got, step.want)
+		}
+	}
+}
+
+// Another version kept other lines, and may have reported other findings for them.
+func TestFollow_StateOfAnotherVersionIsReadAgain(t *testing.T) {
+	dir := t.TempDir()
+	state := filepath.Join(dir, "zlog.state")
+	appendTo(t, filepath.Join(dir, "host1.log"), append(hostedDials("crm", 0, 30, true), hostedDials("crm", 30, 150, false)...)...)
+	appendTo(t, filepath.Join(dir, "host2.log"), append(hostedDials("wiki", 0, 120, false), hostedDials("wiki", 120, 150, true)...)...)
+	resumeOnce(t, dir)
+
+	var saved map[string]any
+	data, err := os.ReadFile(state)
+	must(t, err)
+	must(t, json.Unmarshal(data, &saved))
+	delete(saved, "version")
+	delete(saved, "story")
+	delete(saved, "schema") // which must come first
+	delete(saved["ledger"].(map[string]any)["incidents"].(map[string]any), "host-server-unreachable")
+	data, err = json.Marshal(saved)
+	must(t, err)
+	must(t, os.WriteFile(state, append([]byte(`{"schema":"zlog.state/v1",`), data[1:]...), 0o600))
+
+	run := startFollow(t, nil, "-o", "json", "--resume", state, dir)
+	run.stop(t)
+	events, report := run.events(t)
+	if report == nil {
+		t.Fatal(run.err)
+	}
+	if len(events) > 0 || len(report.Diagnoses) != 2 || report.Diagnoses[0].Count != 30 || report.Sources[0].Lines != 180 {
+		t.Errorf("events %q, findings %+v, sources %+v", formatEvents(events), report.Diagnoses, report.Sources)
 	}
 }

@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"io"
 	"slices"
 
@@ -39,7 +40,8 @@ func (s *followScreen) observe(r *diagnosis.Result) {
 func (s *followScreen) print(ev follow.Event) error {
 	isCovered := func(d *diagnosis.Diagnosis) bool {
 		lead := summary.ForResult(s.result).Finding
-		return !d.Alarming() || d.Status == diagnosis.Resolved || d.Stale || lead != nil && lead.ID == d.ID
+		return !d.Alarming() || d.Status == diagnosis.Resolved || d.Stale ||
+			lead != nil && lead.ID == cmp.Or(ev.Rule, d.ID) && lead.Subject == d.Subject
 	}
 	if s.isBacklog && isCovered(&ev.Diagnosis) {
 		return nil

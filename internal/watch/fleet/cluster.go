@@ -32,7 +32,7 @@ type Cluster struct {
 	Worst diagnosis.Severity `json:"-"`
 
 	mark     summary.Status
-	findings []string // rule IDs
+	findings []string // rule IDs, each also with every service at which it began
 	metrics  report.Metrics
 }
 
@@ -70,6 +70,9 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 	findings := summary.Findings(r)
 	for _, d := range findings {
 		c.findings = append(c.findings, d.ID)
+		for _, service := range d.FailingServices() {
+			c.findings = append(c.findings, d.ID+serviceSeparator+service)
+		}
 	}
 	if d := s.Finding; d != nil {
 		c.RootCause, c.Title, c.Severity, c.Since = d.ID, d.Title, d.Severity, d.First

@@ -108,3 +108,13 @@ func TestShard_EachClusterHasOneWorker(t *testing.T) {
 		}
 	}
 }
+
+func TestState_AnotherServiceIsNew(t *testing.T) {
+	for recorded, want := range map[string]bool{"refuses": false, "refuses,refuses crm": true, "refuses,refuses wiki": false} {
+		state := &State{Clusters: map[string][]string{"east": strings.Split(recorded, ",")}}
+		clusters := []Cluster{{Name: "east", mark: summary.StatusProblem, findings: []string{"refuses", "refuses wiki"}}}
+		if got := len(state.MarkNew(clusters, func(id string) []string { return []string{id} })) > 0; got != want {
+			t.Errorf("after %q: new = %v", recorded, got)
+		}
+	}
+}

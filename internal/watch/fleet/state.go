@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"zlog/internal/input/fileio"
 	"zlog/internal/report/summary"
@@ -22,6 +23,9 @@ const (
 	conditionSilent        = "silent"
 	conditionNotAssessable = "not-assessable"
 )
+
+// serviceSeparator precedes the service in a condition such as "dial-server-refuses wiki".
+const serviceSeparator = " "
 
 // State records the conditions that earlier runs have reported for each cluster. A condition that disappears is
 // forgotten, so it is reported again if it returns.
@@ -50,15 +54,25 @@ func (s *State) MarkNew(clusters []Cluster, allIDs func(id string) []string) []C
 	var changed []Cluster
 	for i := range clusters {
 		c := &clusters[i]
-		reported := func(id string) bool { return slices.Contains(s.Clusters[c.Name], id) }
-		c.New = slices.ContainsFunc(c.reportableConditionIDs(), func(id string) bool {
-			return !slices.ContainsFunc(allIDs(id), reported)
+		c.New = slices.ContainsFunc(c.reportableConditionIDs(), func(condition string) bool {
+			id, service, _ := strings.Cut(condition, serviceSeparator)
+			return !slices.ContainsFunc(allIDs(id), func(id string) bool { return s.records(c.Name, id, service) })
 		})
 		if c.New {
 			changed = append(changed, *c)
 		}
 	}
 	return changed
+}
+
+// records reports whether a rule was reported for a cluster and, unless it is "", for a service. Earlier versions
+// recorded no services, so their entries stand for all.
+func (s *State) records(cluster, id, service string) bool {
+	known, prefix := s.Clusters[cluster], id+serviceSeparator
+	if service != "" && slices.ContainsFunc(known, func(c string) bool { return strings.HasPrefix(c, prefix) }) {
+		return slices.Contains(known, prefix+service)
+	}
+	return slices.Contains(known, id)
 }
 
 // Save writes the state that results from reporting clusters. A cluster whose logs are unavailable keeps its earlier

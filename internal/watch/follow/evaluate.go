@@ -55,7 +55,7 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 	case d.Status != diagnosis.Resolved || s.logTime.Sub(d.Until.Time) < minRecoveryDuration:
 		return ""
 	}
-	recovered := "recovered at " + d.Until.UTC().Format(time.TimeOnly)
+	recovered := recoveredAt(d.Until)
 	for i := range d.Evidence {
 		if e := &d.Evidence[i]; e.Time.Equal(d.Until.Time) && e.Source != "" {
 			source := e.Source
@@ -72,7 +72,7 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 func (s *Session) deliver(events []Event) {
 	if s.hookQueue != nil {
 		for _, ev := range events {
-			s.hookQueue.add(ev)
+			s.hookQueue.add(ev.forHook())
 		}
 	}
 	s.unprinted = append(s.unprinted, events...)

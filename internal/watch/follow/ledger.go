@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -21,11 +22,25 @@ const (
 
 // Event is a change in the state of an incident. For an update or a resolution, Why describes the change.
 type Event struct {
-	Event     string              `json:"event"`
-	Why       string              `json:"why,omitempty"`
+	Event string `json:"event"`
+	Why   string `json:"why,omitempty"`
+	// Diagnosis is the current finding, but has the ID with which the incident was opened.
 	Diagnosis diagnosis.Diagnosis `json:"diagnosis"`
-	// Incident is the ID with which it was opened. That of Diagnosis can change.
+	// Incident is that ID, with a suffix such as ":2" if another open incident had it already.
 	Incident string `json:"incident,omitempty"`
+	Rule     string `json:"rule,omitempty"` // the ID of the current finding
+}
+
+// stillOngoing is the Why of the update that follows the resolution of another incident with the same ID.
+const stillOngoing = "still ongoing"
+
+// forHook returns the event as a hook receives it. One that matches events by the ID of their diagnosis has just closed
+// the alert of an incident that is still ongoing, so its opening is repeated. Hooks tolerate duplicates.
+func (ev Event) forHook() Event {
+	if ev.Why == stillOngoing {
+		ev.Event = Open
+	}
+	return ev
 }
 
 // retractionDelay is how long a diagnosis must be absent before it is retracted. A line that has not yet arrived from
@@ -38,15 +53,18 @@ const retractionDelay = 250 * time.Millisecond
 //	evaluations  d  d  d' d  -  -       d      d
 //	events       O     U     R          O      R
 type Ledger struct {
-	Incidents map[string]*Incident `json:"incidents"` // by diagnosis ID
+	Incidents map[string]*Incident `json:"incidents"` // under unique names, which mean nothing
 
-	waiting map[string]silence // provisional diagnoses that have not been reported, by ID
+	waiting map[string]silence // provisional diagnoses that have not been reported, by ID and subject
+	// reportedUntil is how far an earlier version had read the logs. What had ended by then is no news.
+	reportedUntil time.Time
 }
 
-// Incident tracks one diagnosis across evaluations.
+// Incident tracks one problem across evaluations, whichever rule reports it.
 type Incident struct {
 	Last        diagnosis.Diagnosis `json:"last"`
-	OpenedAs    string              `json:"opened_as,omitempty"`
+	OpenedAs    string              `json:"opened_as,omitempty"` // the ID of its first diagnosis
+	Key         string              `json:"key,omitempty"`       // see Event.Incident
 	Open        bool                `json:"open"`
 	Newest      diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	CountDigits int                 `json:"tenfold"`
@@ -65,48 +83,32 @@ func (l *Ledger) Observe(
 	resolution func(*diagnosis.Diagnosis) string,
 	now time.Time,
 ) (events []Event, recheckAfter time.Duration) {
-	l.followExplanations(ds)
-	ds, recheckAfter = l.withholdProvisional(ds, now)
-	present := map[string]bool{}
-	for i := range ds {
-		present[ds[i].ID] = true
-	}
-	for i := range ds {
-		d := &ds[i]
-		x := l.Incidents[d.ID]
-		explained := d.Role == diagnosis.Consequence && present[d.ExplainedBy]
-		switch {
-		case x == nil && explained:
-			continue
-		case x == nil:
-			x = &Incident{}
-			l.Incidents[d.ID] = x
-			events = append(events, x.markOpen(d))
-		case !x.Open && (explained || x.endedAfter(d) || !latestEvidenceTime(d).After(x.Newest.Time)):
-			continue
-		case !x.Open && d.Role == diagnosis.Transient && !x.hasRecurred(d):
-			x.update(d)
-			x.Newest.Time = latestEvidenceTime(d)
-			continue
-		case !x.Open:
-			events = append(events, x.markOpen(d))
-		default:
-			if why := x.describeChanges(d); why != "" {
-				events = append(events, Event{Update, why, *d, x.key()})
-				x.update(d)
+	a := l.assign(ds)
+	due, recheckAfter := l.withholdProvisional(ds, a, now)
+	present := map[*Incident]bool{}
+	for _, d := range due {
+		x, why := a.owner[d], resolution(d)
+		if x == nil || !x.Open {
+			if x = l.reopen(x, d, slices.Contains(due, causeOf(d, ds)), why != ""); x == nil {
+				continue
 			}
-			x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
-		}
-		x.missingSince = time.Time{}
-		if why := resolution(d); why != "" {
-			x.Open = false
+			events = append(events, x.event(Open, "", d))
+		} else if changes := x.describeChanges(d); changes != "" {
+			events = append(events, x.event(Update, changes, d))
 			x.update(d)
-			events = append(events, Event{Resolved, why, *d, x.key()})
+		}
+		x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
+		for _, x := range append([]*Incident{x}, a.merged[d]...) {
+			present[x], x.missingSince = true, time.Time{}
+			if why != "" {
+				x.Open = false
+				x.update(d)
+				events = append(events, x.event(Resolved, why, d))
+			}
 		}
 	}
-	for _, id := range l.openIDs() {
-		x := l.Incidents[id]
-		if present[id] {
+	for _, x := range l.list(true) {
+		if present[x] {
 			continue
 		}
 		if x.missingSince.IsZero() {
@@ -116,91 +118,95 @@ func (l *Ledger) Observe(
 			recheckAfter = sooner(recheckAfter, wait)
 			continue
 		}
-		x.Open = false
-		events = append(events, Event{Resolved, "no longer supported by the logs", x.Last, x.key()})
+		events = append(events, x.retract(ds))
 	}
-	return events, recheckAfter
+	return append(events, l.reminders(events)...), recheckAfter
 }
 
-// followExplanations moves each incident to the finding that now leads it, if that is another one. The rule that
-// explains an outage best changes as lines arrive, but the outage is the same.
-func (l *Ledger) followExplanations(ds []diagnosis.Diagnosis) {
-	for _, id := range textutil.SortedKeys(l.Incidents) {
-		x := l.Incidents[id]
-		lead := x.currentLead(ds)
-		if lead == nil || lead.ID == id || !lead.Alarming() {
-			continue
-		}
-		switch other := l.Incidents[lead.ID]; {
-		case other != nil && other.Open:
-		case x.Open:
-			x.OpenedAs = x.key()
-			l.Incidents[lead.ID] = x
-			delete(l.Incidents, id)
-		case x.endedAfter(lead) && (other == nil || !other.endedAfter(lead)): // x stays, in case its rule returns
-			l.Incidents[lead.ID] = &Incident{Last: *lead, OpenedAs: x.key(), Newest: x.Newest}
-		}
+// reopen opens an incident for d and returns it, or returns nil if d is no news. x is the closed incident that d
+// continues, if any.
+func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver bool) *Incident {
+	newest := latestEvidenceTime(d)
+	isNews := !isOver || l.reportedUntil.IsZero() || later(d.Last.Time, d.Until.Time).After(l.reportedUntil)
+	switch {
+	case isExplained:
+		return nil
+	case x == nil:
+		x = l.add(d.ID)
+	case x.endedAfter(d) || !newest.After(x.Newest.Time):
+		return nil
+	case d.Role == diagnosis.Transient && !x.hasRecurred(d):
+		isNews = false
 	}
-}
-
-// currentLead returns the finding that explains the last one of inc or, if that is gone, that has taken its place: one
-// of its former consequences, or one with the same place or services that began with or during it. It returns nil if
-// there is none.
-func (inc *Incident) currentLead(ds []diagnosis.Diagnosis) *diagnosis.Diagnosis {
-	was := &inc.Last
-	withID := func(id string) int {
-		return slices.IndexFunc(ds, func(d diagnosis.Diagnosis) bool { return d.ID == id })
-	}
-	i := withID(was.ID)
-	if i < 0 {
-		i = slices.IndexFunc(ds, func(d diagnosis.Diagnosis) bool {
-			sameServices := was.Impact != nil && d.Impact != nil &&
-				textutil.Intersect(was.Impact.Services, d.Impact.Services)
-			samePlace := textutil.Intersect(was.Place, d.Place) ||
-				len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
-			related := slices.Contains(was.Explains, d.ID) || samePlace || sameServices
-			beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
-			return related && d.Alarming() && (beganWithin || d.From.Sub(was.From.Time).Abs() <= event.Related)
-		})
-	}
-	if i < 0 {
+	x.update(d)
+	x.Newest.Time = later(x.Newest.Time, newest)
+	if !isNews {
 		return nil
 	}
-	for range ds { // bounded, in case rules explain each other
-		if cause := withID(ds[i].ExplainedBy); cause >= 0 && ds[i].Role == diagnosis.Consequence {
-			i = cause
+	x.OpenedAs, x.Key, x.Open = d.ID, l.unusedKey(d.ID), true
+	return x
+}
+
+// reminders returns an update for each open incident that has the same ID as one that was just resolved.
+func (l *Ledger) reminders(events []Event) (updates []Event) {
+	for _, x := range l.list(true) {
+		isNamesake := func(ev Event) bool { return ev.Event == Resolved && ev.Diagnosis.ID == x.OpenedAs }
+		if slices.ContainsFunc(events, isNamesake) {
+			updates = append(updates, x.event(Update, stillOngoing, &x.Last))
 		}
 	}
-	return &ds[i]
+	return updates
 }
 
 // AnyOpen reports whether any incident is open.
-func (l *Ledger) AnyOpen() bool { return len(l.openIDs()) > 0 }
+func (l *Ledger) AnyOpen() bool { return len(l.list(true)) > 0 }
 
-// RemoveNilIncidents removes nil incidents, which a manually edited state file may contain.
-func (l *Ledger) RemoveNilIncidents() {
+// migrate completes a ledger that was read from a state file. Earlier versions saved no keys, and a manually edited
+// file may contain nil incidents. currentID returns the ID that a rule has now.
+func (l *Ledger) migrate(currentID func(id string) string) {
 	maps.DeleteFunc(l.Incidents, func(_ string, x *Incident) bool { return x == nil })
-}
-
-// MigrateRuleID moves an incident from the ID that its rule had in an earlier version to the current ID.
-func (l *Ledger) MigrateRuleID(oldID, newID string) {
-	if x := l.Incidents[oldID]; x != nil && l.Incidents[newID] == nil {
-		x.Last.ID = newID
-		l.Incidents[newID] = x
-		delete(l.Incidents, oldID)
-	}
-}
-
-// openIDs returns the sorted IDs of the open incidents.
-func (l *Ledger) openIDs() []string {
-	var ids []string
-	for id, x := range l.Incidents {
-		if x.Open {
-			ids = append(ids, id)
+	for _, name := range textutil.SortedKeys(l.Incidents) {
+		x := l.Incidents[name]
+		x.OpenedAs = cmp.Or(x.OpenedAs, x.Last.ID)
+		x.Last.ID = currentID(x.Last.ID)
+		if x.Open && x.Key == "" {
+			x.Key = l.unusedKey(x.OpenedAs)
 		}
 	}
-	slices.Sort(ids)
-	return ids
+}
+
+// list returns the open incidents or the closed ones, in a fixed order.
+func (l *Ledger) list(open bool) (all []*Incident) {
+	for _, name := range textutil.SortedKeys(l.Incidents) {
+		if x := l.Incidents[name]; x.Open == open {
+			all = append(all, x)
+		}
+	}
+	return all
+}
+
+// add adds a closed incident.
+func (l *Ledger) add(id string) *Incident {
+	x := &Incident{}
+	l.Incidents[firstUnused(id, func(name string) bool { return l.Incidents[name] != nil })] = x
+	return x
+}
+
+// unusedKey returns a key that no open incident has.
+func (l *Ledger) unusedKey(id string) string {
+	open := l.list(true)
+	return firstUnused(id, func(key string) bool {
+		return slices.ContainsFunc(open, func(x *Incident) bool { return x.Key == key })
+	})
+}
+
+// firstUnused returns the first of id, id:2, id:3 and so on that is not in use.
+func firstUnused(id string, inUse func(string) bool) string {
+	name := id
+	for n := 2; inUse(name); n++ {
+		name = id + ":" + strconv.Itoa(n)
+	}
+	return name
 }
 
 // CitedLines returns a function that reports whether a line is evidence for an open incident.
@@ -220,15 +226,28 @@ func (l *Ledger) CitedLines() func(source string, line int) bool {
 	return func(source string, line int) bool { return held[place{source, line}] }
 }
 
-// key returns the ID with which the incident was opened. Earlier versions did not save it.
-func (inc *Incident) key() string { return cmp.Or(inc.OpenedAs, inc.Last.ID) }
-
-func (inc *Incident) markOpen(d *diagnosis.Diagnosis) Event {
-	inc.Open, inc.OpenedAs = true, d.ID
-	inc.update(d)
-	inc.Newest.Time = later(inc.Newest.Time, latestEvidenceTime(d))
-	return Event{Event: Open, Incident: d.ID, Diagnosis: *d}
+func (inc *Incident) event(kind, why string, d *diagnosis.Diagnosis) Event {
+	ev := Event{Event: kind, Why: why, Diagnosis: *d, Incident: inc.Key, Rule: d.ID}
+	ev.Diagnosis.ID = inc.OpenedAs
+	return ev
 }
+
+// retract closes an incident that no finding reports. It may have become an earlier occurrence of one that reports
+// another subject.
+func (inc *Incident) retract(ds []diagnosis.Diagnosis) Event {
+	inc.Open = false
+	for i := range ds {
+		o := ds[i].OccurrenceAt(inc.Last.From.Time)
+		if o != nil && o.Status == diagnosis.Resolved && o.From.Sub(inc.Last.From.Time).Abs() <= event.Nearby &&
+			ds[i].Alarming() && ds[i].Layer == inc.Last.Layer {
+			inc.Last.Status, inc.Last.Last, inc.Last.Until = o.Status, o.Last, o.Until
+			return inc.event(Resolved, recoveredAt(o.Until), &inc.Last)
+		}
+	}
+	return inc.event(Resolved, "no longer supported by the logs", &inc.Last)
+}
+
+func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().Format(time.TimeOnly) }
 
 // endedAfter reports whether d is over and has no failure since inc was resolved. Its rule and the lines that it quotes
 // can still change.
@@ -263,7 +282,8 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 	if d.ID != was.ID {
 		why = append(why, "explanation changed from "+was.ID)
 	}
-	fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) })
+	known := affected(was)
+	fresh := slices.DeleteFunc(affected(d), func(name string) bool { return slices.Contains(known, name) })
 	if len(fresh) > 0 {
 		why = append(why, "also affects "+strings.Join(fresh, ", "))
 	}
@@ -284,6 +304,13 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")
+}
+
+// affected returns the sorted names of the nodes and services that a finding is about.
+func affected(d *diagnosis.Diagnosis) []string {
+	names := slices.Concat(d.Nodes, d.Place, d.FailingServices())
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // countDigits returns the number of decimal digits in n.

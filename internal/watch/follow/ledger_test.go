@@ -65,7 +65,7 @@ func TestLedger_Observe(t *testing.T) {
 				}, at(0).Add(time.Duration(k.now)*time.Millisecond))
 				var got []string
 				for _, e := range events {
-					got = append(got, e.Event+" "+e.Diagnosis.ID)
+					got = append(got, e.Event+" "+e.Rule)
 				}
 				if s := strings.Join(got, ", "); s != k.want {
 					t.Errorf("evaluation %d: %q, want %q", i, s, k.want)
@@ -98,9 +98,9 @@ func TestLedger_RenameKeepsIncidentOpen(t *testing.T) {
 	l := NewLedger()
 	unresolved := func(*diagnosis.Diagnosis) string { return "" }
 	l.Observe([]diagnosis.Diagnosis{diagnosisAt("old", 1)}, unresolved, at(1))
-	l.MigrateRuleID("old", "new")
+	l.migrate(func(string) string { return "new" })
 	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, unresolved, at(2))
-	if len(events) > 0 || l.Incidents["new"] == nil || l.Incidents["old"] != nil {
+	if len(events) > 0 || len(l.Incidents) != 1 {
 		t.Errorf("unexpected events: %+v", events)
 	}
 }
@@ -113,8 +113,8 @@ func TestLedger_IncidentOutlivesItsExplanation(t *testing.T) {
 		d.Place = []string{"er1"}
 		events, _ := l.Observe(one(d), func(*diagnosis.Diagnosis) string { return []string{"", "", "recovered"}[i] }, at(i))
 		for _, e := range events {
-			if got = append(got, e.Event); e.Incident != "disconnected" {
-				t.Errorf("%s of incident %q", e.Event, e.Incident)
+			if got = append(got, e.Event); e.Incident != "disconnected" || e.Diagnosis.ID != e.Incident || e.Rule != id {
+				t.Errorf("%s of incident %q, diagnosis %q, rule %q", e.Event, e.Incident, e.Diagnosis.ID, e.Rule)
 			}
 		}
 	}
@@ -162,5 +162,75 @@ func TestLedger_OutageIsAnnouncedOnce(t *testing.T) {
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
+	}
+}
+
+// backendDown returns a finding about the backend of a service that has failed since the given second.
+func backendDown(id, service string, since int) diagnosis.Diagnosis {
+	d := diagnosisAt(id, since)
+	d.Layer, d.From.Time, d.Impact = "backend", at(since), &diagnosis.Impact{Services: []string{service}}
+	return d
+}
+
+func whenOver(d *diagnosis.Diagnosis) string { return string(d.Status) }
+
+func TestLedger_HookThatMatchesByIDKeepsItsAlert(t *testing.T) {
+	crm, wiki := backendDown("refuses", "crm", 0), backendDown("refuses", "wiki", 100)
+	over := backendDown("unreachable", "crm", 0)
+	over.Status = diagnosis.Resolved
+	l := NewLedger()
+	var got []string
+	for i, ds := range [][]diagnosis.Diagnosis{{crm}, {wiki, crm}, {wiki, over}} {
+		events, _ := l.Observe(ds, whenOver, at(i))
+		for _, e := range events {
+			if e = e.forHook(); e.Event != Update {
+				got = append(got, e.Event+" "+e.Diagnosis.ID+" "+e.Incident)
+			}
+		}
+	}
+	want := []string{"open refuses refuses", "open refuses refuses:2", "resolved refuses refuses", "open refuses refuses:2"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestLedger_TwoIncidentsThatAreOneEndTogether(t *testing.T) {
+	first, second := backendDown("a", "crm", 0), backendDown("b", "crm", 10)
+	l := NewLedger()
+	l.Incidents = map[string]*Incident{ // as an earlier version saved them
+		"a": {Last: first, Open: true, CountDigits: 1}, "b": {Last: second, OpenedAs: "a", Open: true, CountDigits: 1},
+	}
+	l.migrate(func(id string) string { return id })
+	for second := range 2 {
+		if events, _ := l.Observe(one(first), whenOver, at(second)); len(events) > 0 {
+			t.Errorf("during the outage: %+v", events)
+		}
+	}
+	first.Status = diagnosis.Resolved
+	events, _ := l.Observe(one(first), whenOver, at(3))
+	if len(events) != 2 || events[0].Incident != "a" || events[1].Incident != "a:2" || l.AnyOpen() {
+		t.Errorf("after it: %+v", events)
+	}
+}
+
+func TestLedger_RuleMovesOnToAnotherPlace(t *testing.T) {
+	first, second := diagnosisAt("down", 0), diagnosisAt("down", 9000)
+	first.Place, first.From.Time = []string{"er1"}, at(0)
+	second.Place, second.From.Time = []string{"er2"}, at(9000)
+	second.Occurrences = []diagnosis.Occurrence{
+		{From: first.From, Until: diagnosis.Time{Time: at(600)}, Status: diagnosis.Resolved},
+		{From: second.From, Status: diagnosis.Ongoing},
+	}
+	l := NewLedger()
+	var got []string
+	for i, d := range []diagnosis.Diagnosis{first, second, second} {
+		events, _ := l.Observe(one(d), whenOver, at(i))
+		for _, e := range events {
+			got = append(got, strings.TrimSpace(e.Event+" "+e.Diagnosis.Place[0]+" "+e.Why))
+		}
+	}
+	want := []string{"open er1", "open er2", "resolved er1 recovered at 19:10:00", "update er2 still ongoing"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -18,24 +18,26 @@ type silence struct{ logEnd, since time.Time }
 // the time until the next one is due.
 func (l *Ledger) withholdProvisional(
 	ds []diagnosis.Diagnosis,
+	a assignment,
 	now time.Time,
-) (due []diagnosis.Diagnosis, recheckAfter time.Duration) {
+) (due []*diagnosis.Diagnosis, recheckAfter time.Duration) {
 	waiting := map[string]silence{}
 	for i := range ds {
 		d := &ds[i]
-		if x := l.Incidents[d.ID]; d.ProvisionalAt.IsZero() || x != nil && (x.Open || x.endedAfter(d)) {
-			due = append(due, *d)
+		if x := a.owner[d]; d.ProvisionalAt.IsZero() || x != nil && (x.Open || x.endedAfter(d)) {
+			due = append(due, d)
 			continue
 		}
-		s := l.waiting[d.ID]
+		key := d.ID + " " + d.Subject
+		s := l.waiting[key]
 		if !s.logEnd.Equal(d.ProvisionalAt) {
 			s = silence{d.ProvisionalAt, now}
 		}
-		waiting[d.ID] = s
+		waiting[key] = s
 		if wait := maxSilence - now.Sub(s.since); wait > 0 {
 			recheckAfter = sooner(recheckAfter, wait)
 		} else {
-			due = append(due, *d)
+			due = append(due, d)
 		}
 	}
 	l.waiting = waiting

@@ -17,7 +17,8 @@ const (
 )
 
 // queue delivers events at least once. An event stays queued until send succeeds. The events of one incident are sent
-// in order, and a failing incident does not hold up the others.
+// in order, and so are all that have the same diagnosis ID, by which some hooks match them. A failure holds up no other
+// ID.
 type queue struct {
 	send func(context.Context, Event) error
 	warn func(string)
@@ -30,7 +31,7 @@ type queue struct {
 
 	mu      sync.Mutex
 	pending []*Event
-	sending map[string]*Event // by incident ID; an entry exists while the incident has a worker
+	sending map[string]*Event // by diagnosis ID; an entry exists while the ID has a worker
 }
 
 func newQueue(send func(context.Context, Event) error, warn func(string)) *queue {
@@ -62,12 +63,12 @@ func (q *queue) add(ev Event) {
 // dropSuperseded removes the oldest waiting event that is followed by another for the same incident. The latest state
 // of an incident is therefore never lost. The caller must hold q.mu.
 func (q *queue) dropSuperseded() {
-	latest := map[string]*Event{}
+	latest := map[[2]string]*Event{}
 	for _, ev := range q.pending {
-		latest[ev.Diagnosis.ID] = ev
+		latest[[2]string{ev.Diagnosis.ID, ev.Incident}] = ev
 	}
 	for i, ev := range q.pending {
-		if id := ev.Diagnosis.ID; ev != latest[id] && ev != q.sending[id] {
+		if id := ev.Diagnosis.ID; ev != latest[[2]string{id, ev.Incident}] && ev != q.sending[id] {
 			q.pending = slices.Delete(q.pending, i, i+1)
 			q.warn(fmt.Sprintf("--on-finding: the queue is full; dropped an outdated %s event for %s", ev.Event, id))
 			return

@@ -130,6 +130,7 @@ func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 		if ctx.Err() == nil || !src.file.Pipe {
 			src.parser.Flush(true)
 		}
+		s.logTime = later(s.logTime, src.parser.LastTime())
 	}
 	s.sources.drainUnfollowedFiles()
 	s.finished = ctx.Err() == nil || s.cfg.StateFile == "" // or else the next run decides what is provisional

@@ -2,13 +2,16 @@ package follow
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/internal/model/intake"
 	"zlog/parser"
@@ -23,6 +26,7 @@ const (
 // state is the content of a state file.
 type state struct {
 	Schema  string              `json:"schema"`
+	Version string              `json:"version,omitempty"` // of the zlog that wrote it
 	Sources []*position         `json:"sources"`
 	History json.RawMessage     `json:"story"` // an encoded intake.Saved, which unlike the value is a snapshot
 	Ledger  *Ledger             `json:"ledger"`
@@ -74,15 +78,7 @@ func (s *Session) restore() error {
 	s.unprinted, s.heldBack = st.OutputEvents, st.HookEvents
 	if st.Ledger != nil && st.Ledger.Incidents != nil {
 		s.ledger = st.Ledger
-		s.ledger.RemoveNilIncidents()
-		set := s.cfg.Analysis.Rules
-		for _, sig := range set.Signatures {
-			for _, formerID := range sig.Aliases {
-				if set.Diagnosis(formerID) == nil {
-					s.ledger.MigrateRuleID(formerID, sig.ID)
-				}
-			}
-		}
+		s.ledger.migrate(currentIDs(s.cfg.Analysis.Rules))
 	}
 	if s.cfg.Store != nil { // the store still has the lines, so they are read again
 		return nil
@@ -92,12 +88,52 @@ func (s *Session) restore() error {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
 	addYears(st.Sources, history.Streams, s.cfg.Analysis.Limits.Calendar)
+	if st.Version != s.cfg.Analysis.Version {
+		s.ledger.reportedUntil = st.rewind(&history)
+	}
 	if err := s.reading.History.Restore(history); err != nil {
 		return fmt.Errorf("%s is damaged: %w; remove it to start over", s.cfg.StateFile, err)
 	}
 	s.reading.RestoreUnknown(st.Unknown)
 	s.sources.restore(st.Sources)
 	return nil
+}
+
+// currentIDs returns a function that gives the ID of a rule that may have had another in an earlier version.
+func currentIDs(set *rules.Set) func(id string) string {
+	renamed := map[string]string{}
+	for _, sig := range set.Signatures {
+		for _, formerID := range sig.Aliases {
+			if set.Diagnosis(formerID) == nil {
+				renamed[formerID] = sig.ID
+			}
+		}
+	}
+	return func(id string) string { return cmp.Or(renamed[id], id) }
+}
+
+// rewind forgets what was read from the files that still exist, so that they are read again. Another version kept only
+// the lines and values that its own rules needed. rewind returns the time up to which that version had read.
+func (st *state) rewind(history *intake.Saved) (end time.Time) {
+	rewound := map[string]bool{}
+	for _, p := range st.Sources {
+		if p == nil {
+			continue
+		}
+		end = later(end, p.Summary.Last.Time)
+		if p.locate() != "" {
+			rewound[p.Summary.Name] = true
+			delete(history.Warnings, p.Summary.Name)
+			p.Offset, p.Summary, p.Streams = 0, diagnosis.Source{Name: p.Summary.Name}, nil
+		}
+	}
+	history.Streams = slices.DeleteFunc(history.Streams, func(s intake.SavedStream) bool { return rewound[s.Source] })
+	for i := len(st.Unknown.Groups) - 1; i >= 0; i-- {
+		if rewound[st.Unknown.Groups[i].Group.Source] {
+			st.Unknown.Groups = slices.Delete(st.Unknown.Groups, i, i+1)
+		}
+	}
+	return end
 }
 
 // addYears migrates the times of the journals that an earlier version saved as dates in 1970.
@@ -136,7 +172,7 @@ func (s *Session) save() {
 	if s.cfg.StateFile == "" {
 		return
 	}
-	st := state{Schema: stateSchema, Ledger: s.ledger, Sources: []*position{}}
+	st := state{Schema: stateSchema, Version: s.cfg.Analysis.Version, Ledger: s.ledger, Sources: []*position{}}
 	history := intake.Saved{Streams: []intake.SavedStream{}}
 	if s.cfg.Store == nil {
 		history, st.Sources = s.reading.History.Save(), s.sources.positions()
