@@ -51,7 +51,7 @@ type candidate struct {
 }
 
 // FindOverlaps compares the streams of the sources. Timestamps alone are not enough, since two nodes can be busy at the
-// same moments, so the texts must match too, except in zlog's redacted copies.
+// same moments, so the texts must match too, unless redaction may have changed them; see comparesByTime.
 func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 	found := Overlaps{byStream: map[Key][]overlap{}}
 	all := rankCandidates(sources, edges)
@@ -192,7 +192,7 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 		})
 		return
 	}
-	x := overlap{kept: kept, byTime: c.source.Copy || kept.source.Copy, startsWithin: !c.First.Before(kept.First)}
+	x := overlap{kept: kept, byTime: c.comparesByTime(kept), startsWithin: !c.First.Before(kept.First)}
 	x.complete = c.isWithin(kept) && (shared == 0 || shared == c.Records)
 	o.byStream[c.Key] = append(o.byStream[c.Key], x)
 }
@@ -200,8 +200,8 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 // samplesMatch reports whether c and kept are one log, given the number of fingerprint samples that they share.
 func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bool {
 	a, b := c.Fingerprint, kept.Fingerprint
-	required := minMatchingSeconds
-	if c.source.Copy || haveSameWriter(c, kept) { // the copy may hold all of a very short log
+	required, byTime := minMatchingSeconds, c.comparesByTime(kept)
+	if byTime || haveSameWriter(c, kept) { // the copy may hold all of a very short log
 		required = min(required, len(a.Samples))
 	}
 	sparser, denser := commonSeconds(a, b, stride)
@@ -209,14 +209,14 @@ func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bo
 		return false
 	}
 	conflict := false
-	if !c.source.Copy { // the index has each sample only for the first stream with it
+	if !byTime { // the index has each sample only for the first stream with it
 		matching, conflict = compareSamples(a, b, stride)
 	}
 	if conflict || matching < required || matching*100 < minMatchingPercent*sparser {
 		return false
 	}
 	// Peers log many of the same lines. Only precise times can show that one log is a selection from the other.
-	if c.source.Copy || !a.Coarse && c.isWithin(kept) {
+	if byTime || !a.Coarse && c.isWithin(kept) {
 		return true
 	}
 	return matching >= denser-1 && !diverge(a.Head, b.Head)
@@ -320,12 +320,13 @@ func commonSeconds(a, b diagnosis.Fingerprint, stride int64) (sparser, denser in
 type sampleIndex struct {
 	stride    int64 // a power of two; only every stride-th second is compared
 	hasCopies bool
-	samples   map[diagnosis.FingerprintSample]*candidate // the first stream with each; also without the checksum
+	samples   map[diagnosis.FingerprintSample]*candidate // the first stream with each
+	times     map[sampleTime]*candidate                  // the same, without the texts; only if there are copies
 	alike     map[string][]*candidate                    // by shortName
 }
 
 func newSampleIndex(all []*candidate) *sampleIndex {
-	x := &sampleIndex{stride: 1, alike: map[string][]*candidate{}}
+	x := &sampleIndex{stride: 1, times: map[sampleTime]*candidate{}, alike: map[string][]*candidate{}}
 	total := 0
 	for _, c := range all {
 		total += len(c.Fingerprint.Samples)
@@ -344,9 +345,9 @@ func (x *sampleIndex) add(c *candidate) {
 			continue
 		}
 		x.samples[s] = cmp.Or(x.samples[s], c)
-		s.Checksum = 0
 		if x.hasCopies {
-			x.samples[s] = cmp.Or(x.samples[s], c)
+			at := c.timeOf(s)
+			x.times[at] = cmp.Or(x.times[at], c)
 		}
 	}
 	if name := c.shortName(); len(x.alike[name]) < maxComparedEnds {
@@ -361,10 +362,9 @@ func (x *sampleIndex) matches(c *candidate) map[*candidate]int {
 		counts[other] = 0
 	}
 	for _, s := range c.Fingerprint.Samples {
-		if c.source.Copy {
-			s.Checksum = 0
-		}
 		if other := x.samples[s]; other != nil {
+			counts[other]++
+		} else if other := x.times[c.timeOf(s)]; other != nil && c.comparesByTime(other) {
 			counts[other]++
 		}
 	}
