@@ -262,18 +262,23 @@ func isPlausibleIPv6(s string) bool {
 	return len(s) > 4 || strings.HasPrefix(s, "::")
 }
 
+// aliasForIP returns the alias for a, which was written as text, or "" if it is kept. The zone of an IPv6 address gets
+// an alias of its own, as in net-1.ip-1%name-1, because one address can appear with several.
 func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string {
 	if r.allowedValues[strings.ToLower(text)] || r.allowedValues[a.Unmap().String()] {
 		return ""
 	}
-	if knownOnly {
-		if v := r.aliases.find(a.Unmap().WithZone("").String()); v != nil {
-			return r.aliases.useAlias(v)
-		}
-		return ""
+	alias := ""
+	if !knownOnly {
+		r.countReplacement(IP)
+		alias = r.aliases.aliasForIP(a)
+	} else if v := r.aliases.find(a.Unmap().WithZone("").String()); v != nil {
+		alias = r.aliases.useAlias(v)
 	}
-	r.countReplacement(IP)
-	return r.aliases.aliasForIP(a)
+	if _, zone, _ := strings.Cut(text, "%"); zone != "" && alias != "" {
+		return alias + "%" + r.aliases.aliasFor(Name, zone)
+	}
+	return alias
 }
 
 var userAgentProducts = newStringSet(`chrome chromium safari firefox edg edge opr opera applewebkit curl python java`)

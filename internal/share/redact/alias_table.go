@@ -183,6 +183,9 @@ func (r *Redactor) isAlias(s string) bool {
 	}
 	word := s[:dash-1]
 	if net, ok := strings.CutPrefix(word, "net-"); ok {
+		if address, zone, ok := strings.Cut(s, "%"); ok {
+			return r.isAlias(address) && r.isAlias(zone)
+		}
 		n, isIP := strings.CutSuffix(net, ".ip")
 		return isIP && isDigits(n)
 	}

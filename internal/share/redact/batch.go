@@ -23,12 +23,13 @@ type batch struct {
 
 // batchLine locates a line in a batch and records how it depends on the preceding lines.
 type batchLine struct {
-	from, to        int    // offsets in the batch's text
-	pendingKey      string // JSON key at the end of the previous line, if its value is private
-	afterSecretName bool   // the previous line named an environment variable that holds a secret
-	inPEM           bool   // the line started inside a PEM block
-	verbatim        bool   // copy the line without redaction
-	newline         bool   // append a newline
+	from, to        int            // offsets in the batch's text
+	pendingKey      string         // JSON key at the end of the previous line, if its value is private
+	wrapped         *wrappedSecret // the rest of a secret that began on the previous line, or nil
+	afterSecretName bool           // the previous line named an environment variable that holds a secret
+	inPEM           bool           // the line started inside a PEM block
+	verbatim        bool           // copy the line without redaction
+	newline         bool           // append a newline
 }
 
 // numWorkers is fixed, rather than based on the CPU count, because alias numbers may depend on how a batch is divided.
@@ -36,13 +37,14 @@ type batchLine struct {
 const (
 	numWorkers       = 4
 	maxBatchBytes    = 2 << 20
+	maxBatchLines    = 32 << 10 // blank lines add no bytes
 	minParallelBytes = 64 << 10
 )
 
 // enqueue adds a line to the pending batch, first dispatching that batch if it is full or belongs to another stream.
 func (s *Stream) enqueue(line []byte, t batchLine, emit func([]byte)) {
 	r := s.r
-	if r.pending.stream != s || len(r.pending.text) >= maxBatchBytes {
+	if r.pending.stream != s || len(r.pending.text) >= maxBatchBytes || len(r.pending.lines) >= maxBatchLines {
 		r.dispatchBatch()
 	}
 	text := borrowString(line)
@@ -149,7 +151,7 @@ func (r *Redactor) newWorker(learn bool) *Redactor {
 	w.fieldCache, w.prefixCache, w.keyCache = map[string]*fieldInfo{}, map[string]string{}, keyCache{}
 	w.textCache, w.secretsCache, w.keptWords = resultCache{}, resultCache{}, map[string]int{}
 	w.offsets, w.members, w.out, w.jsonBuf, w.pendingCounts = nil, nil, nil, nil, nil
-	w.pending, w.running, w.workers, w.learned = nil, nil, nil, nil
+	w.pending, w.running, w.workers, w.learned, w.prober = nil, nil, nil, nil, nil
 	w.cacheBudget = maxCacheBytes / numWorkers
 	w.knownIndex.lowerBuf, w.compoundIndex.lowerBuf = nil, nil
 	w.workerState = workerState{learningWorker: learn}
@@ -252,11 +254,17 @@ func (r *Redactor) appendBatchLine(dst []byte, t *batchLine, s string) []byte {
 
 // appendStreamLine appends the redacted line s, taking into account a PEM block or JSON key from the previous line.
 func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
+	if t.wrapped != nil {
+		r.learnWrappedSecret(s, t.wrapped)
+	}
 	if t.inPEM {
 		r.countReplacement(Secret)
 		if dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...); s == "" {
 			return dst
 		}
+	}
+	if w := t.wrapped; w != nil {
+		s = s[:w.from] + r.replaceValue(Secret, s[w.from:w.to]) + s[w.to:]
 	}
 	if t.afterSecretName {
 		s = r.redactVariableValue(s)

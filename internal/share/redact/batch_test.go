@@ -76,3 +76,17 @@ func TestBatch_WorkerFindsUnlearnedValue(t *testing.T) {
 		t.Errorf("%d bytes: %.300s", len(got), got)
 	}
 }
+
+func TestStream_BlankLinesTakeBoundedMemory(t *testing.T) {
+	r, err := New(Standard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, written := r.RewoundStream("blank.log"), 0
+	for range 10 * maxBatchLines {
+		s.QueueRedacted(nil, true, func(text []byte) { written += len(text) })
+	}
+	if written < 8*maxBatchLines {
+		t.Errorf("only %d of %d lines were written before Flush", written, 10*maxBatchLines)
+	}
+}

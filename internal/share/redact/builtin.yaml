@@ -15,6 +15,7 @@ keys:
     externalid, requestedname, determinedname, subject]
   service: [servicename, service, services, servicenames]
   router: [router, routers, edgerouters, routername, edgerouter, edgeroutername, ingressrouter, egressrouter, srcrouter, dstrouter]
+  device: [mac, macs, macaddr, hwaddr, hardwareaddr, hardwareaddress, physicaladdress, bssid]
   node: [nodeid, eventsrcid, leaderid, lastleaderid, serverid, peerid, ctrlid, controllerid, prevctrlid]
   # Kubernetes, in strict mode only. A plain "namespace" field is an OpenZiti event's, unless a pod field is beside it.
   pod: [pod, podname, "kubernetes.pod_name", "kubernetes.pod.name", "k8s.pod.name", "kubernetes.pod"]

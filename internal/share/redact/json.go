@@ -285,7 +285,11 @@ func (r *Redactor) redactArray(s, key string, class Class, depth int) string {
 			c = flag
 		}
 		b.WriteString(s[last:i])
-		b.WriteString(r.redactJSONValue(s[i:end], key, c, depth+1))
+		if alias, ok := r.redactListedMAC(s[i:end]); ok {
+			b.WriteString(alias)
+		} else {
+			b.WriteString(r.redactJSONValue(s[i:end], key, c, depth+1))
+		}
 		last = end
 		flag = ""
 		if arg := s[i:end]; len(arg) > 3 && arg[1] == '-' {

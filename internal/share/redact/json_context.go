@@ -70,10 +70,14 @@ func classesFromSiblings(s string, ms []jsonMember) []Class {
 //	"name": "payroll",
 var indentedNamePattern = newLazyRegexp(`^\s+"name": +"((?:[^"\\]|\\.)+)",?\s*$`)
 
-// redactIndentedName replaces the name if line matches indentedNamePattern.
+// redactIndentedName replaces the name if line matches indentedNamePattern, or the MAC address if it is a list item.
 func (r *Redactor) redactIndentedName(line string) string {
 	if r.mode < Standard || line == "" || line[0] > ' ' {
 		return line
+	}
+	item := strings.Trim(line, " \t\r,")
+	if alias, ok := r.redactListedMAC(item); ok {
+		return strings.Replace(line, item, alias, 1)
 	}
 	return r.replaceMatches(line, indentedNamePattern, func(name string) string {
 		return string(r.appendPrivate(nil, Name, name, 0))

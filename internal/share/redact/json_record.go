@@ -91,7 +91,12 @@ func (r *Redactor) appendRecordArray(dst []byte, k *fieldInfo, s string, depth i
 		if end < 0 {
 			break
 		}
-		dst = r.appendRecordValue(append(dst, s[last:i]...), k, s[i:end], depth)
+		dst = append(dst, s[last:i]...)
+		if alias, ok := r.redactListedMAC(s[i:end]); ok {
+			dst = append(dst, alias...)
+		} else {
+			dst = r.appendRecordValue(dst, k, s[i:end], depth)
+		}
 		last = end
 		if i = skipSpace(s, end); i < len(s) && s[i] == ',' {
 			i = skipSpace(s, i+1)

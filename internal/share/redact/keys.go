@@ -135,6 +135,8 @@ func (r *Redactor) classOfUncached(key string) Class {
 		return Router
 	case strings.HasSuffix(f, "email"):
 		return Email
+	case hasAnySuffix(f, "macaddress", "macaddresses"):
+		return Device
 	}
 	if r.mode < Strict {
 		return ""

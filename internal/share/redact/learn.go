@@ -20,7 +20,7 @@ func (r *Redactor) learnLine(t *batchLine, s string) {
 	if t.verbatim {
 		return
 	}
-	if t.inPEM || t.pendingKey != "" || t.afterSecretName {
+	if t.inPEM || t.pendingKey != "" || t.afterSecretName || t.wrapped != nil {
 		r.out = r.appendStreamLine(r.out[:0], t, s)
 		return
 	}

@@ -9,10 +9,6 @@ var (
 			`|(?i:\b(?:phone|tel|mobile|fax|call)[ :.=]{1,2})(\d{2,4}(?:[ \-]?\d{2,4}){2,4})\b`)
 	// 4111 1111 1111 1111
 	cardPattern = newLazyRegexp(`(?:^|[^\w.\-])([3-6]\d{3}(?:[ \-]?\d{4}){2}[ \-]?\d{1,4})(?:[^\w.\-]|$)`)
-	// 02:42:ac:11:00:02, but not part of a longer fingerprint
-	macPattern = newLazyRegexp(
-		`(?:^|[^\w:\-])([0-9a-fA-F]{2}(?::[0-9a-fA-F]{2}){5}|[0-9a-fA-F]{2}(?:-[0-9a-fA-F]{2}){5})` +
-			`(?:[^\w:\-]|$)`)
 )
 
 // redactPhoneCardAndMAC replaces phone numbers, payment card numbers and MAC addresses.
@@ -38,10 +34,7 @@ func (r *Redactor) redactPhoneCardAndMAC(s string) string {
 			return r.replaceValue(Secret, v)
 		})
 	}
-	if strings.Count(s, ":") >= 5 || strings.Count(s, "-") >= 5 {
-		s = r.replaceMatches(s, macPattern, func(v string) string { return r.replaceValue(Device, v) })
-	}
-	return s
+	return r.redactMACs(s)
 }
 
 // hasPhoneKeyword reports whether s contains a word that can introduce a phone number.

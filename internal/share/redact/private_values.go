@@ -15,8 +15,8 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 		return append(dst, v...)
 	case c == Secret:
 		return append(dst, r.replaceValue(Secret, v)...)
-	case r.learning && r.mode < Strict && c == ID && isGeneratedID(v): // a generated ID is not worth learning
-		return append(dst, v...)
+	case r.learning && r.mode < Strict && c == ID && isGeneratedID(v) && !isSeparatedMAC(v):
+		return append(dst, r.redactBase64OrHex(v, depth)...) // a generated ID is not worth learning
 	case r.isAllowed(v):
 		return append(dst, v...)
 	}
@@ -36,12 +36,15 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
 		return r.appendLinkKey(dst, v, depth+1)
 	}
-	mayBeID := c != Name && c != Host && c != Word || hasHashLength(v)
+	if isSeparatedMAC(v) || c == Device && isBareMAC(v) {
+		return append(dst, r.replaceValue(Device, v)...)
+	}
+	mayBeID := c != Name && c != Host && c != Word && c != Device || hasHashLength(v)
 	if !c.isPersonal() && mayBeID && isGeneratedID(v) {
 		if r.mode >= Strict {
 			return append(dst, r.replaceValue(ID, v)...)
 		}
-		return append(dst, v...)
+		return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
 	}
 	if out, ok := r.appendComposite(dst, c, v, depth); ok {
 		return out
@@ -49,7 +52,7 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if out, ok := r.appendAddress(dst, v, c == Host && !r.isCommonText(v)); ok {
 		return out
 	}
-	if v[0] == '/' || c == Path {
+	if v[0] == '/' || c == Path || isWindowsPath(v) { // the name of an identity file also names its client
 		return r.appendPath(dst, v)
 	}
 	// The C SDK logs a name and an ID together: controller[ctrl1/ctrl1].
@@ -189,14 +192,20 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 		}
 	} else if looksLikeHost(host) && (expectHost || isPort || isDomain(host)) {
 		host = r.redactHost(host)
-	} else {
+	} else if !strings.Contains(host, "%") || !r.isAlias(host) {
 		return dst[:from], false
 	}
-	return append(append(dst, host...), tail...), true
+	return r.appendURLPath(append(append(dst, host...), tail[:len(tail)-len(urlPath)]...), urlPath), true
 }
 
 // appendPath appends a redacted path. File extensions, and names that every installation has, are kept.
 func (r *Redactor) appendPath(dst []byte, v string) []byte {
+	if path, query, ok := strings.Cut(v, "?"); ok && strings.HasPrefix(path, "/") {
+		return r.appendURLPath(append(r.appendPath(dst, path), '?'), query)
+	}
+	if r.mode >= Strict && apiPathPattern.get().MatchString(v) {
+		return r.appendURLPath(dst, v)
+	}
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
 		if out := r.redactPodsIDsAndPaths(v); out != v {
 			return append(dst, out...)
@@ -213,12 +222,13 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 			part, ending = part[:dot], part[dot:]
 		}
 		switch {
+		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
+			dst = append(dst, r.replaceValue(User, part)...)
 		case part == "", r.isAllowed(part), r.isAlias(part), r.isCommonText(part), isScalar(part), isGeneratedID(part):
 			dst = append(dst, part...)
 		default:
 			c := Name
-			if before := v[:i]; strings.HasSuffix(before, "home/") || strings.HasSuffix(before, `Users\`) ||
-				strings.HasSuffix(before, "Users/") {
+			if hasAnySuffix(v[:i], "home/", "Users/") {
 				c = User
 			}
 			dst = append(dst, r.replaceValue(c, part)...)
@@ -231,6 +241,11 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 		i = end
 	}
 	return dst
+}
+
+// isWindowsPath reports whether v starts with a drive letter and a separator.
+func isWindowsPath(v string) bool {
+	return len(v) > 3 && !isNotLetter(rune(v[0])) && v[1] == ':' && (v[2] == '\\' || v[2] == '/')
 }
 
 // appendGoValue appends a redacted struct, map or slice in the format of fmt's %v or %+v:
@@ -263,6 +278,8 @@ func (r *Redactor) appendGoValue(dst []byte, c Class, v string, depth int) []byt
 			dst = r.appendGoValue(dst, c, inner, depth+1)
 		} else if key != "" {
 			dst = r.appendField(dst, r.lookupField(key), inner, depth+1)
+		} else if v[0] == '[' && isBareMAC(inner) {
+			dst = r.appendPrivate(dst, Device, inner, depth+1)
 		} else {
 			dst = r.appendPrivate(dst, c, inner, depth+1)
 		}

@@ -50,6 +50,7 @@ type Redactor struct {
 	pending         *batch        // the batch that is being filled
 	running         *batch        // the batch that the workers are processing
 	workers         []*Redactor
+	prober          *Redactor // for listSecrets
 	workerState
 
 	secretsPass  bool        // redactSecretsOnly has lowered mode temporarily

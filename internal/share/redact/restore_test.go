@@ -31,3 +31,22 @@ func TestRestore(t *testing.T) {
 		}
 	}
 }
+
+func TestRestore_KeepsIPv6Zone(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range []string{
+		"no route to [fe80::1ff:fe23:4567:890a%enp3s0]:443 or fe80::1ff:fe23:4567:890a%12",
+		`{"level":"info","msg":"started","remote":"[fe80::1ff:fe23:4567:890a%wlan0]:443"}`,
+	} {
+		redacted := r.RedactText(line)
+		if again := r.RedactText(redacted); again != redacted {
+			t.Errorf("%s became %s", redacted, again)
+		}
+		if got := Restore(redacted, r.Map()).Text; got != line || redacted == line {
+			t.Errorf("%s was restored as %s", redacted, got)
+		}
+	}
+}

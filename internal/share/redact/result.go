@@ -36,7 +36,8 @@ var treatments = func() map[string]fieldTreatment {
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
 			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
-			Diagnosis.Fault Argument.Kind RuledOut.ID Interruptions.Signatures Impact.Operations`,
+			Diagnosis.Fault Argument.Kind RuledOut.ID Interruptions.Signatures Impact.Operations
+			Source.Error`,
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
@@ -84,6 +85,25 @@ func (r *Redactor) RedactStruct(p any) {
 	}
 }
 
+// RedactReadError redacts the error from reading the named source. It is not matched with OpenZiti's log statements,
+// one of which would take its cause and remedy for a name.
+func (r *Redactor) RedactReadError(source, message string) string {
+	if r.mode == Off || message == "" {
+		return message
+	}
+	r.finishLearning()
+	parts := []string{message}
+	if len(source) > 1 { // "-" is also part of a flag
+		parts = strings.Split(message, source)
+	}
+	for i, part := range parts {
+		if parts[i] = r.redactUntilStable(part, 0); r.mode >= Standard {
+			parts[i] = r.redactUnknownWords(parts[i], true)
+		}
+	}
+	return strings.Join(parts, r.RedactFileName(source))
+}
+
 func (r *Redactor) redactReflected(v reflect.Value, t fieldTreatment) {
 	switch v.Kind() {
 	case reflect.String:
@@ -120,7 +140,7 @@ func (r *Redactor) redactStructFields(v reflect.Value) {
 		x.Name, x.Error = r.redactEntityName(x.Name, x.Logged), r.applyTreatment(x.Error, asRuleText)
 		return
 	case *diagnosis.Source:
-		x.Error = strings.ReplaceAll(x.Error, x.Name, r.RedactFileName(x.Name))
+		x.Error = r.RedactReadError(x.Name, x.Error)
 	}
 	for i := range v.NumField() {
 		if f := v.Type().Field(i); f.IsExported() {

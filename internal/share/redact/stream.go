@@ -11,12 +11,13 @@ type Stream struct {
 	Name            string
 	previousName    string
 	r               *Redactor
-	lineNumber      int                      // of the current line
-	inPEM           bool                     // the previous line was part of a PEM block
-	inPEMHeader     bool                     // the previous line was an SSH2 header that continues
-	headlessPEM     bool                     // the block had no BEGIN line and was recognized by its form
-	pendingKey      string                   // JSON key at the end of the previous line, if its value is private
-	afterSecretName bool                     // the previous line named an environment variable that holds a secret
+	lineNumber      int    // of the current line
+	inPEM           bool   // the previous line was part of a PEM block
+	inPEMHeader     bool   // the previous line was an SSH2 header that continues
+	headlessPEM     bool   // the block had no BEGIN line and was recognized by its form
+	pendingKey      string // JSON key at the end of the previous line, if its value is private
+	afterSecretName bool   // the previous line named an environment variable that holds a secret
+	wrap            wrapState
 	partials        map[string]partialRecord // unfinished container log records, by output stream
 	unterminated    map[string]int           // first line of a record that never ends, by output stream
 	counts          map[Class]int            // values replaced
@@ -52,7 +53,7 @@ func (s *Stream) rewind() {
 	}
 	clear(s.partials)
 	s.lineNumber, s.inPEM, s.inPEMHeader, s.headlessPEM, s.pendingKey = 0, false, false, false, ""
-	s.afterSecretName = false
+	s.afterSecretName, s.wrap = false, wrapState{}
 }
 
 // Learn records the private values in a line, so that they are also replaced where they appear without context. Learn
@@ -102,6 +103,11 @@ var colorCodePattern = newLazyRegexp(`(?:\x1b|\\+u001[bB])\[[0-9;]*[mK]`)
 
 // advance returns the text of the next line to redact, and records in t how it depends on the preceding lines.
 func (s *Stream) advance(line string, t *batchLine) string {
+	if line == "" && !s.inPEM { // excerpts have millions of them
+		s.lineNumber++
+		s.afterSecretName, s.pendingKey, t.verbatim = false, "", true
+		return ""
+	}
 	if strings.Contains(line, "\x1b[") || strings.Contains(line, `\u001`) {
 		line = colorCodePattern.get().ReplaceAllString(line, "")
 	}
@@ -119,14 +125,17 @@ func (s *Stream) advance(line string, t *batchLine) string {
 		if !end &&
 			(s.inPEMHeader || looksLikePEMBody(text) || isPEMBodyLine(text) && (!s.headlessPEM || looksRandom(text))) {
 			s.inPEM, s.inPEMHeader = true, strings.HasSuffix(text, `\`)
-			t.inPEM = true
+			t.inPEM, s.wrap.inSecret = true, true
+			if s.headlessPEM { // it may be a piece of a wrapped token, which a report quotes within its record
+				t.wrapped = &wrappedSecret{head: strings.Clone(text[strings.LastIndexByte(text, ' ')+1:])}
+			}
 			return ""
 		}
 		if s.headlessPEM, s.inPEMHeader = false, false; end {
 			text, t.inPEM = rest, true
 		}
 	}
-	s.inPEM = opensPEMBlock(text)
+	s.inPEM, t.wrapped = opensPEMBlock(text), s.findWrappedSecret(text)
 	return text
 }
 

@@ -1,0 +1,212 @@
+package redact
+
+import (
+	"cmp"
+	"strings"
+)
+
+// A terminal, an editor or a mail program may wrap a line within a secret, or between a secret and the word that marks
+// it. What follows the break cannot be recognized without the previous line:
+//
+//	… failed to parse enrollment token eyJhbGciOiAiUlMyNTYiLCAia2lkIjogIjNmOWEzZjlhM2Y5YTN
+//	mOWEzZjlhM2Y5YTNmOWEzZjlhM2Y5YTNmOWEiLCAidHlwIjogIkpXVCJ9.eyJlbSI6ICJvdHQiLCAiZXhwIjog
+//	MTc5MDAwMDAwMH0.9bFlIkpYt5 for client[anna]
+
+const (
+	minWrapWidth     = 40      // of a wrapped line, and of a line that is a piece of a token by its form alone
+	maxWrapWidth     = 1 << 10 // mail wraps at 998 bytes at the latest
+	minEncodedBytes  = 16      // below this, base64 cannot be told from a name
+	maxWrapShortfall = 8       // how much shorter than the next line a wrapped line may be, for a word that did not fit
+)
+
+// wrapState is what a Stream remembers of its last line that was not blank.
+type wrapState struct {
+	previous []byte // its end, without margins; empty if it cannot have been wrapped
+	inSecret bool   // it ended in a piece of a secret
+}
+
+// wrappedSecret is the part of a secret that follows a line break.
+type wrappedSecret struct {
+	from, to int    // offsets in the line
+	head     string // the part on the previous line, which may have been too short to recognize
+}
+
+// findWrappedSecret returns the part of line that belongs to a secret from the previous line, or nil.
+func (s *Stream) findWrappedSecret(line string) *wrappedSecret {
+	from, text := trimMargins(line)
+	if text == "" {
+		return nil
+	}
+	w := &s.wrap
+	found := s.r.findContinuation(w, text)
+	w.previous, w.inSecret = w.previous[:0], found != nil && found.to == len(text)
+	if text[len(text)-1] != '}' { // the end of a JSON record
+		w.previous = append(w.previous, text[max(0, len(text)-maxWrapWidth):]...)
+	}
+	if found != nil {
+		found.from, found.to = from+found.from, from+found.to
+	}
+	return found
+}
+
+// trimMargins returns line without indentation, quotation marks, borders and padding, and the offset of what is left.
+// If a log collector put its prefix before a piece of a token, that is a margin too.
+func trimMargins(line string) (from int, text string) {
+	if line == "" || line[len(line)-1] == '}' && line[0] == '{' {
+		return 0, line
+	}
+	text = strings.TrimLeft(line, " \t>│")
+	from, text = len(line)-len(text), strings.TrimRight(text, " \t\r\\│")
+	if at := strings.LastIndexByte(text, ' ') + 1; at > 0 && isEncodedPiece(text[at:]) &&
+		hasAnySuffix(strings.TrimRight(text[:at], " "), "]:", "|", "stdout F", "stderr F") {
+		return from + at, text[at:]
+	}
+	return from, text
+}
+
+// findContinuation returns the part of text, a line without margins, that belongs to a wrapped secret, or nil.
+func (r *Redactor) findContinuation(w *wrapState, text string) *wrappedSecret {
+	piece := text[:tokenEnd(text)]
+	encoded := isEncodedPiece(piece) && !r.isCommonCompound(piece)
+	wasFull := len(w.previous) >= max(minWrapWidth, len(text)-maxWrapShortfall)
+	switch {
+	case encoded && w.inSecret:
+		return &wrappedSecret{to: len(piece)}
+	case encoded && piece == text && len(piece) >= minWrapWidth:
+		found := cmp.Or(r.findSecretAcross(borrowString(w.previous), piece), &wrappedSecret{})
+		return &wrappedSecret{to: len(piece), head: found.head}
+	case len(w.previous) == 0 || !encoded && (!wasFull || startsRecord(text)) || r.isAlias(piece):
+		return nil
+	case w.inSecret && r.mayBePiece(piece):
+		return &wrappedSecret{to: len(piece)}
+	}
+	return r.findSecretAcross(borrowString(w.previous), text[:min(len(text), maxWrapWidth)])
+}
+
+// findSecretAcross joins two lines and returns the first secret that ends in the second, or nil.
+func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
+	const maxKeyBytes = 64
+	lastField := strings.LastIndexByte(first, ' ') + 1
+	lastWord := first[strings.LastIndexFunc(first, isNotLetter)+1:]
+	firstWord := second[:lettersEnd(second, 0)]
+	inKey := lastWord != "" && firstWord != "" && (r.isCommonWord(lastWord+firstWord) ||
+		len(lastWord) < len("token") && secretClass(lowerASCII(lastWord+firstWord)) == Secret)
+	if piece := second[:tokenEnd(second)]; piece != "" && !inKey && !r.mayBePiece(piece) ||
+		r.isAlias(first[tokenStart(first):]) {
+		return nil
+	}
+	joined := first[max(0, lastField-maxKeyBytes):]
+	if word := strings.TrimSuffix(first[lastField:], ":"); !inKey && len(word) > 2 && r.isCommonWord(word) {
+		joined += " " // the break took the place of a space
+	}
+	seam := len(joined)
+	joined += second
+	var found *wrappedSecret
+	for _, secret := range r.listSecrets(joined) {
+		start := max(0, seam-len(secret)+1)
+		at := strings.Index(joined[start:], secret)
+		from, to := start+at-seam, start+at+len(secret)-seam
+		if at < 0 || found != nil && found.from <= from {
+			continue
+		}
+		if found = (&wrappedSecret{from: from, to: to}); from < 0 {
+			// An HTTP header extends to the end of its line, and so would take all of the second.
+			word, _, _ := strings.Cut(second[:to], " ")
+			found = &wrappedSecret{to: len(word), head: strings.Clone(secret[:-from])}
+		}
+	}
+	return found
+}
+
+// listSecrets returns the secrets in s, without learning them.
+func (r *Redactor) listSecrets(s string) []string {
+	if r.prober == nil {
+		r.prober = r.newWorker(true)
+		r.prober.learning, r.prober.current = true, nil
+	}
+	table := r.prober.aliases
+	clear(table.positions)
+	table.entries = table.entries[:0]
+	r.prober.redactSecretsOnly(s)
+	var secrets []string
+	for i := range table.entries {
+		if table.entries[i].class == Secret {
+			secrets = append(secrets, table.entries[i].text)
+		}
+	}
+	return secrets
+}
+
+// learnWrappedSecret learns the parts of a wrapped secret that would not be found on their own.
+func (r *Redactor) learnWrappedSecret(line string, w *wrappedSecret) {
+	// In a report, the pieces are one text, in which the pattern for a JWT takes the payload before the piece is found.
+	header, _, isJWT := strings.Cut(line[w.from:w.to], ".eyJ")
+	if !isJWT {
+		header = ""
+	}
+	for _, part := range []string{w.head, header} {
+		if r.learning && len(part) >= minWrappedHeadBytes && !r.isCommonWord(part) {
+			r.Declare(Secret, part)
+		}
+	}
+}
+
+// minWrappedHeadBytes is the length from which the start of a wrapped secret is searched for in all lines.
+const minWrappedHeadBytes = 6
+
+// mayBePiece reports whether the first word of a line can be the rest of a token. Common words are taken for the start
+// of a message.
+func (r *Redactor) mayBePiece(word string) bool {
+	return word != "" && (strings.ContainsAny(word, "0123456789") || !r.isCommonCompound(word))
+}
+
+// startsRecord reports whether a line starts with a date, or has an OpenZiti record after an optional prefix.
+func startsRecord(s string) bool {
+	if len(s) > 10 && isDigits(s[:4]) && (s[4] == '-' || s[4] == '/') && isDigits(s[5:7]) && s[7] == s[4] ||
+		len(s) > 12 && s[3] == ' ' && isDigit(s[5]) && s[6] == ' ' && s[9] == ':' { // Nov 22 19:32:09
+		return true
+	}
+	at, _ := findRecord(s)
+	return at == 0 || at > 0 && s[at-1] == ' '
+}
+
+// isTokenByte reports whether c can be part of a JWT, a UUID or base64, not counting padding.
+func isTokenByte(c byte) bool { return isHostByte(c) || c == '+' || c == '/' }
+
+// tokenEnd returns the end of the token characters at the start of s, with any padding.
+func tokenEnd(s string) int {
+	end := 0
+	for end < len(s) && isTokenByte(s[end]) {
+		end++
+	}
+	if rest := strings.TrimLeft(s[end:], "="); end > 0 && rest == "" {
+		return len(s)
+	}
+	return end
+}
+
+// tokenStart returns the start of the token characters at the end of s.
+func tokenStart(s string) int {
+	start := len(s)
+	for start > 0 && isTokenByte(s[start-1]) {
+		start--
+	}
+	return start
+}
+
+// isEncodedPiece reports whether s looks like a piece of base64. That switches between uppercase, lowercase and digits
+// at about two characters in three, and a path or an identifier at fewer than one in three.
+func isEncodedPiece(s string) bool {
+	if len(s) < minEncodedBytes || tokenEnd(s) < len(s) {
+		return false
+	}
+	var seen [charDigit + 1]bool
+	changes, last := 0, byte(charInvalid)
+	for i := range len(s) {
+		if kind := idCharKinds[s[i]] &^ vowelFlag; kind >= charLower && kind != last {
+			changes++
+			last, seen[kind] = kind, true
+		}
+	}
+	return seen[charLower] && seen[charUpper] && changes*5 >= len(s)*2
+}
