@@ -88,6 +88,9 @@ func writeNewFile(dir, base, ext string, write func(io.Writer) error) (string, e
 		if e := f.Close(); err == nil {
 			err = e
 		}
+		if err != nil {
+			_ = os.Remove(name)
+		}
 		if full, e := filepath.Abs(name); e == nil {
 			name = full
 		}
