@@ -92,11 +92,12 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if err := collect.CheckArchiveName(name); err != nil {
 		return err
 	}
-	archive, err := fileio.CreateAtomic(name, 0o600)
+	// Fail early, but leave nothing behind if zlog is killed while it collects.
+	trial, err := fileio.CreateAtomic(name, 0o600)
 	if err != nil {
 		return err
 	}
-	defer archive.Discard()
+	trial.Discard()
 	opt.Progress = func(target, message string) { fmt.Fprintf(e.err, "%s: %s\n", target, message) }
 	result, err := collect.Run(c.Context(), opt)
 	if err != nil {
@@ -106,6 +107,11 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if result.Empty() {
 		return errors.New("nothing was collected, so no archive was written")
 	}
+	archive, err := fileio.CreateAtomic(name, 0o600)
+	if err != nil {
+		return err
+	}
+	defer archive.Discard()
 	if err := result.WriteArchive(c.Context(), archive); err != nil {
 		return fmt.Errorf("write %s: %w", name, fileio.StripPathError(err))
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,8 +47,17 @@ type command struct {
 	withoutSudo func() []string
 }
 
-// String returns the command as it would be typed into a shell.
-func (c *command) String() string { return quote(c.args) }
+// String returns the command as it would be typed into a shell. The path of an SSH control socket is a placeholder,
+// because it exists only during the collection and reveals the user's temporary directory.
+func (c *command) String() string {
+	args := slices.Clone(c.args)
+	for i, arg := range args {
+		if strings.HasPrefix(arg, controlPathOption) {
+			args[i] = controlPathOption + socketPlaceholder
+		}
+	}
+	return quote(args)
+}
 
 // run executes a command and copies at most limit bytes of its output to w. It returns the end of standard error.
 func (c *collector) run(ctx context.Context, cmd *command, w io.Writer, limit int64) (stderr string, err error) {

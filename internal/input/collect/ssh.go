@@ -8,6 +8,8 @@ import (
 	"slices"
 )
 
+const controlPathOption, socketPlaceholder = "ControlPath=", "SOCKET"
+
 // sshArgs returns the ssh command line up to and including the destination.
 func (h *host) sshArgs(extra ...string) []string {
 	// At the default log level, ssh prints the server's banner on standard error.
@@ -28,7 +30,7 @@ func (h *host) shareConnection(ctx context.Context) (disconnect func()) {
 	if _, err := h.output(ctx, &command{args: h.sshArgs("-O", "check")}, 1<<10); err == nil && h.plan == nil {
 		return disconnect
 	}
-	socket, remove := "SOCKET", func() {}
+	socket, remove := socketPlaceholder, func() {}
 	if h.plan == nil {
 		dir, err := os.MkdirTemp(socketParent(), "zlog-")
 		if err != nil {
@@ -37,7 +39,7 @@ func (h *host) shareConnection(ctx context.Context) (disconnect func()) {
 		socket, remove = filepath.Join(dir, "ssh"), func() { _ = os.RemoveAll(dir) }
 	}
 	// ControlPersist also closes the connection if zlog is killed.
-	h.sshOptions = []string{"-o", "ControlMaster=auto", "-o", "ControlPersist=60", "-o", "ControlPath=" + socket}
+	h.sshOptions = []string{"-o", "ControlMaster=auto", "-o", "ControlPersist=60", "-o", controlPathOption + socket}
 	return func() {
 		_, _ = h.output(context.WithoutCancel(ctx), &command{args: h.sshArgs("-O", "exit")}, 1<<10)
 		remove()
