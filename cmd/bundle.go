@@ -87,6 +87,7 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if bf.full {
 		scope = bundle.WholeLogs
 	}
+	defer x.unlockMap()
 	shared, err := e.redactedReport(c, x, rep, scope)
 	if err != nil {
 		return err
@@ -101,6 +102,10 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if err != nil {
 		return err
 	}
+	if err := x.mapLock.Write(shared.Redactor); err != nil {
+		return err
+	}
+	x.unlockMap()
 	if bf.file == "-" {
 		_, err = io.Copy(unwrapEscapingWriter(e.out), fileio.NewReaderFromStart(archive.Data))
 	} else {
@@ -109,11 +114,13 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if err != nil {
 		return err
 	}
-	if err := bundle.WriteMap(x.mapFile, shared.Redactor); err != nil {
-		return err
-	}
 	if !e.quiet {
 		e.printBundleSummary(bf.file, archive)
+	}
+	if diff := archive.Manifest.Difference; diff != "" {
+		fmt.Fprintf(e.err, "Warning: even the whole logs give a different diagnosis once they are redacted: %s.\n"+
+			"  The reports in the bundle have the original diagnosis. Ask the recipient to rely on them.\n",
+			textutil.Escape(diff))
 	}
 	if names := archive.Manifest.LeftOut; len(names) > 0 {
 		fmt.Fprintf(e.err, "Left out, because zlog can redact only the logs and evidence that it recognizes:\n  %s\n",

@@ -68,6 +68,11 @@ service, but the assistant may send the results to its provider.`,
 				if err != nil {
 					return nil, err
 				}
+				defer x.unlockMap()
+				r, err := e.lockMapAndNewRedactor(ctx, x) // not at startup, where waiting would delay the handshake
+				if err != nil {
+					return nil, err
+				}
 				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
 				shared, err := bundle.Redact(ctx, logs, o, r, bundle.WholeLogs)
 				if err != nil {
@@ -76,7 +81,7 @@ service, but the assistant may send the results to its provider.`,
 				if err := shared.WriteSnapshot(ctx, dir); err != nil {
 					return nil, err
 				}
-				return shared.Page.Result, bundle.WriteMap(x.mapFile, r)
+				return shared.Page.Result, x.mapLock.Write(r)
 			},
 			Query: func(ctx context.Context, args ...string) ([]byte, error) {
 				return e.runInProcess(ctx, in.rules, args)

@@ -62,7 +62,8 @@ With --restore, print a reply, from files or standard input, with the real names
 // redactLogs writes the redacted copies and prints a summary.
 func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redactionFlags, dir string) error {
 	_, unopened := rep.open()
-	r, err := x.newRedactor(e.pack)
+	defer x.unlockMap()
+	r, err := e.lockMapAndNewRedactor(ctx, x)
 	if err != nil {
 		return err
 	}
@@ -70,7 +71,7 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 	if err != nil {
 		return err
 	}
-	opts := bundle.CopyOptions{Dir: dir}
+	opts := bundle.CopyOptions{Dir: dir, Map: x.mapLock}
 	if dir == "-" {
 		if opts.Stream = e.out; !isTTY(e.out) {
 			opts.Stream = unwrapEscapingWriter(e.out)
@@ -88,9 +89,6 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 		if e.exitCode = exitError; copies.Files == 0 {
 			return errAlreadyReported
 		}
-	}
-	if err := bundle.WriteMap(x.mapFile, r); err != nil {
-		return err
 	}
 	if dir != "-" && !e.quiet {
 		e.printCopySummary(r.Summary(), dir)

@@ -27,6 +27,7 @@ type redactionFlags struct {
 	level   string
 	configs []string
 	mapFile string
+	mapLock *bundle.MapLock // set by lockMapAndNewRedactor
 }
 
 func (r *redactionFlags) register(c *cobra.Command) {
@@ -56,6 +57,20 @@ func (r *redactionFlags) newRedactor(pack fs.FS) (*redact.Redactor, error) {
 	return bundle.NewRedactor(pack, bundle.RedactOptions{Level: level, Configs: r.configs, MapFile: r.mapFile})
 }
 
+// lockMapAndNewRedactor locks the alias map, and returns a redactor that continues it. The caller must defer
+// x.unlockMap.
+func (e *env) lockMapAndNewRedactor(ctx context.Context, x *redactionFlags) (r *redact.Redactor, err error) {
+	x.mapLock, err = bundle.LockMap(ctx, x.mapFile, func() {
+		fmt.Fprintf(e.err, "zlog: waiting for another zlog to finish with %s\n", textutil.Escape(x.mapFile))
+	})
+	if err != nil {
+		return nil, err
+	}
+	return x.newRedactor(e.pack)
+}
+
+func (r *redactionFlags) unlockMap() { r.mapLock.Unlock() }
+
 // redactedReport diagnoses the input and redacts the result.
 func (e *env) redactedReport(
 	c *cobra.Command, x *redactionFlags, rep *replayableInput, scope bundle.Scope,
@@ -82,7 +97,7 @@ func (e *env) printReadErrors(r *diagnosis.Result) {
 }
 
 // analyzeForSharing diagnoses the input and returns the outcome with a redactor for it. Unreadable logs set
-// the exit status.
+// the exit status. The caller must defer x.unlockMap.
 func (e *env) analyzeForSharing(
 	c *cobra.Command, x *redactionFlags, rep *replayableInput,
 ) (*analysis.Outcome, *redact.Redactor, error) {
@@ -96,7 +111,7 @@ func (e *env) analyzeForSharing(
 	if o.ReadFailed {
 		e.exitCode = exitError
 	}
-	r, err := x.newRedactor(e.pack)
+	r, err := e.lockMapAndNewRedactor(c.Context(), x)
 	return o, r, err
 }
 

@@ -64,6 +64,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 		if err != nil {
 			return err
 		}
+		defer x.unlockMap()
 		o, r, err := e.analyzeForSharing(cc, x, rep)
 		if err != nil {
 			return err
@@ -93,10 +94,11 @@ names are redacted by default; see --level. The same logs always produce the sam
 			render[briefFormat] = func(w io.Writer) error { return brief.Write(w, briefSize) }
 		}
 		e.printReadErrors(result)
-		if err := e.writeSharedReports(outs, result, render); err != nil {
+		if err := x.mapLock.Write(r); err != nil {
 			return err
 		}
-		if err := bundle.WriteMap(x.mapFile, r); err != nil {
+		x.unlockMap()
+		if err := e.writeSharedReports(outs, result, render); err != nil {
 			return err
 		}
 		e.printRedactionSummary(r)

@@ -198,6 +198,10 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 		md.printf("| %s | left out, apart from any recognized messages |\n", escapeCell(sanitize(name)))
 	}
 	md.printf("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
+	if m.Difference != "" {
+		md.printf("Rely on the reports. The redacted logs give a different diagnosis: %s.\n\n",
+			escapeMarkdown(m.Difference))
+	}
 	md.printf("# What support may ask for\n\n")
 	for _, a := range m.Checklist {
 		box := " "

@@ -17,6 +17,9 @@ type Manifest struct {
 	Files     []BundleFile    `json:"files"`
 	LeftOut   []string        `json:"left_out,omitempty"` // input files that are neither logs nor evidence
 	Checklist []ChecklistItem `json:"asked"`
+
+	// Difference says how a diagnosis of the whole logs, once redacted, differs from the reports.
+	Difference string `json:"difference,omitempty"`
 }
 
 // BundleFile is a file in a bundle, or a rule file that was used to create it. An excerpt keeps the log's line numbers:

@@ -27,6 +27,7 @@ const CopyIndexFile = ".zlog-copies"
 type CopyOptions struct {
 	Dir    string    // receives one file per log
 	Stream io.Writer // if not nil, receives all logs instead
+	Map    *MapLock  // is written before the copies appear; may be nil
 
 	snapshot bool // as in a bundle: omit configurations and lists, and keep directories
 }
@@ -60,29 +61,25 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 	in, r, logName := rep.input, rep.Redactor, rep.logName
 	sources := in.Open()
 	names := copyNames(sources, rep.logs.members, logName, opts.snapshot)
+	dir := &copyDir{}
 	if opts.Stream == nil {
-		if err := checkOverwrite(sources, names, opts.Dir); err != nil {
+		err := checkOverwrite(sources, names, opts.Dir)
+		if err != nil {
 			return nil, err
 		}
-		if err := os.MkdirAll(opts.Dir, 0o700); err != nil {
+		if dir, err = openCopyDir(ctx, opts.Dir); err != nil {
 			return nil, err
 		}
+		defer dir.close()
 	}
-	var pending []*fileio.AtomicFile
-	defer func() {
-		for _, f := range pending {
-			f.Discard()
-		}
-	}()
 	result := &Copies{}
 	for _, src := range in.Open() {
-		c := &copier{opts: opts, redactor: r, source: src.Name, names: names[src.Name], member: -1}
+		c := &copier{opts: opts, dir: dir, redactor: r, source: src.Name, names: names[src.Name], member: -1}
 		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
 			if !l.Evidence || !opts.snapshot {
 				c.line(l)
 			}
 		})
-		pending = append(pending, c.files...)
 		if err := cmp.Or(c.err, c.endMember(), ctx.Err()); err != nil {
 			if opts.Stream == nil {
 				err = fmt.Errorf("write to %s: %w", opts.Dir, fileio.StripPathError(err))
@@ -99,7 +96,7 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 				result.Warnings = append(result.Warnings, logName(log.Name)+": "+log.Notice)
 			}
 			if log.Error != "" {
-				result.Errors = append(result.Errors, r.RedactText(log.Error))
+				result.Errors = append(result.Errors, r.RedactReadError(log.Name, log.Error))
 			}
 		}
 	}
@@ -108,21 +105,18 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 			result.Warnings = append(result.Warnings, logName(s.Name)+": "+notice)
 		}
 	}
-	if result.Files = len(pending); result.Files == 0 {
+	if result.Files = len(dir.pending); result.Files == 0 && len(result.Errors) > 0 && opts.Stream == nil {
 		return result, nil
 	}
-	if err := recordCopies(opts.Dir, names); err != nil {
+	if err := opts.Map.Write(r); err != nil {
 		return nil, err
 	}
-	for ; len(pending) > 0; pending = pending[1:] {
-		if err := os.MkdirAll(filepath.Dir(pending[0].Target), 0o700); err != nil {
-			return nil, err
-		}
-		if err := pending[0].Commit(); err != nil {
+	if result.Files > 0 {
+		if err := recordCopies(opts.Dir, names); err != nil {
 			return nil, err
 		}
 	}
-	return result, nil
+	return result, dir.commit()
 }
 
 // IsCopy reports whether the named file is a redacted copy written by CopyLogs.
@@ -133,12 +127,13 @@ func IsCopy(name string) bool {
 // copier writes the redacted copies of the logs in one source.
 type copier struct {
 	opts      CopyOptions
+	dir       *copyDir
 	redactor  *redact.Redactor
 	source    string
 	names     []string // file names by member
 	member    int
 	stream    *redact.Stream
-	files     []*fileio.AtomicFile
+	file      *fileio.AtomicFile
 	out       *bufio.Writer
 	longLines int
 	err       error
@@ -175,13 +170,11 @@ func (c *copier) startMember(member int) error {
 	if member >= len(c.names) {
 		return errors.New("the input changed while it was being read")
 	}
-	f, err := fileio.CreateAtomic(filepath.Join(c.opts.Dir, "copy"), 0o600) // the target's directory may not exist yet
+	f, err := c.dir.create(c.names[member])
 	if err != nil {
 		return err
 	}
-	f.Target = filepath.Join(c.opts.Dir, c.names[member])
-	c.files = append(c.files, f)
-	c.out = bufio.NewWriterSize(f, 64<<10)
+	c.file, c.out = f, bufio.NewWriterSize(f, 64<<10)
 	return nil
 }
 
@@ -191,8 +184,8 @@ func (c *copier) endMember() error {
 	}
 	c.redactor.Flush()
 	err := cmp.Or(c.err, c.out.Flush())
-	if len(c.files) > 0 {
-		err = cmp.Or(err, c.files[len(c.files)-1].CloseWithoutCommit())
+	if c.file != nil {
+		err = cmp.Or(err, c.file.CloseWithoutCommit())
 	}
 	return err
 }

@@ -1,10 +1,7 @@
 package bundle
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"strings"
@@ -18,14 +15,13 @@ import (
 const (
 	statementsFile = "pack/redaction/statements.txt" // the texts of OpenZiti's log statements
 	maxConfigBytes = 8 << 20
-	maxMapBytes    = 1 << 30
 )
 
 // RedactOptions configures NewRedactor.
 type RedactOptions struct {
 	Level   redact.Mode
 	Configs []string // files with the user's patterns, keys and exceptions
-	MapFile string   // an alias map to continue; it need not exist
+	MapFile string   // an alias map to continue; it need not exist, and LockMap must precede writing it
 }
 
 // NewRedactor returns a redactor that knows the log statements in pack.
@@ -63,43 +59,6 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 			opts.MapFile, err)
 	}
 	return r, nil
-}
-
-// loadMap makes r reuse the aliases of an earlier run. A missing or empty file is not an error.
-func loadMap(r *redact.Redactor, name string) error {
-	if name == "" {
-		return nil
-	}
-	entries, err := ReadMap(name)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return r.LoadMap(entries)
-}
-
-// ReadMap returns the entries of a file that WriteMap wrote. An empty file has none.
-func ReadMap(name string) ([]redact.Entry, error) {
-	data, err := fileio.ReadText(name, maxMapBytes)
-	if err != nil || len(bytes.TrimSpace(data)) == 0 {
-		return nil, err
-	}
-	var entries []redact.Entry
-	if json.Unmarshal(data, &entries) != nil {
-		return nil, errors.New("not an alias map written by zlog")
-	}
-	return entries, nil
-}
-
-// WriteMap writes r's aliases and their real values to a private file. It does nothing if name is empty.
-func WriteMap(name string, r *redact.Redactor) error {
-	if name == "" {
-		return nil
-	}
-	data, err := json.MarshalIndent(r.Map(), "", "  ")
-	if err != nil {
-		return err
-	}
-	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
 }
 
 // logIndex lists the logs in each source and their lines that are too long to redact. A source is one log, unless it is

@@ -42,7 +42,7 @@ type Options struct {
 	MaxSize   int64              // if positive, log lines are dropped until the archive fits
 	Zip       bool               // write a zip file instead of a gzipped tar file
 	RuleFiles []rules.File       // the rules that were used, for the manifest
-	Analyzer  *analysis.Analyzer // checks that excerpts reproduce the diagnosis
+	Analyzer  *analysis.Analyzer // checks that the logs reproduce the diagnosis
 	Temp      *fileio.TempFiles  // holds the archive, which is valid until Temp is removed
 }
 
@@ -88,31 +88,69 @@ func checksum(data []byte) string {
 }
 
 // buildReproducingArchive builds an archive that yields the report's diagnosis: with excerpts if they suffice, and
-// otherwise with the whole logs.
+// otherwise with the whole logs. If even those do not, the manifest says how they differ.
 func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) {
-	rep := w.rep
-	if rep.scope == WholeLogs {
-		return w.archive(ctx, nil, "")
+	rep, reason := w.rep, ""
+	if rep.scope != WholeLogs {
+		c, diff, err := w.assembleAndCheck(ctx, rep.selectExcerpt(ctx, rep.outcome.Rules.Matcher()))
+		if err != nil {
+			return nil, err
+		}
+		if diff == "" {
+			return w.pack(c)
+		}
+		reason = "excerpts would change the diagnosis: " + diff
 	}
-	a, err := w.archive(ctx, rep.selectExcerpt(ctx, rep.outcome.Rules.Matcher()), "")
+	c, diff, err := w.assembleAndCheck(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
-	sources, _ := parser.Expand([]string{"-"}, fileio.NewReaderFromStart(a.Data), rep.input.Limits)
-	got, err := w.opts.Analyzer.Analyze(ctx, sources, nil)
-	if err != nil {
-		return nil, err
+	if diff != "" && reason != "" { // omitting lines may not be the cause
+		reason = "redacted excerpts did not reproduce the diagnosis"
 	}
-	diff := describeDifference(rep.outcome, got)
-	if diff == "" {
-		return a, nil
-	}
-	return w.archive(ctx, nil, "excerpts would change the diagnosis: "+diff)
+	c.manifest.Why, c.manifest.Difference = reason, diff
+	return w.pack(c)
 }
 
-// archive builds an archive with the given log lines, or with the whole logs if keep is nil. If that is not what the
-// user asked for, reason explains why.
+// draft is what an archive will hold.
+type draft struct {
+	manifest diagnosis.Manifest
+	files    []file // in addition to the manifest and the checklist
+}
+
+// assembleAndCheck is like assemble. It also diagnoses the contents as their recipient would, and describes how the
+// result differs from the sender's.
+func (w *writer) assembleAndCheck(ctx context.Context, keep lineSet) (*draft, string, error) {
+	c, err := w.assemble(ctx, keep)
+	if err != nil {
+		return nil, "", err
+	}
+	var temp fileio.TempFiles
+	defer temp.RemoveAll()
+	a, err := c.write(&temp, writeTar) // not compressed, because it may be rejected
+	if err != nil {
+		return nil, "", err
+	}
+	sources, _ := parser.Expand([]string{"-"}, a.Data, w.rep.input.Limits)
+	got, err := w.opts.Analyzer.Analyze(ctx, sources, nil)
+	if err != nil {
+		return nil, "", err
+	}
+	return c, describeDifference(w.rep.outcome, got), nil
+}
+
+// archive builds an archive with the given log lines. reason explains why it has no others.
 func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Archive, error) {
+	c, err := w.assemble(ctx, keep)
+	if err != nil {
+		return nil, err
+	}
+	c.manifest.Why = reason
+	return w.pack(c)
+}
+
+// assemble returns the contents of a bundle with the given log lines, or with the whole logs if keep is nil.
+func (w *writer) assemble(ctx context.Context, keep lineSet) (*draft, error) {
 	logs, err := w.copyLogs(ctx, keep)
 	if err != nil {
 		return nil, err
@@ -122,7 +160,7 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 	}
 	w.rep.Page.Result.Redaction = countRedactions(w.rep.Redactor)
 	m := w.manifest()
-	if m.Why = reason; keep == nil {
+	if keep == nil {
 		m.Logs = "whole"
 	}
 	files, err := w.reports()
@@ -136,27 +174,36 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 	for _, f := range files {
 		m.Files = append(m.Files, f.BundleFile)
 	}
+	return &draft{m, files}, nil
+}
+
+// pack compresses c in the format that the options select.
+func (w *writer) pack(c *draft) (*Archive, error) {
+	if w.opts.Zip {
+		return c.write(w.opts.Temp, writeZip)
+	}
+	return c.write(w.opts.Temp, writeTarball)
+}
+
+// write writes c, with its manifest and checklist, to a new file in temp.
+func (c *draft) write(temp *fileio.TempFiles, format func(io.Writer, []file, time.Time) error) (*Archive, error) {
+	m := c.manifest
 	var b bytes.Buffer
 	if err := report.ChecklistMarkdown(&b, &m); err != nil {
 		return nil, err
 	}
 	checklist := textFile(checklistFile, b.Bytes())
-	m.Files = append(m.Files, checklist.BundleFile)
+	m.Files = append(slices.Clip(m.Files), checklist.BundleFile)
 	manifest, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {
 		return nil, err
 	}
-	files = slices.Insert(files, 0, textFile(manifestFile, append(manifest, '\n')), checklist)
-
-	out, err := w.opts.Temp.NewSpool()
+	files := slices.Concat([]file{textFile(manifestFile, append(manifest, '\n')), checklist}, c.files)
+	out, err := temp.NewSpool()
 	if err != nil {
 		return nil, err
 	}
-	write, modTime := writeTarball, cmp.Or(m.Made.UTC(), time.Unix(0, 0)).Truncate(time.Second)
-	if w.opts.Zip {
-		write = writeZip
-	}
-	if err := write(out, files, modTime); err != nil {
+	if err := format(out, files, cmp.Or(m.Made.UTC(), time.Unix(0, 0)).Truncate(time.Second)); err != nil {
 		return nil, err
 	}
 	return &Archive{Data: out.Contents(), Manifest: m}, out.Flush()
@@ -314,7 +361,11 @@ func nodeOf(r *diagnosis.Result, name string) string {
 
 func writeTarball(out io.Writer, files []file, modTime time.Time) error {
 	z := gzip.NewWriter(out)
-	w := tar.NewWriter(z)
+	return errors.Join(writeTar(z, files, modTime), z.Close())
+}
+
+func writeTar(out io.Writer, files []file, modTime time.Time) error {
+	w := tar.NewWriter(out)
 	for _, f := range files {
 		h := &tar.Header{Typeflag: tar.TypeReg, Name: rootDir + f.Name, Mode: 0o600, Size: f.Size, ModTime: modTime}
 		if err := w.WriteHeader(h); err != nil {
@@ -324,7 +375,7 @@ func writeTarball(out io.Writer, files []file, modTime time.Time) error {
 			return err
 		}
 	}
-	return errors.Join(w.Close(), z.Close())
+	return w.Close()
 }
 
 func writeZip(out io.Writer, files []file, modTime time.Time) error {

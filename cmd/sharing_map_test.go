@@ -1,0 +1,85 @@
+package cmd
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
+)
+
+// writerFunc is an io.Writer that calls a function.
+type writerFunc func([]byte)
+
+func (f writerFunc) Write(p []byte) (int, error) {
+	f(p)
+	return len(p), nil
+}
+
+func logWithHost(t *testing.T, host string) string {
+	name := filepath.Join(t.TempDir(), "ctrl1.log")
+	line := `{"host":"` + host + `","level":"error","msg":"failed","time":"2026-11-22T19:22:42.208Z"}` + "\n"
+	must(t, os.WriteFile(name, []byte(line), 0o600))
+	return name
+}
+
+func TestMap_SecondCommandWaits(t *testing.T) {
+	for _, args := range [][]string{{"redact", "-o", "-"}, {"report", "-o", "json"}, {"bundle", "-o", "-"}} {
+		dir := t.TempDir()
+		name := filepath.Join(dir, "map.json")
+		lock, err := bundle.LockMap(t.Context(), name, func() {})
+		must(t, err)
+		first, err := redact.New(redact.Standard)
+		must(t, err)
+		first.RedactText("payroll.kappa.example")
+		finishFirst := writerFunc(func(message []byte) {
+			if strings.Contains(string(message), "waiting") {
+				if err := lock.Write(first); err != nil {
+					t.Error(err)
+				}
+				lock.Unlock()
+			}
+		})
+		args = append(args, "--map", name, logWithHost(t, "wiki.kappa.example"))
+		Main(args, nil, writerFunc(func([]byte) {}), finishFirst, os.DirFS(".."))
+		got, _, _ := zlog(t, "host-1 host-2", "redact", "--restore", "--map", name)
+		if left, _ := os.ReadDir(dir); got != "payroll.kappa.example wiki.kappa.example" || len(left) != 1 {
+			t.Errorf("%s: restored %q, and left %v", args[0], got, left)
+		}
+	}
+}
+
+func TestMap_ChangeWithoutLockIsNotOverwritten(t *testing.T) {
+	name := filepath.Join(t.TempDir(), "map.json")
+	change := writerFunc(func([]byte) { _ = os.WriteFile(name, []byte("[]"), 0o600) })
+	var errOut strings.Builder
+	args := []string{"redact", "-o", "-", "--map", name, logWithHost(t, "wiki.kappa.example")}
+	if code := Main(args, nil, change, &errOut, os.DirFS("..")); code != exitError ||
+		!strings.Contains(errOut.String(), "changed the map") {
+		t.Errorf("exit status %d: %s", code, &errOut)
+	}
+}
+
+func TestMap_NoOutputIfUnwritable(t *testing.T) {
+	for command, output := range map[string]string{"redact": "copies", "report": "a.html", "bundle": "a.tar.gz"} {
+		dir := t.TempDir()
+		_, errOut, code := zlog(t, "", command, logWithHost(t, "wiki.kappa.example"),
+			"-o", filepath.Join(dir, output), "--map", filepath.Join(dir, "missing", "map.json"))
+		if left, _ := os.ReadDir(dir); code != exitError || len(left) > 0 {
+			t.Errorf("%s: exit status %d, left %v: %s", command, code, left, errOut)
+		}
+	}
+}
+
+func TestRedact_RemovesPartialCopiesOfKilledRun(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{".zlog-partial-0", ".zlog-partial-7", ".zlog-lock"} {
+		must(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
+	}
+	_, errOut, code := zlog(t, "", "redact", logWithHost(t, "wiki.kappa.example"), "-o", dir)
+	if left, _ := os.ReadDir(dir); code != exitOK || len(left) != 2 { // the copy and its index
+		t.Errorf("exit status %d, left %v: %s", code, left, errOut)
+	}
+}
