@@ -107,7 +107,11 @@ func (s *Set) RulesOut(b *Bug, version, record string) bool {
 	if len(b.Fixed) == 0 || b.Product != products["controller"] {
 		return false
 	}
-	affected, ok := ParseVersionRange("<" + slices.MaxFunc(b.Fixed, CompareVersions))
+	below := "<"
+	if b.IsConclusive() { // nothing else explains the record, and the prereleases of a fix have the same modules
+		below = "<="
+	}
+	affected, ok := ParseVersionRange(below + slices.MaxFunc(b.Fixed, CompareVersions))
 	return ok && !s.PossibleVersions("", []string{record}).Overlaps(affected)
 }
 

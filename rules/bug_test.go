@@ -13,3 +13,22 @@ func TestBug_RuledOutInFixedVersion(t *testing.T) {
 	}
 
 }
+
+// The prereleases of 2.0.0 have its module path too.
+func TestBug_ModulePathDoesNotRuleOutPrerelease(t *testing.T) {
+	set := &Set{}
+	set.clues.Versions = Terms{{Name: ">=2.0", Value: "ziti/v2/"}}
+	for _, c := range []struct {
+		bug  Bug
+		want bool
+	}{
+		{Bug{Fixed: []string{"2.0.0"}}, false},
+		{Bug{Fixed: []string{"1.6.9"}}, true},
+		{Bug{Fixed: []string{"2.0.0"}, Conclusive: False}, true},
+	} {
+		c.bug.Product = "OpenZiti"
+		if got := set.RulesOut(&c.bug, "", "github.com/openziti/ziti/v2/controller.Run()"); got != c.want {
+			t.Errorf("%+v: ruled out = %v", c.bug, got)
+		}
+	}
+}
