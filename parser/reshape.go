@@ -55,8 +55,14 @@ func toOneRecordPerLine(name string, r io.Reader, head, more []byte) io.Reader {
 	if read := detectLineDecoder(head); read != nil {
 		return newDecodingReader(r, read, isQuotedPrintable(head))
 	}
-	if width, first := detectTerminalWidth(more); width > 0 {
-		return newUnfoldReader(r, width, first)
+	w := detectWrapping(more)
+	if w == nil || w.atColumn && !w.quoted {
+		if width, first := detectTerminalWidth(more); width > 0 {
+			return newUnfoldReader(r, width, first)
+		}
+	}
+	if w != nil {
+		return newUnwrapReader(r, w)
 	}
 	return r
 }
