@@ -117,7 +117,7 @@ func TestRead_ArchivesAndCompression(t *testing.T) {
 		"too deep": {"b.gz", gzipBytes(gzipBytes(gzipBytes(gzipBytes([]byte(oneRecord))))), Limits{},
 			[]string{"b.gz 0 b.gz: more than 3 nested archives or compression layers; raise --max-depth"}},
 		"too many files": {"b.zip", zipOf(t, two...), Limits{Entries: 3},
-			[]string{"b.zip/a/ctrl1.log 2 ", "b.zip 0 b.zip: entry 4: more than 3 files; raise --max-entries"}},
+			[]string{"b.zip 0 b.zip: entry 4: more than 3 files; raise --max-entries"}},
 		"too many bytes": {"b.gz", gzipBytes(bytes.Repeat([]byte(oneRecord), 1000)), Limits{Bytes: 1000},
 			[]string{"b.gz ? read b.gz: b.gz: decompresses to more than 1000 bytes; raise --max-bytes"}},
 		"compression bomb and a log": {"b.zip", zipOf(t, archiveMember{name: "a.log", text: bomb}, two[0]), Limits{},

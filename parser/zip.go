@@ -32,14 +32,14 @@ func (sr *sourceReader) readZip(name string, r io.Reader, depth int) {
 		sr.fail(name, fmt.Errorf("%s: spreadsheets are not supported; save it as CSV", name))
 		return
 	}
+	if len(z.File) > sr.opt.Limits.Entries {
+		sr.fail(name, tooManyEntriesError(name, sr.opt.Limits.Entries+1, sr.opt.Limits))
+		return
+	}
 	files := slices.Clone(z.File)
 	slices.SortStableFunc(files, func(a, b *zip.File) int { return strings.Compare(a.Name, b.Name) })
 	for i, f := range files {
 		if sr.stopped || sr.ctx.Err() != nil {
-			return
-		}
-		if i >= sr.opt.Limits.Entries {
-			sr.fail(name, tooManyEntriesError(name, i+1, sr.opt.Limits))
 			return
 		}
 		sr.readZipMember(name, f, i+1, depth)

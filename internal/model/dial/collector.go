@@ -46,6 +46,8 @@ type Network struct {
 	hostedAt    map[string][]time.Time     // their times, in order, by service; set by correlate
 	successes   map[route][]time.Time      // cache for successesOn
 	byService   map[string][]*observation  // by service, in time order; set by correlate
+	lastLine    time.Time                  // of any log, on the common clock; set by correlate
+	routerNode  map[string]string          // cache for nodeOfRouter
 	outcomesOf  map[string][]*observation  // cache for outcomes
 
 	isolatedInNetwork func() health.Periods // isolatedAmong for all dials, computed once

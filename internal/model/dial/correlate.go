@@ -28,6 +28,10 @@ func (n *Network) correlate() {
 	}
 	n.identifyClients()
 	n.identifyRouters()
+	n.lastLine, n.routerNode = time.Time{}, nil
+	for _, l := range n.orderedLogs {
+		n.lastLine = event.Later(n.lastLine, n.commonTime(l, l.latest))
+	}
 	n.findLinkEnds()
 	n.indexByService()
 	slices.SortFunc(n.registered, func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) })

@@ -70,7 +70,8 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	}
 	var all []failureAt
 	s := &health.Series{
-		Source: health.Requests, End: n.End, OneUser: true, Successes: n.Successes, Restored: n.Restored,
+		Source: health.Requests, End: event.Later(n.End, n.lastLine), OneUser: true,
+		Successes: n.Successes, Restored: n.Restored,
 	}
 	for _, k := range failures {
 		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller" &&
@@ -97,9 +98,6 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 			sample = append(sample, all[i].Failure)
 		}
 		return sample
-	}
-	for _, l := range n.orderedLogs {
-		s.End = event.Later(s.End, n.commonTime(l, l.latest))
 	}
 	return s
 }

@@ -117,34 +117,33 @@ func (n *Network) Connections(source, stream string) []connection.Event {
 		return nil
 	}
 	n.correlate()
-	nodeOf := n.routerNodes()
 	events := slices.Clone(l.connections.Events())
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case diagnosis.HostedService:
 		case connection.ReportedLink:
-			a, b := nodeOf(n.linkEnds[e.Instance][0]), nodeOf(n.linkEnds[e.Instance][1])
+			a, b := n.nodeOfRouter(n.linkEnds[e.Instance][0]), n.nodeOfRouter(n.linkEnds[e.Instance][1])
 			e.Ends = [2]string{a, b}
 			e.Peer = min(a, b) + " " + max(a, b)
 		default:
-			e.Peer = nodeOf(e.Peer)
+			e.Peer = n.nodeOfRouter(e.Peer)
 		}
 	}
 	return events
 }
 
-// routerNodes returns a function that gives the node of a router, or its name if it has no log.
-func (n *Network) routerNodes() func(router string) string {
-	nodes := map[string]string{}
-	for _, l := range n.orderedLogs {
-		if l.router != "" {
-			nodes[n.names.Routers.Name(l.router)] = n.nodeOf(l.source, l.stream)
+// nodeOfRouter returns the node of a router, or its name if it has no log.
+func (n *Network) nodeOfRouter(router string) string {
+	if n.routerNode == nil {
+		n.routerNode = map[string]string{}
+		for _, l := range n.orderedLogs {
+			if l.router != "" {
+				n.routerNode[n.names.Routers.Name(l.router)] = n.nodeOf(l.source, l.stream)
+			}
 		}
 	}
-	return func(router string) string {
-		name := n.names.Routers.Name(router)
-		return cmp.Or(nodes[name], name)
-	}
+	name := n.names.Routers.Name(router)
+	return cmp.Or(n.routerNode[name], name)
 }
 
 // UseConnections provides the spans, by node, that were replayed from Connections.

@@ -250,7 +250,7 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o := routerOutage{name: name, logged: len(logs) > 0}
 	connected := false
-	node := n.routerNodes()(name)
+	node := n.nodeOfRouter(name)
 	for _, l := range n.orderedLogs {
 		all := slices.DeleteFunc(n.connectionsDuring(d, l, diagnosis.ControlChannel),
 			func(s *health.Span) bool { return s.Peer != node || node == "" })

@@ -113,11 +113,12 @@ const foldWindow = 10 * time.Second
 func foldMoments(in []*moment) []*moment {
 	out := in[:0]
 	spread := map[*moment]time.Duration{}
+	others := map[*moment]map[string]bool{} // the nodes that were merged into a moment
 	for _, m := range in {
 		joined := false
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < foldWindow; i-- {
 			o := out[i]
-			own := o.Node == m.Node ||
+			own := o.Node == m.Node || others[o][m.Node] ||
 				strings.Contains(o.Node, m.Node) && slices.Contains(strings.Split(o.Node, ", "), m.Node)
 			if o.What != m.What && own && !o.Time.Equal(m.Time.Time) {
 				break
@@ -129,9 +130,10 @@ func foldMoments(in []*moment) []*moment {
 			if own {
 				o.Count += m.Count
 			} else {
-				nodes := append(strings.Split(o.Node, ", "), m.Node)
-				slices.Sort(nodes)
-				o.Node = strings.Join(nodes, ", ")
+				if others[o] == nil {
+					others[o] = map[string]bool{}
+				}
+				others[o][m.Node] = true
 				spread[o] = m.Time.Sub(o.Time.Time)
 			}
 			break
@@ -141,6 +143,9 @@ func foldMoments(in []*moment) []*moment {
 		}
 	}
 	for m, d := range spread {
+		nodes := append(strings.Split(m.Node, ", "), textutil.SortedKeys(others[m])...)
+		slices.Sort(nodes)
+		m.Node = strings.Join(nodes, ", ")
 		if d >= time.Second {
 			m.What += ", all within " + textutil.ParsableDuration((d + time.Second - 1).Truncate(time.Second))
 		}

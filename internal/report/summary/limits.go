@@ -44,6 +44,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	if filtered && len(r.Inconclusive) == 0 && !a.isSettled() && (a.Finding == nil || countEvents(r) > 2) {
 		out = append(out, "The input has only warnings and errors; full logs give a more reliable answer.")
 	}
+	capitalizeUnlessName := capitalizer(r)
 	for _, u := range r.NotAssessable {
 		switch u.ID {
 		case diagnosis.LogMissing, diagnosis.MemberUnreachable, diagnosis.WarningsOnly, diagnosis.ShortExcerpt,
@@ -52,7 +53,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 		default:
 			if u.IsLimitation() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease ||
 				u.ID == diagnosis.NotCollected) {
-				out = append(out, capitalizeUnlessName(r, EnsurePeriod(a.Clock.RewriteTimestamps(u.Reason))))
+				out = append(out, capitalizeUnlessName(EnsurePeriod(a.Clock.RewriteTimestamps(u.Reason))))
 			}
 		}
 	}
@@ -71,9 +72,10 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 // arrivalNotes says where the form of the input affects names and times, which any answer depends on.
 func arrivalNotes(r *diagnosis.Result) []string {
 	var out, shifted []string
+	capitalizeUnlessName := capitalizer(r)
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.LinesUnattributed || u.ID == diagnosis.ZoneUnknown || u.ID == diagnosis.Unobserved {
-			out = append(out, capitalizeUnlessName(r, EnsurePeriod(u.Reason)))
+			out = append(out, capitalizeUnlessName(EnsurePeriod(u.Reason)))
 		}
 	}
 	for _, n := range r.Nodes {

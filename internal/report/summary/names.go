@@ -36,21 +36,21 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	return []string{"Logs: " + textutil.And(pairs) + "."}
 }
 
-// capitalizeUnlessName capitalizes s, unless it starts with the name of a node or file.
-func capitalizeUnlessName(r *diagnosis.Result, s string) string {
-	startsWith := func(name string) bool {
-		rest, ok := strings.CutPrefix(s, name)
-		return ok && name != "" && strings.IndexAny(rest, " :,'") == 0
-	}
+// capitalizer returns a function that capitalizes a sentence, unless it starts with the name of a node or file.
+func capitalizer(r *diagnosis.Result) func(string) string {
+	names := map[string]bool{}
 	for i := range r.Nodes {
-		if startsWith(r.Nodes[i].Name) {
-			return s
-		}
+		names[r.Nodes[i].Name] = true
 	}
 	for i := range r.Sources {
-		if name := r.Sources[i].Name; startsWith(name) || startsWith(filepath.Base(name)) {
-			return s
-		}
+		names[r.Sources[i].Name], names[filepath.Base(r.Sources[i].Name)] = true, true
 	}
-	return capitalize(s)
+	return func(s string) string {
+		for i, c := range s {
+			if i > 0 && strings.ContainsRune(" :,'", c) && names[s[:i]] {
+				return s
+			}
+		}
+		return capitalize(s)
+	}
 }

@@ -67,9 +67,9 @@ func answeredQuestions(c *finding.Linked) (answered []rules.Question) {
 	if c.Incident == nil {
 		return answered
 	}
-	peers := c.Incident.Lead().Targets
+	peers := inventory.Union(c.Incident.Lead().Targets)
 	for service := range peers.OfKind(inventory.Service) {
-		peers = inventory.Union(peers, service.Providers().OfKind(inventory.Tunneler))
+		peers.Add(service.Providers().OfKind(inventory.Tunneler).Sorted()...)
 	}
 	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
 	atHost := func(m *event.Match) bool { return m.Capture("at") == "host" && m.Capture("error") != "" }
