@@ -228,3 +228,34 @@ func TestSupportArchives_ShareOnlyRedactedSummaries(t *testing.T) {
 		}
 	}
 }
+
+func TestSupportArchives_FormerNodeNames(t *testing.T) {
+	dir := t.TempDir()
+	for name, host := range map[string]string{"a.zip": "DESK-771", "b.zip": "DESK-772"} {
+		must(t, os.WriteFile(filepath.Join(dir, name), []byte(windowsCapture(host, 4, name == "a.zip").zip(t)), 0o600))
+	}
+	expectExit(t, exitFound, filepath.Join(dir, "a.zip"), "--node", "ZitiDesktopEdge")
+	expectExit(t, exitFound, dir, "--node", "a.zip/UI/ZitiDesktopEdge")
+	expectExit(t, exitOK, dir, "--node", "b.zip/UI/ZitiDesktopEdge")
+	metrics := expectExit(t, exitFound, filepath.Join(dir, "a.zip"), "-o", "prometheus")
+	for _, want := range []string{`{node="ZitiDesktopEdge"} 1777881540` + "\n", "zlog_nodes 1\n"} {
+		if !strings.Contains(metrics, want) {
+			t.Errorf("want %q:\n%s", want, metrics)
+		}
+	}
+}
+
+func TestStackSample_ShowsKnownBug(t *testing.T) {
+	const blocked = stackSample + "\ngoroutine 20 [semacquire, 9 minutes]:\nsync.(*RWMutex).Lock(0x1)\n\tsync/rwmutex.go:147 +0x36\n" +
+		"github.com/openziti/edge/router/fabric.(*StateManagerImpl).AddEdgeSessionRemovedListener(0x1)\n\tmanager.go:1 +0x1\n"
+	for _, name := range []string{"stack.txt", "er1.stackdump", "tmp/tmpab12cd34/router-stack-2026.dump"} {
+		input, ticket := filepath.Join(t.TempDir(), "dumps.zip"), filepath.Join(t.TempDir(), "ticket.tar.gz")
+		must(t, os.WriteFile(input, []byte(archiveFiles{name: blocked}.zip(t)), 0o600))
+		expectExit(t, exitOK, "bundle", input, "-o", ticket)
+		for _, path := range []string{input, ticket} {
+			if out := expectExit(t, exitFound, path); !strings.Contains(out, "defect-edge-1350") {
+				t.Errorf("%s in %s:\n%s", name, filepath.Base(path), out)
+			}
+		}
+	}
+}

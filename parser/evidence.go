@@ -98,6 +98,10 @@ func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 		// Parsing it as evidence explains what is wrong with it.
 		kind, isLog = cmp.Or(kind, byName), false
 	}
+	if !isLog && isStackSample(kind, head) {
+		head = bytes.Clone(head) // r moves on
+		isLog, r = sr.showsKnownBug(name, r)
+	}
 	if kind != "" && !isLog {
 		whole := readEvidence(name, kind, r)
 		if whole.Err == nil && len(whole.Data) > len(head) && whole.Data[0] != '{' && evidence.KindByName(name) == "" {

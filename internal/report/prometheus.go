@@ -60,7 +60,8 @@ type Metrics struct {
 	reason     diagnosis.Reason
 	incidents  map[incidentLabels]int
 	findings   map[findingLabels]int
-	lastLog    map[string]time.Time // by node
+	lastLog    map[string]time.Time // by node, and by the former nodes of a device
+	nodes      int
 }
 
 type findingLabels struct{ id, severity, status, role string }
@@ -105,6 +106,12 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 		}
 		if name := writerOf(s); s.Last.After(m.lastLog[name]) {
 			m.lastLog[name] = s.Last.Time
+		}
+	}
+	m.nodes = len(m.lastLog)
+	for i := range r.Sources {
+		if s := &r.Sources[i]; s.FormerNode != "" && s.Last.After(m.lastLog[s.FormerNode]) {
+			m.lastLog[s.FormerNode] = s.Last.Time
 		}
 	}
 	return m
@@ -190,7 +197,7 @@ func (m *Metrics) collect(samples sampleSet) {
 			set(metricLastLog, float64(t.UnixMilli())/1e3, "node", node)
 		}
 	}
-	set(metricNodes, float64(len(nodes)))
+	set(metricNodes, float64(m.nodes))
 	if m.unobserved {
 		set(metricUnobserved, 1)
 	}

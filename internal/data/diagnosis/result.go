@@ -136,6 +136,7 @@ type Source struct {
 	// Dated is a time from a line that shows its year, or zero.
 	Dated         time.Time `json:"-"`
 	Host          string    `json:"-"` // the host, container or pod, if the lines name exactly one
+	FormerNode    string    `json:"-"` // the node that it was before the logs of its device became one
 	ReversedLines int       `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
 	Zoned         bool      `json:"-"` // timestamps without a zone were read in a zone that the user gave
 	Uptime        bool      `json:"-"` // its timestamps count from the start of the process

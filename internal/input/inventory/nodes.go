@@ -39,6 +39,9 @@ func (inv *Inventory) AddLog(name, formerName string) {
 	}
 }
 
+// AddFormerName records another name that a node had in earlier versions.
+func (inv *Inventory) AddFormerName(formerName, name string) { inv.raft.formerNames[formerName] = name }
+
 // AddRaftID records the ID of a controller whose log was provided. It ignores "".
 func (inv *Inventory) AddRaftID(node, id string) {
 	if id != "" {

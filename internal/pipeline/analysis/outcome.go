@@ -16,6 +16,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	a := sess.analyzer
 	history := sess.buildHistory()
 	history.Plan.Annotate(all)
+	addFormerNames(history, all)
 	unknown := sess.unknown.Groups(history.NodeOf)
 	res := &diagnosis.Result{
 		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),

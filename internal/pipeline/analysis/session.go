@@ -94,6 +94,12 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 		ReadAhead:           runtime.GOMAXPROCS(0) > 1,
 	}
 	r.Options.Evidence = r.addEvidence
+	r.Options.IsKnownBug = func(e *event.Event) bool {
+		return slices.ContainsFunc(a.Rules.Match(e), func(m *event.Match) bool {
+			sig := a.Rules.Signature(m.Signature)
+			return sig.Bug != nil && !a.Rules.RulesOut(sig.Bug, "", m.Text)
+		})
+	}
 	if !a.NoPrefilter {
 		r.Options.Filter = a.Rules.Prefilter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
 		r.Options.IncludeWarnings = true

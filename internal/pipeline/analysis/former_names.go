@@ -1,0 +1,60 @@
+package analysis
+
+import (
+	"cmp"
+	"path"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/history"
+	"zlog/internal/model/intake"
+)
+
+// addFormerNames lets each log of a device in a support archive still go by the name of its file, which was that of a
+// node of its own in earlier versions. The name selects the device, and keeps its series in the metrics.
+func addFormerNames(hist *history.History, all []diagnosis.Source) {
+	nodeOf := map[string]string{} // by device
+	logs := map[string][]*diagnosis.Source{}
+	for i := range all {
+		if s := &all[i]; len(s.Streams) > 0 && s.Streams[0].Device.Key != "" {
+			device := s.Streams[0].Device.Key
+			nodeOf[device] = cmp.Or(nodeOf[device], hist.NodeOf(s.Name, s.Streams[0].ID))
+			file := strings.ReplaceAll(intake.TrimFileSuffixes(s.Name), `\`, "/")
+			logs[file] = append(logs[file], s)
+		}
+	}
+	uses := map[string]int{} // by the end of a path
+	for file := range logs {
+		for _, end := range pathEnds(file) {
+			uses[end]++
+		}
+	}
+	for _, file := range textutil.SortedKeys(logs) {
+		first := &logs[file][0].Streams[0]
+		name, node := file, nodeOf[first.Device.Key]
+		for _, end := range pathEnds(file) {
+			if uses[end] == 1 {
+				name = end
+				break
+			}
+		}
+		if name = cmp.Or(first.Host, name); node == "" || name == node {
+			continue
+		}
+		hist.Inventory.AddFormerName(name, node)
+		for _, s := range logs[file] {
+			s.FormerNode = name
+		}
+	}
+}
+
+// pathEnds returns the last element of a path, the last two, and so on.
+func pathEnds(file string) []string {
+	elements := strings.Split(file, "/")
+	ends := make([]string, len(elements))
+	for i := range ends {
+		ends[i] = path.Join(elements[len(elements)-1-i:]...)
+	}
+	return ends
+}
