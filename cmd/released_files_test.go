@@ -20,7 +20,7 @@ const (
 
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
-	for _, release := range []string{"6ede854", "a5a221d", "009a0f0", "626725d"} {
+	for _, release := range []string{"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d"} {
 		t.Run(release, func(t *testing.T) {
 			dir := t.TempDir() + "/"
 			must(t, os.CopyFS(dir, os.DirFS(releasedDir+release)))
@@ -188,5 +188,20 @@ func TestReleased_FollowStateWithoutYear(t *testing.T) {
 	run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"/state-no-year.json")
 	if code := run.waitForExit(t); code != exitFound || strings.Contains(run.out.String(), "1970-") {
 		t.Errorf("exit code %d\n%s%s", code, run.out, run.err)
+	}
+}
+
+// The rule of the incident changes as it ends, but its hooks match by what that release had opened.
+func TestReleased_FollowStateResolvesItsIncident(t *testing.T) {
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS(releasedDir+"3364786d")))
+	lines := strings.Join(append(hostedDials("crm", 12, 20, true), hostedDials("crm", 20, 50, false)...), "")
+	run := startFollow(t, strings.NewReader(lines), "-o", "json", "--resume", dir+"/state-backend.json")
+	run.waitForExit(t)
+	events, _ := run.events(t)
+	got := formatEvents(events)
+	if strings.Contains(got, "open") || !strings.HasSuffix(got, "resolved dial-server-refuses") ||
+		events[len(events)-1].Incident != "dial-server-refuses" {
+		t.Errorf("events %q\n%s", got, run.err)
 	}
 }
