@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -51,39 +50,6 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		if got, _ := at[c.in].Command(c.command, "v1.6.8"); got != c.want {
 			t.Errorf("%s: %s\nbecomes %s\nwant    %s", c.in, c.command, got, c.want)
 		}
-	}
-}
-
-// A malicious container name must lead to the same calls as a harmless one.
-func TestPackCommands_QuoteContainerNames(t *testing.T) {
-	pack := builtInPack(t)
-	const hostile = "x'; reboot #$(reboot)`"
-	plain, wild := posixInstallations(pack, plainValue), posixInstallations(pack, hostile)
-	changed := 0
-	for _, c := range packCommands(t, pack, plainValues) {
-		for in, home := range plain {
-			want, _ := home.Command(c.step.Script, "v1.6.8")
-			got, _ := wild[in].Command(c.step.Script, "v1.6.8")
-			if want == c.command {
-				continue
-			}
-			changed++
-			if got == "" { // the command was omitted
-				continue
-			}
-			wanted := shellCalls(t, want, allSet)
-			for _, call := range wanted {
-				for i := range call {
-					call[i] = strings.ReplaceAll(call[i], plainValue, hostile)
-				}
-			}
-			if called := shellCalls(t, got, allSet); len(called) != len(wanted) || !slices.EqualFunc(called, wanted, func(a, b []string) bool { return len(a) == len(b) }) {
-				t.Errorf("%s, %s: %s\ncalls %q, want\n%q", c.ruleID, in, got, called, wanted)
-			}
-		}
-	}
-	if changed < 500 {
-		t.Errorf("only %d commands depend on the installation", changed)
 	}
 }
 

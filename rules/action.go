@@ -147,11 +147,10 @@ func (s *Set) DefaultCommand(script string) string {
 	return b.String()
 }
 
-// setScript fills in the script of a step and sets its command. It reports whether the values are safe to insert.
-func (s *Set) setScript(st *diagnosis.Step, script string, value ValueFunc) (ok bool) {
-	st.Script, ok = FillCommand(script, value)
+// setScript fills in the script of a step and sets its command.
+func (s *Set) setScript(st *diagnosis.Step, script string, value ValueFunc) {
+	st.Script = FillCommand(script, value)
 	st.Command = s.DefaultCommand(st.Script)
-	return ok
 }
 
 // checkCalls reports the calls in a script that name no action or have the wrong arguments.

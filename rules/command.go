@@ -3,8 +3,6 @@ package rules
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"zlog/internal/base/textutil"
 )
@@ -15,8 +13,8 @@ import (
 //	cluster remove {id|its id}           cluster remove "${MY_ID:?its id}"
 //	stop; cp {dir|the directory} /x      : "${MY_DIR:?the directory}" && stop; cp "${MY_DIR}" /x
 //
-// It returns "" and false if a value cannot be inserted safely.
-func FillCommand(command string, value ValueFunc) (filled string, ok bool) {
+// A value counts as unknown if it cannot be quoted, or does not have the form that is expected in its place.
+func FillCommand(command string, value ValueFunc) string {
 	var b strings.Builder
 	var required []string // variables to check before the first command
 	compound := isCompound(placeholder().ReplaceAllLiteralString(command, "x"))
@@ -26,31 +24,35 @@ func FillCommand(command string, value ValueFunc) (filled string, ok bool) {
 		quote = openQuoteAfter(quote, command[last:at[0]])
 		last = at[1]
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
-		v := value.First(m[1])
-		switch {
-		case v == "":
-			variable, ask := shellVariableForms(m[1], m[2])
-			if compound {
-				if ask = `"` + ask + `"`; !slices.Contains(required, ask) {
-					required = append(required, ask)
-				}
-				ask = variable
-			}
-			b.WriteString(map[byte]string{0: `"` + ask + `"`, '"': ask, '\'': `'"` + ask + `"'`}[quote])
-		case v[0] == '-' && !insideWord(b.String()) || quote != 0 && !safeInQuotes(v, command) || !isPrintable(v):
-			return "", false
-		case quote == 0:
-			b.WriteString(shellQuote(v))
-		default:
+		switch v := value.First(m[1]); {
+		case v == "" || v[0] == '-' && !insideWord(b.String()) || !hasExpectedForm(v, m[1], command[:at[0]]):
+		case quote == 0 && shellQuote(v) != "":
+			suffix := wordSuffix().FindString(command[last:])
+			b.WriteString(shellQuote(v + suffix))
+			last += len(suffix)
+			continue
+		case quote != 0 && safeInQuotes(v, command):
 			b.WriteString(v)
+			continue
 		}
+		variable, ask := shellVariableForms(m[1], m[2])
+		if compound {
+			if ask = `"` + ask + `"`; !slices.Contains(required, ask) {
+				required = append(required, ask)
+			}
+			ask = variable
+		}
+		b.WriteString(map[byte]string{0: `"` + ask + `"`, '"': ask, '\'': `'"` + ask + `"'`}[quote])
 	}
-	filled = emptyQuoteRemover.Replace(strings.TrimSpace(b.String() + command[last:]))
+	filled := emptyQuoteRemover.Replace(strings.TrimSpace(b.String() + command[last:]))
 	if len(required) > 0 {
 		filled = ": " + strings.Join(required, " ") + " && " + filled
 	}
-	return filled, true
+	return filled
 }
+
+// wordSuffix matches the text after a value that belongs inside its quotes. PowerShell reads 'a b'.json as a property.
+var wordSuffix = textutil.LazyRegexp(`^[\w./-]*`)
 
 // emptyQuoteRemover removes the empty quotes that remain when a quoted word held only a required variable.
 var emptyQuoteRemover = strings.NewReplacer(`''"${`, `"${`, `}"''`, `}"`)
@@ -91,33 +93,6 @@ func openQuoteAfter(quote byte, text string) byte {
 // with "-" would be taken for an option.
 func insideWord(before string) bool {
 	return before != "" && strings.IndexByte(" \t\n'\"", before[len(before)-1]) < 0
-}
-
-// safeWord matches a value that needs no quoting. safeQuoted matches one that is inert inside quotes, both to a shell
-// and to a ziti filter. innerShell matches a command that evaluates its arguments again.
-var (
-	safeWord   = textutil.LazyRegexp(`^[A-Za-z0-9_./:@][A-Za-z0-9_./:@%+,=-]*$`)
-	safeQuoted = textutil.LazyRegexp(`^[\p{L}\p{N} _./:@%+,=-]*$`)
-	innerShell = textutil.LazyRegexp("sh -c|eval|\\$\\(|`")
-)
-
-// safeInQuotes reports whether v can be inserted into a quoted part of command, which a filter or an inner shell may
-// interpret.
-func safeInQuotes(v, command string) bool {
-	return safeQuoted().MatchString(v) && !(strings.Contains(v, " ") && innerShell().MatchString(command))
-}
-
-// shellQuote quotes a value for a POSIX shell, if necessary.
-func shellQuote(v string) string {
-	if safeWord().MatchString(v) {
-		return v
-	}
-	return "'" + strings.ReplaceAll(v, "'", `'\''`) + "'"
-}
-
-// isPrintable reports whether v is valid UTF-8 without control or invisible characters.
-func isPrintable(v string) bool {
-	return utf8.ValidString(v) && strings.IndexFunc(v, func(r rune) bool { return !unicode.IsPrint(r) }) < 0
 }
 
 // shellVariableForms returns the plain and the required form of the shell variable for an unknown value, such as

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -70,19 +71,19 @@ func (value ValueFunc) First(names string) string {
 
 var hostAndPort = textutil.LazyRegexp(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
 
-// Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>.
+// Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>. A code span with
+// several words may be pasted as a command, so a value in it is quoted, and counts as unknown if it cannot be.
 func Fill(text string, value ValueFunc) string {
-	return strings.TrimSpace(fillWith(text, value, func(v string) string { return v }, fallbackText))
-}
-
-// fillWith replaces each placeholder with the result of known or unknown, depending on whether it has a value.
-func fillWith(text string, value ValueFunc, known func(string) string, unknown func(name, words string) string) string {
-	return replacePlaceholders(text, func(_, name, words string) string {
-		if v := value.First(name); v != "" {
-			return known(v)
+	rest, before := text, ""
+	return strings.TrimSpace(replacePlaceholders(text, func(p, name, words string) string {
+		skipped, after, _ := strings.Cut(rest, p)
+		rest, before = after, before+skipped
+		v := value.First(name)
+		if strings.Count(before, "`")%2 == 1 && strings.Contains(before[strings.LastIndexByte(before, '`'):], " ") {
+			v = shellQuote(v)
 		}
-		return unknown(name, words)
-	})
+		return cmp.Or(v, fallbackText(name, words))
+	}))
 }
 
 // fallbackText returns what prose shows for an unknown value: the given words or else, for link.address, <address>.

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -10,6 +11,7 @@ func testValues(name string) string {
 	return map[string]string{
 		"node": "ctrl1", "six": "tls:[::1]:6262", "plain": "localhost:1280", "link.address": "tls:ctrl2.example:6262", "evil": "x'; reboot; '$(id)`id`\\\"!", "two": "Lucia Perez",
 		"option": "--all", "colour": "a\x1b[31mb", "hidden": "a\u202eb", "broken": "a\xffb", "": "enroll.c:66", "line": "a\nreboot", "home": "~root", "zsh": "=ls",
+		"irish": "O'Brien; id", "curly": "a’;id;‘", "file": `C:\a b.json`, "dir": `C:\a b\`, "splat": "@args",
 	}[name]
 }
 
@@ -17,19 +19,20 @@ func TestFillCommand_QuotesValues(t *testing.T) {
 	for _, c := range []struct{ command, want string }{
 		{"ziti agent cluster list", "ziti agent cluster list"},
 		{"cluster add {link.address}", "cluster add tls:ctrl2.example:6262"},
-		{"remove {evil}", `remove 'x'\''; reboot; '\''$(id)` + "`id`" + `\"!'`},
+		{"remove {evil}", `remove "${MY_EVIL:?the evil}"`},
+		{"remove {irish} {curly}", `remove "O'Brien; id" "a’;id;‘"`}, // literal in PowerShell too
+		{"ls {file} {splat} {dir}", `ls 'C:\a b.json' '@args' "${MY_DIR:?the dir}"`},
+		{"cat {two}.json {node}.log", "cat 'Lucia Perez.json' ctrl1.log"},
+		{"sudo {node|x} -V", `sudo "${MY_NODE:?x}" -V`},
 		{"remove {two}", "remove 'Lucia Perez'"},
 		{"ls {home} {zsh}", "ls '~root' '=ls'"},
 		{`list 'name="{two}"'`, `list 'name="Lucia Perez"'`},
-		{`list 'name="{evil}"'`, ""}, // the quotes may enclose another language
-		{`sh -c "echo {evil}"`, ""},
-		{`list 'name="'{evil}'"'`, `list 'name="''x'\''; reboot; '\''$(id)` + "`id`" + `\"!''"'`},
-		{"remove {option}", ""},
+		{`list 'name="{irish}"'`, `list 'name="'"${MY_IRISH:?the irish}"'"'`}, // the quotes may enclose another language
+		{`sh -c "echo {two}"`, `sh -c "echo ${MY_TWO:?the two}"`},
+		{"remove {option}", `remove "${MY_OPTION:?the option}"`},
 		{"restart vpn@{option}", "restart vpn@'--all'"},
-		{"remove {colour}", ""},
-		{"remove {hidden}", ""},
-		{"remove {broken}", ""},
-		{"remove {line}", ""},
+		{"remove {colour|x} {hidden|x}", `remove "${MY_COLOUR:?x}" "${MY_HIDDEN:?x}"`},
+		{"remove {broken|x} {line|x}", `remove "${MY_BROKEN:?x}" "${MY_LINE:?x}"`},
 		{"remove {joiner.id}", `remove "${MY_JOINER_ID:?the id of the joiner}"`},
 		{"remove {id|its id, as 'cluster list' has it}", `remove "${MY_ID:?its id, as cluster list has it}"`},
 		{`list 'name="{peer}"'`, `list 'name="'"${MY_PEER:?the peer}"'"'`},
@@ -47,9 +50,30 @@ func TestFillCommand_QuotesValues(t *testing.T) {
 		{"echo $(id) {peer}", `: "${MY_PEER:?the peer}" && echo $(id) "${MY_PEER}"`},
 		{`echo it\'s {two}`, `echo it\'s 'Lucia Perez'`},
 	} {
-		got, ok := FillCommand(c.command, testValues)
-		if got != c.want || ok != (c.want != "") {
-			t.Errorf("%s: %s, %v; want %s", c.command, got, ok, c.want)
+		if got := FillCommand(c.command, testValues); got != c.want {
+			t.Errorf("%s: %s; want %s", c.command, got, c.want)
+		}
+	}
+}
+
+func TestFillCommand_RequiresExpectedForm(t *testing.T) {
+	for _, c := range []struct{ command, good, bad string }{
+		{"ssh {host}", "db-1.corp", "db corp"},
+		{"ssh {backend-host,other}", "fe80::1", "db;id"},
+		{"@resolve {name}", "bücher.example", "*.corp"},
+		{"@test-port {a|a; b} {b}", "10.0.0.1", "a/b"},
+		{"dig +short {name}", "db.corp", "@elsewhere"},
+		{"@show-port {.port}", "8080", "http"},
+		{"cluster add {node.address}", "tls:[::1]:6262", "tls:a b:1"},
+		{"curl -k https://{controller}/version", "ctrl:1280", "ctrl@elsewhere"},
+		{"@curl -v {jwks}", "https://idp.example/keys?a=1", "file:///etc/shadow"},
+		{"@stop {.unit}", "ziti-router@a.service", "ssh*"},
+		{"policy-advisor identities {dial.host}", "Lucia Perez", "--all"},
+	} {
+		for v, want := range map[string]bool{c.good: true, c.bad: false} {
+			if got := FillCommand(c.command, func(string) string { return v }); strings.Contains(got, v) != want {
+				t.Errorf("%s with %q: %s", c.command, v, got)
+			}
 		}
 	}
 }
@@ -59,6 +83,8 @@ func TestFill_UnknownValues(t *testing.T) {
 		"Stop {node}.":                      "Stop ctrl1.",
 		"Stop {peer}.":                      "Stop <peer>.",
 		"Stop {peer|the other controller}.": "Stop the other controller.",
+		"Run `ls {two} {evil}` for {two}.":  "Run `ls 'Lucia Perez' <evil>` for Lucia Perez.",
+		"Search for `{two}`.":               "Search for `Lucia Perez`.",
 	} {
 		if got := Fill(text, testValues); got != want {
 			t.Errorf("%s: %s; want %s", text, got, want)

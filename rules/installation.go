@@ -38,6 +38,7 @@ type InstallationType struct {
 	Unsupported string    `yaml:"unsupported,lacks"` // commands other than actions that match are dropped
 	Rewrites    []Rewrite `yaml:"rewrites,calls"`    // the first that matches applies; only for users' files
 
+	PowerShell   bool         `yaml:"powershell"` // commands run in PowerShell instead of a POSIX shell
 	Orchestrator Orchestrator `yaml:"orchestrator"`
 }
 
@@ -258,8 +259,11 @@ func (i DetectedInstallation) Command(script, version string) (command string, n
 	if b.Len() == 0 {
 		return "", script == ""
 	}
-	command, _ = FillCommand(i.insertTool(b.String()), i.placeholderValue)
-	return strings.ReplaceAll(command, hiddenBrace, "{"), true
+	command = strings.ReplaceAll(FillCommand(i.insertTool(b.String()), i.placeholderValue), hiddenBrace, "{")
+	if i.typ.PowerShell { // it expands ${NAME:?} to nothing, but runs no line with <name>
+		command = withoutVariables(command)
+	}
+	return command, true
 }
 
 // insertTool fills in {tool}, and replaces the placeholders for which that tool has its own.

@@ -67,9 +67,7 @@ func (l *LineContext) fillFromLine(list []RemediationStep, value ValueFunc) []di
 			continue
 		}
 		out[i].Do = Fill(st.Do, valueOrGuess)
-		if guessed := out[i]; s.setScript(&guessed, st.Command, valueOrGuess) {
-			out[i] = guessed
-		}
+		s.setScript(&out[i], st.Command, valueOrGuess)
 	}
 	return out
 }
@@ -105,19 +103,25 @@ var (
 // SimplifyReadOnly marks a step whose command changes nothing, and writes each unknown value in that command as <name>.
 // Only commands that change something need the protection of a required variable.
 func (s *Set) SimplifyReadOnly(st *diagnosis.Step) {
-	unchecked := func(command string) string {
-		for variableCheck().MatchString(command) {
-			command = variableCheck().ReplaceAllString(command, "")
-		}
-		return command
-	}
 	st.ReadOnly = st.Command != "" && st.Impact == "" && s.isReadOnly(unchecked(cmp.Or(st.Script, st.Command)))
-	if !st.ReadOnly {
-		return
+	if st.ReadOnly {
+		st.Command = withoutVariables(st.Command)
 	}
-	st.Command = shellVariable().ReplaceAllStringFunc(unchecked(st.Command), func(variable string) string {
+}
+
+// unchecked returns a command without the tests of its variables.
+func unchecked(command string) string {
+	for variableCheck().MatchString(command) {
+		command = variableCheck().ReplaceAllString(command, "")
+	}
+	return command
+}
+
+// withoutVariables writes each required variable in a command as <name>.
+func withoutVariables(command string) string {
+	return shellVariable().ReplaceAllStringFunc(unchecked(command), func(variable string) string {
 		name := strings.Join(shellVariable().FindStringSubmatch(variable)[1:], "")
-		if !strings.Contains(st.Command, "${"+name+":?") { // such as $HOME
+		if !strings.Contains(command, "${"+name+":?") { // such as $HOME
 			return variable
 		}
 		return "<" + strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(name, "MY_"), "_", "-")) + ">"

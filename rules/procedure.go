@@ -34,8 +34,8 @@ type Target struct {
 func (t Target) flags() string {
 	var b strings.Builder
 	for _, flag := range (Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.ID()}}) {
-		if flag.Value != "" {
-			b.WriteString(" --" + flag.Name + " " + shellQuote(flag.Value))
+		if word := shellQuote(flag.Value); word != "" {
+			b.WriteString(" --" + flag.Name + " " + word)
 		}
 	}
 	return b.String()

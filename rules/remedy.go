@@ -205,8 +205,7 @@ func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep 
 	return out
 }
 
-// expandAndFillSteps expands steps and fills in values. If a value would make a command unsafe, the step stays without
-// its command.
+// expandAndFillSteps expands steps and fills in values.
 func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	inProse := func(name string) string {
 		if v := value(name); l.set.IsGenericName(v) {
@@ -221,12 +220,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 		st.Purpose, st.Risk = Fill(st.Purpose, inProse), Fill(st.Risk, inProse)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
-			st.Member = fillWith(
-				st.Member,
-				value,
-				func(v string) string { return v },
-				func(string, string) string { return "" },
-			)
+			st.Member = Substitute(st.Member, value.First)
 			if st.Member == "" { // the member is unknown, and may not be an affected node
 				st.Impact = ""
 			}

@@ -41,7 +41,8 @@ installations:
       # "No such host is known" is Winsock's wording. Other nodes may relay it, so match only the tunneler's own line.
       pattern: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\]: getaddrinfo\([^)]*\) failed: No such host is known'
       run-on: in PowerShell as administrator
-      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$[{(]|''\\''''|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env) |/opt/|/var/|/etc/'
+      powershell: true
+      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$[{(]|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env) |/opt/|/var/|/etc/'
 
     - id: macos
       excludes: PowerShell|Windows

@@ -145,12 +145,15 @@ func (s Step) Paste() string {
 	}
 	note := strings.Map(func(r rune) rune {
 		switch {
-		case r == '\'':
-			return '’'
+		case strings.ContainsRune("'‘’‚‛", r): // each of these ends the note in PowerShell
+			return 'ʼ'
 		case !unicode.IsPrint(r):
 			return ' '
 		}
 		return r
 	}, strings.Join(notes, "; "))
+	if strings.Contains(s.Machine, "PowerShell") { // it has no ":", and a comment is safe there
+		return "# " + note + "\n" + s.Command
+	}
 	return ": '" + note + "'\n" + s.Command
 }

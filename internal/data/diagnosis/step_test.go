@@ -21,8 +21,20 @@ func TestStep_PasteQuotesWarningSafely(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 	s := Step{Command: "ziti agent cluster remove ctrl2", Machine: "ctrl1", Versions: ">=1.2", Danger: "it's\n'; rm -rf / #\x1b[2J"}
-	want := ": 'on ctrl1; OpenZiti 1.2 and later; Warning: it’s ’; rm -rf / # [2J'\nziti agent cluster remove ctrl2"
+	want := ": 'on ctrl1; OpenZiti 1.2 and later; Warning: itʼs ʼ; rm -rf / # [2J'\nziti agent cluster remove ctrl2"
 	if got := s.Paste(); got != want {
 		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+// PowerShell ends a string at a typographic quote too, and has no ":" command.
+func TestStep_PasteIsSafeInPowerShell(t *testing.T) {
+	for machine, want := range map[string]string{
+		"a’;whoami;‘":              ": 'on aʼ;whoami;ʼ'\nls",
+		"a’;whoami, in PowerShell": "# on aʼ;whoami, in PowerShell\nls",
+	} {
+		if got := (Step{Command: "ls", Machine: machine}).Paste(); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
 	}
 }

@@ -41,12 +41,10 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.N
 	}
 	d.Remediation = procedure(c, steps, value, evidenceContext(d, c, nodes), nodes)
 	for _, check := range rule.Confirm.Get() {
-		var ok bool
-		if check.Script, ok = rules.FillCommand(check.Command, value); ok {
-			check.Command = c.Scope.Rules.DefaultCommand(check.Script)
-			check.Expect = rules.Fill(check.Expect, value)
-			d.Confirm = append(d.Confirm, check)
-		}
+		check.Script = rules.FillCommand(check.Command, value)
+		check.Command = c.Scope.Rules.DefaultCommand(check.Script)
+		check.Expect = rules.Fill(check.Expect, value)
+		d.Confirm = append(d.Confirm, check)
 	}
 	for i := 0; c.Scope.Dials != nil && i < len(c.Best.Evidence); i++ {
 		d.Dial = cmp.Or(d.Dial, c.Scope.Dials.Incident(c.Best.Evidence[i]))
