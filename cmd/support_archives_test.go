@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -47,7 +48,7 @@ Connections:
 
 func tunnelStatus(replacements ...string) string {
 	return strings.NewReplacer(replacements...).Replace(`{"Success":true,"Data":{"Duration":9,"Identities":[{"Name":"quillon",` +
-		`"Active":true,"Loaded":true,"NeedsExtAuth":false,"MfaNeeded":false,"Services":[{"Name":"ledgerbook",` +
+		`"ControllerVersion":"v1.6.8","Active":true,"Loaded":true,"NeedsExtAuth":false,"MfaNeeded":false,"Services":[{"Name":"ledgerbook",` +
 		`"PostureChecks":[{"IsPassing":true,"QueryType":"OS"}],"IsAccessible":true}]}]},"Code":0}`)
 }
 
@@ -122,6 +123,26 @@ func supportCases(t *testing.T) []supportCase {
 		}
 	}
 	disconnected := identityDump("connected[Y]", "connected[N]")
+	failing := func(controller string, edits ...string) archiveFiles {
+		return dump(append(edits, "passing[true", "passing[false", "Secondary", controller+" https://ctrl.example\nSecondary")...)
+	}
+	failingStatus := func(version string) string {
+		return tunnelStatus(`ing":true`, `ing":false`, `ible":true`, `ible":false`, "v1.6.8", version)
+	}
+	// A status that asks for MFA, from a tunneler that started some days before the dump and has run for others.
+	afterUptime := func(started, ran int) archiveFiles {
+		const day = 24 * time.Hour
+		start := time.Date(2026, 5, 4, 8, 30, 0, 0, time.UTC).AddDate(0, 0, -started).Format(time.RFC3339)
+		uptime := fmt.Sprintf(`"StartTime":%q,"Duration":%d`, start, int32((time.Duration(ran) * day).Milliseconds()))
+		return dump().with("status.json", tunnelStatus(`Needed":false`, `Needed":true`, `"Duration":9`, uptime))
+	}
+	denials := func(service string) (log string) {
+		for minute := 20; minute < 30; minute++ {
+			log += fmt.Sprintf("[2026-05-04T08:%d:00.120Z]   ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[1.%d/Ab3dEf9%d/Connecting](%s) "+
+				"failed to connect, reason=no policies provided access, policy wiki-dial failed due to 1 error(s): posture check laptops failed\n", minute, minute, minute, service)
+		}
+		return log
+	}
 	return []supportCase{
 		{"Windows", windows(4, false).with("service/quillon.ziti", identityDump()), "1 healthy"},
 		{"two devices with the same lines", archiveFiles{"a.zip": windows(4, false).zip(t), "b.zip": windowsCapture("DESK-772", 4, false).zip(t)}, "2 healthy"},
@@ -150,15 +171,30 @@ func supportCases(t *testing.T) []supportCase {
 		{"a primary JWT", dump("FullyAuth", "Unauth", "signers[0", "signers[1"), "0 client-awaits-external-login"},
 		{"no session", dump("FullyAuth", "Unauth"), "0 client-has-no-api-session"},
 		{"posture", dump("passing[true", "passing[false"), "0 client-fails-posture-check"},
+		{"posture on 1.6", failing("Controller:\t[v1.6.8]"), "0 client-fails-posture-check"},
+		{"posture on 2.0", failing("Controller:\t[v2.0.3]"), "0 healthy"},
+		{"posture with HA", failing("Controller[HA]:\t[v1.6.8]"), "0 healthy"},
+		{"posture sent to a router", failing("Controller:\t[v1.6.8]", "Connections:", "\tcapabilities: posture[Y]\nConnections:"), "0 healthy"},
+		{"posture and a denial", failing("Controller:\t[v2.0.3]").with("quillon.log", denials("ledgerbook")), "1 client-fails-posture-check"},
+		{"posture and another denial", failing("Controller:\t[v2.0.3]").with("quillon.log", denials("wiki")), "1 dial-posture-refused"},
+		{"posture in a status with HA", failing("Controller[HA]:\t[v1.6.8]").with("status.json", failingStatus("v1.6.8")), "0 healthy"},
+		{"posture in a status of 2.0", archiveFiles{"status.json": failingStatus("v2.0.3")}, "0 not-assessable"},
+		{"posture in a status without a version", archiveFiles{"status.json": failingStatus("")}, "0 not-assessable"},
 		{"one of two routers", dump("Connections:", "ch[1] annex\n\tconnected[N]\nConnections:"), "0 client-has-router-disconnected"},
 		{"the dump of 1.1", dump("auth_state[FullyAuthenticated]", "api_session_state[3]", " gatehouse\n\tconnected[Y]", "(gatehouse@tls://a:1) Disconnected\n"), "0 client-has-no-router-connected"},
 		{"a dump in a reply", archiveFiles{"dump.json": fmt.Sprintf(`{"Success":true,"Data":{"q":%q}}`, disconnected)}, "0 client-has-no-router-connected"},
-		{"a status", status(), "0 healthy"},
+		{"a status", status(), "0 not-assessable"},
+		{"a status and a dump", status().with("quillon.ziti", identityDump()), "0 healthy"},
+		{"a status and a log", status().with("quillon.log", tunnelerLog(4, false)), "1 healthy"},
+		{"a status after 10 days", afterUptime(10, 10), "0 client-awaits-mfa"},
+		{"a status after 30 days", afterUptime(30, 30), "0 client-awaits-mfa"},
+		{"a status after 160 days", afterUptime(160, 160), "0 client-awaits-mfa"},
+		{"a status from 40 days before the dump", afterUptime(70, 30), "0 healthy"},
 		{"an old status", status(`{"Success`, `received response <{"Success`, `:0}`, `:0}>`, `"Active":true`, `"Active":false`), "0 client-identity-turned-off"},
 		{"MFA in a status", status(`Needed":false`, `Needed":true`), "0 client-awaits-mfa"},
 		{"login in a status", status(`Auth":false`, `Auth":true`), "0 client-awaits-external-login"},
 		{"posture in a status", status(`ing":true`, `ing":false`, `ible":true`, `ible":false`), "0 client-fails-posture-check"},
-		{"a hosted service", status(`ible":true`, `ible":false`), "0 healthy"},
+		{"a hosted service", status(`ible":true`, `ible":false`), "0 not-assessable"},
 	}
 }
 
@@ -199,7 +235,8 @@ func TestSupportArchives_SayWhatIsNotAnalyzed(t *testing.T) {
 		tunnelStatus(`"Code":0}`, ""):              "the output is incomplete",
 		`{"Data":{"Duration":9,"Identities":[]}}`:  "has no identities",
 		windowsCapture("a", 4, false).zip(t)[:400]: "damaged or incomplete",
-		ownRoutes: "No logs to analyze",
+		tunnelStatus():                             "does not show whether an identity is authenticated",
+		ownRoutes:                                  "No logs to analyze",
 	} {
 		if out, errOut, _ := zlog(t, input, "diagnose"); !strings.Contains(strings.Join(strings.Fields(out+errOut), " "), want) || out[0] != '?' {
 			t.Errorf("want %q, got:\n%s%s", want, out, errOut)

@@ -87,3 +87,13 @@ recipes:
     title: The tunneler has no identities, so there was nothing to check
     steps:
       - do: "Add an identity, or check its log for one that failed to load."
+
+  - id: skipped-status-lacks-session
+    title: A status does not show whether an identity is authenticated
+    steps:
+      - do: "Add the tunneler's log, or the output of `ziti-edge-tunnel dump`."
+
+  - id: skipped-posture-flags
+    title: Posture checks marked as failing were ignored, because an HA or 2.x controller marks compliant devices that way too
+    steps:
+      - do: "If dials fail, add the edge router's log, which shows a denial."

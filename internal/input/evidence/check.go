@@ -66,6 +66,8 @@ type Logs struct {
 	Joining []string
 	// HasLeader and Writable report that the logs end with a leader, and with read-only mode lifted.
 	HasLeader, Writable bool
+	// DeniedByPosture holds the names of the services to which a posture check denied a dial.
+	DeniedByPosture map[string]bool
 }
 
 // Outcome is the result of one check for one subject.

@@ -36,7 +36,7 @@ var sessionChecks = []Check{IdentityDisabled, LoginPending, MFAPending, NotAuthe
 // checkClients checks the latest state of each client. An earlier one may have been repaired since.
 func (r *Report) checkClients() {
 	r.clients = slices.Clone(r.set.sharedClients)
-	files := slices.Clone(r.set.clients)
+	files := withStatusesDated(r.set.clients)
 	slices.SortStableFunc(files, func(a, b *clientFile) int {
 		return cmp.Or(b.at.Compare(a.at), strings.Compare(b.source, a.source))
 	})
@@ -47,6 +47,7 @@ func (r *Report) checkClients() {
 		}
 	}
 	nodes, latest := r.nodesOfCaptures()
+	judges := r.postureJudges()
 	type subject struct {
 		check      Check
 		node, name string
@@ -57,7 +58,7 @@ func (r *Report) checkClients() {
 		if node := nodes[capture]; node != "" && latest[node] != capture {
 			continue
 		}
-		for _, result := range f.check(adapters[capture]) {
+		for _, result := range r.withCrediblePosture(f, judges).check(adapters[capture]) {
 			result.Node = cmp.Or(nodes[capture], r.logs.Inventory.NodeName(f.hostname), result.Node)
 			key := subject{result.Check, result.Node, result.Subject}
 			if _, known := checked[key]; !known {
@@ -70,6 +71,81 @@ func (r *Report) checkClients() {
 	}
 	for _, result := range r.clients {
 		r.add(result.outcome())
+	}
+	r.skipUnknownSessions()
+}
+
+// withStatusesDated returns the files, with each status dated to within a day of the latest dump if its uptime allows.
+func withStatusesDated(files []*clientFile) []*clientFile {
+	const day = 24 * time.Hour
+	dumped := map[string]time.Time{} // by identity
+	for _, f := range files {
+		for _, id := range f.identities {
+			if f.kind != KindTunnelStatus && f.at.After(dumped[id.name]) {
+				dumped[id.name] = f.at
+			}
+		}
+	}
+	var out []*clientFile
+	for _, f := range files {
+		dated := *f
+		for _, id := range f.identities {
+			at := notBefore(f.at, dumped[id.name].Add(-day))
+			if f.kind == KindTunnelStatus && at.Before(dumped[id.name].Add(day)) {
+				dated.at = at
+			}
+		}
+		out = append(out, &dated)
+	}
+	return out
+}
+
+// postureJudges returns who evaluates the posture checks of each identity.
+func (r *Report) postureJudges() map[string]postureJudge {
+	judges := map[string]postureJudge{}
+	for _, f := range r.set.clients {
+		for _, id := range f.identities {
+			judges[id.name] = max(judges[id.name], id.posture)
+		}
+	}
+	return judges
+}
+
+// withCrediblePosture returns f without the blocked services that neither a judging controller nor a log vouches for.
+func (r *Report) withCrediblePosture(f *clientFile, judges map[string]postureJudge) *clientFile {
+	out := *f
+	out.identities = nil
+	for _, original := range f.identities {
+		id := *original
+		id.posture = judges[id.name]
+		if id.posture != controllerJudges {
+			id.blocked = slices.DeleteFunc(slices.Clone(id.blocked),
+				func(q quote) bool { return !r.logs.DeniedByPosture[q.Name] })
+		}
+		if len(id.blocked) < len(original.blocked) && id.obstacle == "" {
+			r.skip(f.source, PostureUnknown)
+		}
+		out.identities = append(out.identities, &id)
+	}
+	return &out
+}
+
+// skipUnknownSessions notes each status with an identity of which no dump or log shows whether it is authenticated.
+func (r *Report) skipUnknownSessions() {
+	isClient := func(n diagnosis.Node) bool { return n.Kind == diagnosis.Tunneler || n.Kind == diagnosis.Client }
+	if slices.ContainsFunc(r.logs.Nodes, isClient) {
+		return
+	}
+	dumped := map[string]bool{}
+	for _, c := range r.clients {
+		if c.Kind != KindTunnelStatus && c.Check == NotAuthenticated {
+			dumped[c.Subject] = true
+		}
+	}
+	for _, c := range r.clients {
+		if c.Kind == KindTunnelStatus && c.Check == IdentityDisabled && !c.Failed && !dumped[c.Subject] {
+			r.skip(c.Source, SessionUnknown)
+		}
 	}
 }
 
@@ -121,9 +197,13 @@ func (f *clientFile) check(adapters map[string]string) (results []clientResult) 
 			continue
 		}
 		for _, check := range sessionChecks {
-			addList(check, nil)
+			if check != NotAuthenticated || f.kind != KindTunnelStatus {
+				addList(check, nil)
+			}
 		}
-		addList(PostureFailing, id.blocked)
+		if id.posture == controllerJudges || len(id.blocked) > 0 {
+			addList(PostureFailing, id.blocked)
+		}
 		if len(id.connected) > 0 {
 			addList(NoRouterConnected, nil)
 			addList(RouterDisconnected, id.disconnected)

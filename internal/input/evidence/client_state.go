@@ -18,7 +18,7 @@ type clientFile struct {
 	source     string
 	kind       Kind
 	hostname   string
-	at         time.Time // zero if it is not stated
+	at         time.Time // zero if it is not stated; for a status, the earliest time that fits
 	identities []*identityState
 	routes     []route
 	adapters   map[string]string // names by IP address
@@ -27,10 +27,34 @@ type clientFile struct {
 // identityState is the state of one identity in a tunneler.
 type identityState struct {
 	name                    string
-	obstacle                Check   // why it has no API session; "" if it has one
+	obstacle                Check   // why it has no API session; "" if the file shows no reason
 	state                   quote   // shows the obstacle, or that there is none
-	blocked                 []quote // the services whose posture checks fail
+	blocked                 []quote // the services whose posture checks fail, according to the controller
+	posture                 postureJudge
 	connected, disconnected []quote // edge routers
+}
+
+// A postureJudge says who evaluates an identity's posture checks. A client's files have only the controller's result.
+// With an HA or 2.x controller, the client sends its posture data to the routers instead, so that the controller takes
+// every check for failed; see library/posture.c in ziti-sdk-c 1.18.7, and openziti/ziti#3981.
+type postureJudge int
+
+// Where the files about one identity disagree, the greater value holds.
+const (
+	unknownJudge postureJudge = iota
+	controllerJudges
+	routersJudge
+)
+
+// judgeOfVersion returns who evaluates posture checks with a standalone controller of a version such as v1.6.8.
+func judgeOfVersion(version string) postureJudge {
+	switch major, _, found := strings.Cut(strings.TrimPrefix(version, "v"), "."); {
+	case !found || strings.HasSuffix(version, "0.0.0"):
+		return unknownJudge
+	case major == "0" || major == "1":
+		return controllerJudges
+	}
+	return routersJudge
 }
 
 // A quote is a line of a client's file, reduced to the name of its subject and a state that reveals nothing private.
@@ -92,6 +116,18 @@ func lineFinder(text string) func(offset int) int {
 // postureType matches the type of a posture check, such as OS or PROCESS_MULTI.
 var postureType = textutil.LazyRegexp(`^[A-Z_]{2,16}$`)
 
+// uptimePeriod is the time after which the Duration of a status repeats, 49.7 days. It is a 32-bit number of
+// milliseconds; see get_tunnel_status in ziti-tunnel-sdk-c 1.18.7.
+const uptimePeriod = (1 << 32) * time.Millisecond
+
+// notBefore returns the first of the possible times of a status, from earliest on, that is not before limit.
+func notBefore(earliest, limit time.Time) time.Time {
+	if earliest.IsZero() || !earliest.Before(limit) {
+		return earliest
+	}
+	return earliest.Add(limit.Sub(earliest).Truncate(uptimePeriod)).Add(uptimePeriod)
+}
+
 // parseStatus parses tunnel_status; see programs/ziti-edge-tunnel/include/model/dtos.h in ziti-tunnel-sdk-c 1.16.
 func (f *clientFile) parseStatus(text string) error {
 	data, ok := replyData(text)
@@ -99,11 +135,14 @@ func (f *clientFile) parseStatus(text string) error {
 		return errIncompleteState
 	}
 	if start := data.Get("StartTime").Time(); !start.IsZero() {
-		f.at = start.Add(time.Duration(data.Get("Duration").Int()) * time.Millisecond)
+		uptime := time.Duration(data.Get("Duration").Int()) * time.Millisecond
+		f.at = start.Add((uptime%uptimePeriod + uptimePeriod) % uptimePeriod)
 	}
 	lineAt := lineFinder(text)
 	for _, row := range data.Get("Identities").ForEach {
 		id := &identityState{name: cmp.Or(row.Get("Name").Str, stem(row.Get("Identifier").Str))}
+		id.posture = judgeOfVersion(row.Get("ControllerVersion").Str)
+		f.at = notBefore(f.at, row.Get("ServiceUpdatedTime").Time().Add(-time.Minute))
 		for _, flag := range []struct {
 			key      string
 			is       gjson.Type
@@ -111,7 +150,7 @@ func (f *clientFile) parseStatus(text string) error {
 		}{
 			{"Active", gjson.False, IdentityDisabled}, {"NeedsExtAuth", gjson.True, LoginPending},
 			{"MfaNeeded", gjson.True, MFAPending}, {"Loaded", gjson.False, NotAuthenticated},
-			{"Loaded", gjson.True, ""},
+			{"Loaded", gjson.True, ""}, // set after a failed attempt to authenticate too, and never cleared
 		} {
 			if value := row.Get(flag.key); value.Type == flag.is {
 				id.obstacle = flag.obstacle

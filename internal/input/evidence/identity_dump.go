@@ -25,7 +25,9 @@ var (
 	dumpValidToken   = textutil.LazyRegexp(`issuer\[(.*?)\] expiration\[\d+\] claims`)
 	// wiki: id[YQ8Y] perm(dial=true,bind=false)
 	dumpService = textutil.LazyRegexp(`(?m)^(?:\s*posture queries\[0\]:)?(.+): id\[\S+\] perm\(`)
-	dumpFailing = textutil.LazyRegexp(`type\[[A-Z_]+\] is_passing\[false\]`)
+	// Controller:	[v2.0.3] https://ctrl1.example:1280
+	dumpController = textutil.LazyRegexp(`(?m)^Controller:\s+\[(.*?)\]`)
+	dumpFailing    = textutil.LazyRegexp(`type\[[A-Z_]+\] is_passing\[false\]`)
 	// "ch[0] er1" above "connected[N]" or, in 1.1, "ch[0](er1@tls://er1.example:3022) Disconnected"
 	dumpChannel = textutil.LazyRegexp(
 		`(?m)^ch\[\d+\][ (](.+?)(?:@\S+\))?\s+(connected\[[YN]\]|Disconnected|connected)`)
@@ -76,6 +78,7 @@ func (f *clientFile) parseDumpText(text string, lineAt func(offset int) int) err
 		id.state = cite(id.name, session[0], session[1])
 		id.obstacle = obstacleIn(dump, id.state.State)
 		id.blocked = blockedServices(dump, cite)
+		id.posture = judgeIn(dump)
 		for _, m := range dumpChannel().FindAllStringSubmatchIndex(dump, -1) {
 			router := cite(dump[m[2]:m[3]], m[4], m[5])
 			if router.State == "connected[Y]" || router.State == "connected" {
@@ -108,6 +111,15 @@ func obstacleIn(dump, state string) Check {
 		return LoginPending
 	}
 	return NotAuthenticated
+}
+
+// judgeIn returns who evaluates the posture checks of a dump's identity. An SDK that is too old to print the
+// controller's version sends its posture data to the controller.
+func judgeIn(dump string) postureJudge {
+	if strings.Contains(dump, "\nController[HA]") || strings.Contains(dump, " posture[Y]") {
+		return routersJudge
+	}
+	return max(controllerJudges, judgeOfVersion(firstGroup(dumpController(), dump)))
 }
 
 // blockedServices returns the services of which every policy has a failing posture check. One passing policy suffices.

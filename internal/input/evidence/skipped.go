@@ -25,6 +25,8 @@ const (
 	RoutersMissing      Reason = "skipped-router-list-missing"
 	TerminatorsMissing  Reason = "skipped-terminator-list-missing"
 	NoIdentities        Reason = "skipped-status-without-identities"
+	SessionUnknown      Reason = "skipped-status-lacks-session"
+	PostureUnknown      Reason = "skipped-posture-flags"
 )
 
 // notAnalyzed holds the reason for each kind of file that is recognized but not read.
@@ -38,8 +40,9 @@ var notAnalyzed = map[Kind]Reason{
 // MayHideProblem reports whether a file that was provided could show a problem that the checks did not find. The other
 // reasons concern files that are not in use or were not provided.
 func MayHideProblem(r Reason) bool {
-	return slices.Contains(
-		[]Reason{NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities}, r)
+	return slices.Contains([]Reason{
+		NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities, SessionUnknown,
+	}, r)
 }
 
 // Skip is a file that was not used, or for which a check could not run.

@@ -77,6 +77,7 @@ func explainedLines(s *finding.Scope, c *finding.Candidate) []*event.Match {
 // LogsForChecks returns what the evidence checks need to know about the logs, given the candidates in them.
 func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
 	logs := evidence.Logs{Nodes: s.Nodes, Inventory: s.Inventory, Joining: joiningControllers(s, all)}
+	logs.DeniedByPosture = servicesDeniedByPosture(s, all)
 	if end := (&diagnosis.Result{Sources: s.Sources}).End(); end.Year() > 1970 { // relative times count from the epoch
 		logs.End = end
 	}
@@ -93,6 +94,25 @@ func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
 		}
 	}
 	return logs
+}
+
+// servicesDeniedByPosture returns the services of the failing dials that a failing posture check can explain.
+func servicesDeniedByPosture(s *finding.Scope, all []*finding.Candidate) map[string]bool {
+	check := s.Rules.Diagnosis(string(evidence.PostureFailing))
+	services := map[string]bool{}
+	for _, c := range all {
+		if check == nil || !slices.Contains(check.Explains, c.ID) || c.Scope.Dials == nil {
+			continue
+		}
+		for _, m := range c.Facts() {
+			if incident := c.Scope.Dials.Incident(m); incident != nil {
+				for _, name := range incident.Services {
+					services[name] = true
+				}
+			}
+		}
+	}
+	return services
 }
 
 // joiningControllers returns the controllers that had their own cluster when they were added, or that were never added.
