@@ -158,7 +158,7 @@ func TestPackCommands_UnsetVariableRunsNothing(t *testing.T) {
 // literalCapitals matches uppercase words that are not placeholders.
 var literalCapitals = regexp.MustCompile(`DB_DIR/save-RAFT_INDEX\.db|\b(ADVERTISED|DEBUG|DER|DNS|INPUT|KUBECONFIG|MIGRATED|NET_ADMIN|NF-INTERCEPT|OFF|POST|PRIVATE KEY|ZITI_[A-Z_]+)\b`)
 
-var barePlaceholder = regexp.MustCompile(`<[^>]*>|\b[A-Z][A-Z_]{2,}\b`)
+var barePlaceholder = regexp.MustCompile(`<[^>"]*>|\b[A-Z][A-Z_]{2,}\b`)
 
 func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {

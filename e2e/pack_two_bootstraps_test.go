@@ -130,7 +130,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(true, c.reset, "", in.agent+" controller snapshot-db")
 	step(true, "", c.keep, `ziti edge login 127\.[\d.]+\.1:.* -j > first-\$type.json`)
 	step(true, "", c.reset, `ziti edge login 127\.[\d.]+\.2:.* -j > second-\$type.json`)
-	step(true, "", c.writes, `diff first.txt second.txt$`)
+	step(true, "", c.writes, `^jq .* first-\*.json second-\*.json$`)
 	step(true, "", "^To keep "+c.reset+"'s data instead", "^$")
 	step(true, "", "keep "+c.keep+"'s data.* discard "+c.reset+"'s", "^$")
 	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")

@@ -21,6 +21,7 @@ func (c *checker) checkRecipes() {
 			c.fail(r.pos, id, "recipe has no steps")
 		}
 		c.checkRemedy(r.pos, id, "steps", r.Steps.Get())
+		c.checkRemedy(r.pos, id, "prepare", r.Prepare)
 	}
 }
 

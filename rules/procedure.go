@@ -16,7 +16,7 @@ type Procedure struct {
 	*Recipe
 	Installation string           // the ID of its type; "" if unknown
 	Flags        string           // those of "zlog rules show" that select its target
-	Setup        []diagnosis.Step // the steps of the nested recipes that are marked once
+	Setup        []diagnosis.Step // the steps of the nested recipes that are marked once, and then Prepare
 	Steps        []diagnosis.Step
 	// The steps that change something, but whose command has no form for the installation. If there are any, the
 	// procedure cannot be followed.
@@ -57,23 +57,35 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 		parsed, _ := ParseVersionRange(versions)
 		return parsed.Contains(version)
 	}
-	expand := func(id string, skip map[string]bool) []diagnosis.Step {
-		at := LineContext{set: s, Version: version, Installation: in.ID()}
-		steps := at.expand([]RemediationStep{{Recipe: id, With: with}}, skip)
+	at := LineContext{set: s, Version: version, Installation: in.ID()}
+	finish := func(steps []diagnosis.Step) []diagnosis.Step {
 		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })
 	}
+	expand := func(id string, skip map[string]bool) []diagnosis.Step {
+		fresh := at
+		return finish(fresh.expand([]RemediationStep{{Recipe: id, With: with}}, skip))
+	}
 	included, setup := map[string]bool{}, map[string]bool{}
 	in.Clustered = slices.ContainsFunc(expand(r.ID, included),
-		func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") })
+		func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") }) || r.Clustered
 	p := &Procedure{Recipe: r, Installation: in.ID(), Flags: target.flags()}
 	for _, id := range textutil.SortedKeys(included) {
 		if id != r.ID && s.recipes[id].Once {
 			p.Setup = append(p.Setup, expand(id, setup)...)
 		}
 	}
-	p.Setup, p.Steps = p.adapt(s, p.Setup, version, in), p.adapt(s, expand(r.ID, setup), version, in)
-	s.SeparateHostVariables(p.Steps)
+	steps := expand(r.ID, setup)
+	prepare := at
+	for _, st := range prepare.expand(prepare.applicableSteps(r.Prepare), setup) {
+		with.substituteInStep(&st)
+		p.Setup = append(p.Setup, finish([]diagnosis.Step{st})...)
+	}
+	in = in.WithToolFor(steps, version)
+	p.Setup = p.adapt(s, p.Setup, version, in)
+	all := slices.Concat(p.Setup, p.adapt(s, steps, version, in))
+	s.SeparateHostVariables(all)
+	p.Setup, p.Steps = all[:len(p.Setup)], all[len(p.Setup):]
 	for i, st := range p.Steps {
 		if id, ok := strings.CutPrefix(st.Command, "zlog rules show "); ok && s.recipes[id] != nil {
 			p.Steps[i].Command += Target{Version: version, Installation: in}.flags()
@@ -91,7 +103,6 @@ func (s *Set) IsUnavailable(original, adapted diagnosis.Step) bool {
 // adapt returns the steps that an installation needs, with its commands, and records those that are unavailable.
 func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in DetectedInstallation) []diagnosis.Step {
 	var out []diagnosis.Step
-	in = in.WithToolFor(steps, version)
 	for _, st := range steps {
 		if version != "" {
 			st.Versions = ""

@@ -33,6 +33,10 @@ type Recipe struct {
 	Title    string   `yaml:"title"`
 	Summary  string   `yaml:"summary"`  // when to use the procedure, and what it does
 	Requires []string `yaml:"requires"` // what must be true before the first step
+	// Prepare holds requirements that have a command. Like Requires, they are shown only by "rules show".
+	Prepare []RemediationStep `yaml:"prepare"`
+	// Clustered says that the recipe is only for controllers that run Raft. A call of @cluster implies it.
+	Clustered bool `yaml:"clustered"`
 	// Setup: inserted once per remedy, and listed first by "rules show".
 	Once  bool                    `yaml:"once"`
 	Steps Lazy[[]RemediationStep] `yaml:"steps"`
@@ -117,9 +121,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		for _, st := range inner.expand(inner.applicableSteps(r.Steps.Get()), used) {
 			st.Do = open.prefixWithConditions(st.Do)
 			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
-			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
-				*text = t.With.substitute(*text)
-			}
+			t.With.substituteInStep(&st)
 			st.Purpose, st.Risk, st.Versions = t.Do, t.Warning, intersectRanges(t.Versions, st.Versions)
 			// a phrase such as "each of the others" names no member
 			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
@@ -130,6 +132,13 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		l.platformsOf = inner.platformsOf
 	}
 	return out
+}
+
+// substituteInStep applies substitute to each text of a step.
+func (ts Terms) substituteInStep(st *diagnosis.Step) {
+	for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
+		*text = ts.substitute(*text)
+	}
 }
 
 // substitute replaces a recipe's placeholders in text with the arguments in ts.

@@ -4,6 +4,7 @@ version: 1
 recipes:
   - id: preflight-keep-data
     title: Decide which cluster to keep before joining
+    clustered: true
     steps:
       - do: "Back up the database."
         command: '@controller snapshot-db'
@@ -32,6 +33,7 @@ recipes:
 
   - id: preflight-list-members
     title: Provide the leader's member list
+    clustered: true
     steps:
       - do: "Save the member list, and add the file to the input."
         command: '@agent cluster list --app-type controller > "${LEADER:?the ID of the leader}-members.txt"'

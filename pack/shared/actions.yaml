@@ -335,6 +335,20 @@ actions:
     forms:
       - {in: docker, command: '{tool} cp {container|the container name}:{dir} {to}'}
 
+  # Compares first-TYPE.json with second-TYPE.json by ID. It leaves out what differs between copies of one entity: links,
+  # the times at which each controller applied a write, and the state of connections.
+  - name: compare-exports
+    command: >-
+      jq -nr '[inputs | (input_filename / "-") as $file | .data[] | del(.. | ._links?) | del(.createdAt, .updatedAt,
+      .isOnline, .syncStatus, .versionInfo, .hostname, .supportedProtocols, .hasApiSession, .hasEdgeRouterConnection,
+      .edgeRouterConnectionStatus, .envInfo, .sdkInfo, .interfaces, .lastAuthResolvedToRoot, .dynamicCost, .postureQueries)
+      | [($file[1:] | join("-") | rtrimstr(".json")), .id, (if $file[0] == "first" then "<" else ">" end), .]]
+      | group_by(.[:2])[] | map(.[3]) as $both
+      | (if length == 1 then null else $both | add | keys[] | select($both[0][.] != $both[1][.]) end) as $key | .[]
+      | "\(.[2]) \(.[0]) \(.[3] | .name // .identity.name? // .service.name? // "-") (\(.[1]))"
+      + if $key then ": \($key) = \(.[3][$key] | tojson)" else "" end' first-*.json second-*.json
+    also: [docker, kubernetes, macos, windows]
+
   - name: edit-controller-config
     args: [sed]
     command: 'sudo sed -i -E {sed} /var/lib/ziti-controller/config.yml'

@@ -6,6 +6,7 @@ recipes:
   - id: recipe-compare-clusters
     title: Back up both controllers and compare their data
     summary: Find out what exists on only one of two controllers, to choose which one's data to keep.
+    clustered: true
     requires:
       - Confirm that both controllers are running.
       - Have the administrator's password of each controller, and `jq`.
@@ -30,22 +31,30 @@ recipes:
         command: '@controller snapshot-db'
         run-on: '{node|the second controller}, as root'
       - do: Export the entities on {keep|the first controller} as JSON.
-        command: ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} && for type in identities services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > first-$type.json; done
+        command: ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} && for type in identities authenticators services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > first-$type.json; done
       - do: Export the same from {node|the second controller}.
-        command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && for type in identities services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > second-$type.json; done
+        command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && for type in identities authenticators services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > second-$type.json; done
       - do: >-
-          Compare the exports to choose which data to keep. Lines with `<` exist only on {keep|the first controller},
-          and lines with `>` only on {node|the second}. After the repair, re-create any that you need from the JSON.
-          Routers and identities that enrolled only with the discarded controller must enroll again.
-        command: for side in first second; do jq -c '.data[] | [(input_filename | sub("^[a-z]+-"; "")), .name, .id]' $side-*.json > $side.txt; done; diff first.txt second.txt
+          Compare the exports to choose which data to keep. Lines with `<` show what only {keep|the first controller}
+          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. After the repair,
+          repeat the changes that you need. Routers and identities whose certificate only the discarded controller has
+          must enroll again.
+        command: '@compare-exports'
+        warning: >-
+          access that was revoked only on the discarded controller returns. Changed passwords do not appear in the
+          exports.
         if: {unknown: [kept-writes, lost-writes]}
       - do: >-
-          Compare the exports to choose which data to keep. Lines with `<` exist only on {keep|the first controller},
-          and lines with `>` only on {node|the second}. After the repair, re-create any that you need from the JSON.
-          Routers and identities that enrolled only with the discarded controller must enroll again.
+          Compare the exports to choose which data to keep. Lines with `<` show what only {keep|the first controller}
+          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. After the repair,
+          repeat the changes that you need. Routers and identities whose certificate only the discarded controller has
+          must enroll again.
           From before any join, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller},
           and {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
-        command: for side in first second; do jq -c '.data[] | [(input_filename | sub("^[a-z]+-"; "")), .name, .id]' $side-*.json > $side.txt; done; diff first.txt second.txt
+        command: '@compare-exports'
+        warning: >-
+          access that was revoked only on the discarded controller returns. Changed passwords do not appear in the
+          exports.
         if: {known: [kept-writes, lost-writes]}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
       - do: >-

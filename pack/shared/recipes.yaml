@@ -49,6 +49,8 @@ recipes:
 
   - id: recipe-copy-model
     title: Back up a running controller's database
+    requires:
+      - For a cluster member in Kubernetes, add `--app-addr tcp:127.0.0.1:10001` to `ziti agent`, or `--tcp-addr 127.0.0.1:10001` before 1.6.8.
     steps:
       - do: Back up the database. Do not give the command a path; it could overwrite a file.
         command: '@controller snapshot-db'
@@ -61,6 +63,7 @@ recipes:
       Take an online database snapshot and, optionally, an offline copy from which the whole node can be restored.
     requires:
       - Have space for a copy of the data directory on another disk.
+      - For a cluster member in Kubernetes, add `--app-addr tcp:127.0.0.1:10001` to `ziti agent`, or `--tcp-addr 127.0.0.1:10001` before 1.6.8.
     steps:
       - recipe: recipe-copy-model
         with: {node: '{node|the affected host}'}
@@ -141,10 +144,12 @@ recipes:
     summary: >-
       Stop the controller, move its data aside, start it uninitialized and add it to the cluster, which sends it the
       current data. Anything that exists only on this controller will be lost.
-    requires:
-      - >-
-        Confirm that the cluster has a leader, and that `ziti agent cluster list` does not list this controller. If it
-        is listed, use `zlog rules show recipe-rejoin-node` instead.
+    prepare:
+      - do: >-
+          Confirm that the cluster has a leader, and does not list this controller. If it is listed, use `zlog rules
+          show recipe-rejoin-node` instead.
+        command: '@cluster list'
+        run-on: '{other|a healthy member}, as root'
     steps:
       - do: '{do|Stop the controller.}'
         command: '@stop ziti-controller'
@@ -161,7 +166,11 @@ recipes:
       Move the controller's data aside, start it uninitialized and add it to the cluster, which sends it the current
       data.
     requires:
-      - Confirm that the controller is stopped, and that `ziti agent cluster list` on the leader does not list it.
+      - Confirm that the controller is stopped.
+    prepare:
+      - do: Confirm that the cluster does not list this controller.
+        command: '@cluster list'
+        run-on: '{other|a healthy member}, as root'
     steps:
       - recipe: recipe-move-data
         with: {node: '{node|the affected host}'}
@@ -250,11 +259,15 @@ recipes:
       Remove the controller from the cluster, move its data aside, start it uninitialized and add it back. It then
       receives the current data from the leader. Anything that exists only on this controller will be lost.
     requires:
-      - Back up the database on this controller and on the leader with `ziti agent controller snapshot-db`.
       - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` before 1.4) in the configuration.
-      - >-
-        Note the controller's ID and address in `ziti agent cluster list`, because they are no longer listed after its
-        removal.
+      - Note the controller's ID and address in step 1, because they are no longer listed after its removal.
+    prepare:
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: '{other|a healthy member}, as root'
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: '{node|the affected host}, as root'
     steps:
       - recipe: recipe-agent
       - do: >-
@@ -334,6 +347,13 @@ recipes:
         warning: >-
           the version is not validated, and a backup from a newer version leaves every controller unable to start. The
           restore modifies the staged file, so keep the original.
+        if: {unknown: downgraded}
+      # Both have schema version 44; see controller/db/migrations.go.
+      - do: Confirm that the backup is from this cluster and from 2.0.3 or earlier. 2.0.2 can read a backup from 2.0.3.
+        warning: >-
+          the version is not validated, and a backup from 2.1 or later leaves every controller unable to start. The
+          restore modifies the staged file, so keep the original.
+        if: {known: downgraded}
       - do: Stage the backup as restore.db in the data directory.
         command: sudo install -m 600 "${COPY:?the path of the backup on this host}" {datadir,node.datadir|the dataDir path}/restore.db && sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
         run-on: '{node|the affected host}'
@@ -426,7 +446,10 @@ recipes:
         versions: <2.1
       - recipe: recipe-place-copy
         with: {node: '{node|the first controller}'}
-        versions: <2.1
+        versions: <2.0.3
+      - recipe: recipe-place-copy
+        with: {node: '{node|the first controller}', downgraded: 'yes'}
+        versions: '>=2.0.3 <2.1'
       - do: >-
           Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
           creates a new private /tmp.
@@ -585,10 +608,10 @@ recipes:
   - id: recipe-restart-each
     title: Perform a rolling restart of a cluster
     summary: Restart one controller at a time so that the cluster keeps quorum.
-    requires:
-      - >-
-        Confirm that `ziti agent cluster list` on the leader shows every voter as connected. With fewer than three
-        voters, writes fail during each restart.
+    prepare:
+      - do: Confirm that every voter is connected. With fewer than three voters, writes fail during each restart.
+        command: '@cluster list'
+        run-on: the leader, as root
     steps:
       - do: Restart the controllers one at a time, leaving the leader until last.
         command: '@restart ziti-controller'

@@ -42,6 +42,7 @@ verbs:
   - {verb: "ziti edge create identity", min: 1, max: 1}
   - {verb: "ziti edge create service-policy", min: 2, max: 2, flags: [--identity-roles, --service-roles]}
   - {verb: "ziti edge list auth-policies", max: 1, flags: [-j]}
+  - {verb: "ziti edge list authenticators", max: 1, flags: [-j]}
   - {verb: "ziti edge list cas", max: 1, flags: [-j]}
   - {verb: "ziti edge list config-types", max: 1, flags: [-j]}
   - {verb: "ziti edge list configs", max: 1, flags: [-j]}
