@@ -9,6 +9,8 @@ signatures:
     when:
       - {error: certificate has expired or is not yet valid}
       - {msg: certificate has expired or is not yet valid}
+    unless:
+      - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     meaning: >-
       In the error, `is after` means expired and `is before` means not yet valid. Established connections stay up, so
       controllers and routers drop off one by one as they reconnect. An affected controller can often still dial out.
@@ -53,6 +55,8 @@ signatures:
     when:
       - {error: "remote error: tls: expired certificate"}
       - {msg: "remote error: tls: expired certificate"}
+    unless:
+      - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     meaning: TLS handshakes fail because the peer considers this node's certificate to be expired or not yet valid.
     resolved-meaning: >-
       TLS handshakes failed because the peer considered this node's certificate to be expired or not yet valid.

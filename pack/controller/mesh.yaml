@@ -153,6 +153,7 @@ signatures:
         hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
+      - underlayType: {exists: true} # a router or an SDK redials
       - error: '"http' # an HTTP request, such as to an identity provider
       - error: amqp
     effect: unreachable
@@ -259,6 +260,7 @@ signatures:
         hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
+      - underlayType: {exists: true} # a router or an SDK redials
       - error: '"http' # an HTTP request, such as to an identity provider
     effect: unreachable
     capture:
@@ -293,6 +295,7 @@ signatures:
         hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
+      - underlayType: {exists: true} # a router or an SDK redials
       - error: '"http' # an HTTP request, such as to an identity provider
       - error: amqp
     effect: unreachable

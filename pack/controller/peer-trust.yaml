@@ -10,6 +10,7 @@ signatures:
       - {error: certificate signed by unknown authority}
       - {msg: certificate signed by unknown authority}
     unless:
+      - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
       - {msg: {regex: ', Attempt \d+$'}} # from the CLI; see cli-request-fails
     retried: {limit: 10m}
     meaning: >-
@@ -43,6 +44,8 @@ signatures:
       - {error: "remote error: tls: bad certificate"}
       - {error: "remote error: tls: unknown certificate authority"}
       - {msg: "remote error: tls: bad certificate"}
+    unless:
+      - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     capture:
       host: [{field: remote, regex: '^(.+):\d+$'}, {field: msg, regex: 'handshake error from (.+?):\d+: '}, {field: msg, regex: 'hello from \[\w+:(.+?):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
     harmless-note: An isolated message is harmless unless the peer is one of your routers or controllers.

@@ -8,6 +8,8 @@ signatures:
     severity: info
     when:
       - {msg: dial of new underlay failed}
+    unless: # a redial of the control channel; see router-cannot-reach-controller
+      - {_context: {prefix: 'ch{ctrl/'}, error: {not: not accepted}}
     harmless-note: >-
       In 1.6.6 and later, links use several underlays. A failure is expected while a link is closing or its peer is
       restarting.
@@ -19,6 +21,7 @@ signatures:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial of new underlay failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" file="github.com/openziti/channel/v4@v4.3.11/multi.go:540" _context="ch{l/6r5}->u{classic}->i{hlHa/f1c4}" error="new underlay for ''f1c4'' not accepted: multi-channel is closed" underlayType=link.default'
       no-match:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" error="EOF"'
+        - '{"time":"2026-04-02T08:00:00.000Z","level":"error","msg":"dial of new underlay failed","func":"github.com/openziti/channel/v5.(*channelImpl).dialUnderlay","_context":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","underlayType":"ctrl.default","error":"dial tcp 192.0.2.1:6262: connect: connection refused"}'
 
   - id: router-disconnected
     title: Router control channel closed

@@ -11,6 +11,8 @@ signatures:
       - {error: cannot validate certificate for}
       - {error: certificate is not valid for any names}
       - {msg: "x509: certificate is valid for"}
+    unless:
+      - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     meaning: >-
       The peer's certificate is not valid for the hostname or IP address that was dialed. Controllers dial each
       other's advertise addresses.
@@ -40,6 +42,8 @@ signatures:
     when:
       - {error: "remote error: tls: error decrypting message"}
       - {msg: "remote error: tls: error decrypting message"}
+    unless:
+      - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     meaning: >-
       The peer could not verify this process's handshake signature. Despite the wording, `error decrypting message`
       almost always means a certificate and key mismatch.
@@ -125,6 +129,10 @@ signatures:
     when:
       - {error: first record does not look like a TLS handshake}
       - {msg: first record does not look like a TLS handshake}
+    unless:
+      - {underlayType: {exists: true}} # here and below, a router dialed a port that does not speak TLS
+      - {msg: '{quote:connect-failed}'}
+      - {msg: '{quote:reconnect-failed}'}
     harmless-note: This is harmless when it comes from a stray client or health check, which is simply rejected.
     meaning: >-
       The connection began with something other than a TLS handshake, usually HTTP or a load balancer's PROXY header.

@@ -201,7 +201,7 @@ diagnoses:
       - do: >-
           Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
           closing the connection.
-        command: "@log ziti-router | grep 'starting reconnection process' | tail -20"
+        command: "@log ziti-router | grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' | tail -20"
         run-on: '{node}'
       - do: If the intervals vary, measure packet loss to the controller.
         command: ping -c 100 -i 0.2 "${HOST:?the controller hostname}"
@@ -216,7 +216,7 @@ diagnoses:
       - cause: The controller is in a restart loop.
         check: all routers would disconnect at the same times.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    evidence: [router-side-connection-lost]
+    evidence: [router-side-connection-lost, router-control-channel-closed]
     when:
       - confidence: likely
         steps: # one disconnect logs several lines, so separate them by time
@@ -225,6 +225,16 @@ diagnoses:
           - {see: router-side-connection-lost, at: node, as: three, within: {of: two, from: 2m, to: 20m}}
           - {see: router-side-connection-lost, at: node, as: four, within: {of: three, from: 2m, to: 20m}}
           - {see: router-side-connection-lost, at: node, as: five, within: {of: four, from: 2m, to: 20m}}
+      # 2.0 logs nothing else about an outage, so a disconnect that lasts must remain a finding of its own.
+      - name: in 2.0 and later
+        confidence: likely
+        steps:
+          - {see: router-control-channel-closed, at: node, as: one}
+          - {see: router-control-channel-closed, at: node, as: two, within: {of: one, from: 2m, to: 20m}}
+          - {see: router-control-channel-closed, at: node, as: three, within: {of: two, from: 2m, to: 20m}}
+          - {see: router-control-channel-closed, at: node, as: four, within: {of: three, from: 2m, to: 20m}}
+          - {see: router-control-channel-closed, at: node, as: five, within: {of: four, from: 2m, to: 20m}}
+          - {see: router-reached-controller, at: node, where: {ctrlId: $five.ctrlId}, within: {of: five, from: 0s, to: 20m}}
 
   - id: router-reconnect-storm
     title: Routers are reconnecting repeatedly or all at once

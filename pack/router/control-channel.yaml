@@ -43,6 +43,7 @@ signatures:
     when:
       - {msg: '{quote:connect-failed}', error: 'error connecting ctrl (EOF)'}
       - {msg: '{quote:hello-failed}', text: '(EOF)'}
+      - {msg: '{quote:router-side-underlay-late}', _context: {prefix: 'ch{ctrl/'}, error: {suffix: EOF}}
     meaning: >-
       TLS succeeded, but the controller closed the connection after the router's hello. This is how it rejects a
       router; only the controller's log gives the reason.
@@ -64,6 +65,7 @@ signatures:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
+        - '{"time":"2026-04-02T08:00:00.000Z","level":"error","msg":"dial of new underlay failed","func":"github.com/openziti/channel/v5.(*channelImpl).dialUnderlay","_context":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","underlayType":"ctrl.default","error":"EOF"}'
       no-match:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'
@@ -77,9 +79,11 @@ signatures:
       - {msg: '{quote:connect-failed}', error: 'tls: '}
       - {msg: '{quote:reconnect-failed}', text: 'x509: '}
       - {msg: '{quote:reconnect-failed}', text: 'tls: '}
+      - {msg: '{quote:router-side-underlay-late}', _context: {prefix: 'ch{ctrl/'}, error: 'x509: '}
+      - {msg: '{quote:router-side-underlay-late}', _context: {prefix: 'ch{ctrl/'}, error: 'tls: '}
     capture:
       error: [error, msg]
-      endpoint: [endpoint, {field: _context, regex: '@(\S+)$'}]
+      endpoint: [endpoint, {field: _context, regex: '@(\S+)$'}, {field: _context, regex: '^ch\{ctrl/([^}]+)'}]
     meaning: >-
       An `x509:` error means that the router rejected the controller's certificate. `remote error: tls:` about a
       certificate means that the controller rejected the router's.
@@ -113,6 +117,7 @@ signatures:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (tls: failed to verify certificate: x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (remote error: tls: bad certificate)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#3] failed (tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T19:37:40.979Z"}'
+        - '{"time":"2026-04-02T08:00:00.000Z","level":"error","msg":"dial of new underlay failed","func":"github.com/openziti/channel/v5.(*channelImpl).dialUnderlay","_context":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","underlayType":"ctrl.default","error":"tls: failed to verify certificate: x509: certificate signed by unknown authority"}'
       no-match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#1] failed (dial tcp 127.0.3.3:6262: connect: connection refused)","time":"2026-11-22T19:37:40.979Z"}'
@@ -223,14 +228,20 @@ signatures:
       state: {text: down}
       remote: {field: id, regex: '->i\{([^/}]+)/'}
     retried: {subject: [ctrlId], once: true}
-    harmless: [{when: {channelClosed: {is: "true"}}}]
+    harmless:
+      - {when: {channelClosed: {is: "true"}}}
+      - {then: [router-cannot-reach-controller], within: 1m, same: [ctrlId]} # that one has the reason
     harmless-note: This is expected when the controller restarts or the router shuts down.
     meaning: >-
-      The last connection to this controller closed, and no reconnect followed in time. The router redials, but OpenZiti
-      2.0 does not log why that fails.
+      The last connection to this controller closed. The router redials, but OpenZiti 2.0 does not log why an attempt
+      fails.
+    resolved-meaning: Until the router reconnected, the controller could not route new circuits through it.
     causes:
       - The controller is not running.
       - The controller's host is down, or a firewall blocks its control port.
+      - The controller's hostname does not resolve, or its certificate is not valid.
+      - cause: The controller rejects the router, which may be deleted or disabled.
+        check: the controller logs `connection handler error`, `unknown/unenrolled router` or `router disabled`.
     steps:
       - do: Check whether the controller is running.
         command: '@status ziti-controller'
@@ -238,6 +249,9 @@ signatures:
       - do: Check that its control port is reachable.
         command: '@test-port {.host|the hostname of the controller} {.port|its control port}'
         run-on: the router's host
+      - do: If it is reachable, find out whether the controller rejects the connection.
+        command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|unenrolled router' | tail"
+        run-on: the controller's host
     samples:
       match:
         - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","id":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{}}'

@@ -16,7 +16,14 @@ signatures:
       - error connecting ctrl (%s) # router/env/ctrls.go
       - {text: 'reconnection attempt [#%s] failed (%s)', quote: reconnect-failed} # channel/reconnecting_dialer.go
       - {text: 'hello attempt [#%s] failed (%s)', quote: hello-failed} # channel/reconnecting_dialer.go
-    capture: [endpoint, ctrlId, detail, error, _context]
+    when: # channel/impl.go, from 2.1.0. In 2.0, this message only means that the channel had closed meanwhile.
+      - {msg: '{quote:router-side-underlay-late}', _context: {prefix: 'ch{ctrl/'}, error: {not: not accepted}}
+    capture:
+      endpoint: endpoint
+      ctrlId: [ctrlId, {field: _context, regex: '^ch\{ctrl/([^}]+)'}]
+      detail: detail
+      error: error
+      _context: _context
     harmless-note: >-
       This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
       unreachable controller cannot use this router.
@@ -101,6 +108,12 @@ signatures:
       working.
       `{quote:router-connected}` marks recovery. For the current state, run `ziti agent inspect
       router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).
+    samples:
+      match:
+        - '{"time":"2026-04-02T08:00:00.000Z","level":"error","msg":"dial of new underlay failed","func":"github.com/openziti/channel/v5.(*channelImpl).dialUnderlay","_context":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","underlayType":"ctrl.default","error":"dial tcp 192.0.2.1:6262: connect: connection refused"}'
+      no-match:
+        - '{"time":"2026-04-02T08:00:00.000Z","level":"error","msg":"dial of new underlay failed","func":"github.com/openziti/channel/v5.(*channelImpl).dialUnderlay","_context":"ch{l/6r5}->u{classic}->i{6r5/aaaa}","underlayType":"link.default","error":"EOF"}'
+        - '{"time":"2026-04-02T08:00:00.000Z","level":"error","msg":"dial of new underlay failed","func":"github.com/openziti/channel/v5.(*channelImpl).dialUnderlay","_context":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","underlayType":"ctrl.default","error":"new underlay for ''aaaa'' not accepted: multi-channel is closed"}'
 
   - id: router-controller-address-unusable
     title: Router received an invalid controller endpoint

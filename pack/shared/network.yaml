@@ -80,6 +80,8 @@ network:
     - {kind: controller, hint: 'u{reconnecting}', pattern: 'u\{reconnecting\}->i\{(?P<id>[^/}]+).* tcp (?:\S+->)?\[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
     - {kind: controller, hint: 'u{reconnecting}', pattern: 'dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: .*u\{reconnecting\}->i\{(?P<id>[^/}]+)'}
     - {kind: controller, hint: 'u{reconnecting}', pattern: 'u\{reconnecting\}->i\{(?P<id>[^/}]+)[^}]*\} @\w+:(?P<host>[\w.-]+):'}
+    - {kind: controller, hint: 'ch{ctrl/', pattern: 'ch\{ctrl/(?P<id>[\w.-]+)\}.*dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
+    - {kind: controller, hint: 'ch{ctrl/', pattern: 'dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: .*ch\{ctrl/(?P<id>[\w.-]+)\}'}
     # error dialing peer tls:ctrl2.example:6262: dial tcp 192.0.2.5:6262: i/o timeout
     - {kind: controller, hint: 'dial tcp', pattern: '(?:dialing peer \w+:|https://)(?P<name>[\w.-]+)\S* dial tcp \[?(?P<ip>[\da-f.:]+)\]?:\d+: '}
     # dial tcp 192.0.2.7:6000: i/o timeout … key=default->tls:AAKapMd4Jq->default

@@ -22,6 +22,9 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	routes := map[route]string{}
 	for i, k := range failures {
 		if i == len(failures)-1 {
+			if k.service == "" && k.capture("to") != "" { // the client's next success may end at another router
+				return time.Time{}
+			}
 			routes[k.route()] = k.reason
 		}
 		if k.service != "" { // other clients may not dial again

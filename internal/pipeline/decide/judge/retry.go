@@ -114,7 +114,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	bySubject := groupBy(ms, p.subject)
 	for _, name := range textutil.SortedKeys(bySubject) {
 		lines := bySubject[name]
-		successes := j.successTimes(p.success, p.subject, lines[0])
+		successes := j.successTimes(p, lines[0])
 		r.Subjects = append(r.Subjects, health.Subject{Name: name, Lines: lines, Successes: successes})
 	}
 	return r
@@ -148,17 +148,32 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 	return out
 }
 
-// successTimes returns the times, in order, of the lines of the given signatures that are on m's node and about m's
-// subject. A line that names no subject is about all of them.
-func (j *judge) successTimes(ids, subject []string, m *event.Match) []time.Time {
-	own := solve.SubjectKey(m, subject)
-	anonymous := solve.SubjectKey(&event.Match{Node: m.Node}, subject)
+// successTimes returns the times, in order, of the success lines that are on m's node and about m's subject. A line
+// that names no subject is about all of them, unless it accompanies one that does and the failure is logged only once:
+// a router that reconnects to one of its controllers names it in only one of three lines.
+func (j *judge) successTimes(p *retryPolicy, m *event.Match) []time.Time {
+	own := solve.SubjectKey(m, p.subject)
+	anonymous := solve.SubjectKey(&event.Match{Node: m.Node}, p.subject)
+	onNode := j.Times(p.success, nil)[m.Node]
 	if own == anonymous {
-		return j.Times(ids, nil)[m.Node]
+		return onNode
 	}
-	all := j.Times(ids, subject)
+	all := j.Times(p.success, p.subject)
+	unnamed := all[anonymous]
+	if p.Once {
+		unnamed = slices.DeleteFunc(slices.Clone(unnamed), func(t time.Time) bool {
+			return countAround(onNode, t) > countAround(all[anonymous], t)
+		})
+	}
 	if len(all[own]) == 0 {
-		return all[anonymous]
+		return unnamed
 	}
-	return slices.SortedFunc(slices.Values(slices.Concat(all[own], all[anonymous])), time.Time.Compare)
+	return slices.SortedFunc(slices.Values(slices.Concat(all[own], unnamed)), time.Time.Compare)
+}
+
+// countAround returns how many of the sorted times are simultaneous with t.
+func countAround(times []time.Time, t time.Time) int {
+	from, _ := slices.BinarySearchFunc(times, t.Add(-event.Simultaneous), time.Time.Compare)
+	to, _ := slices.BinarySearchFunc(times, t.Add(event.Simultaneous), time.Time.Compare)
+	return to - from
 }
