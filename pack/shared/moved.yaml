@@ -581,7 +581,24 @@ moved:
       - 'ERROR: could not stop %s.service; aborting upgrade'
   - {from: peer-cert-wrong-name, to: web-address-not-in-certificate, texts: ['identity is not valid for provided host']}
   - {from: peer-conn-refused, to: tunnel-hosted-server-dial-failed, texts: ['connection refused']}
+  - from: peer-conn-refused
+    to: router-cannot-reach-controller
+    texts:
+      - 'dial of new underlay failed%sconnection refused'
+      - 'connection refused%sdial of new underlay failed'
+  - from: peer-dns
+    to: router-cannot-reach-controller
+    texts:
+      - 'dial of new underlay failed%sno such host'
+      - 'no such host%sdial of new underlay failed'
   - {from: peer-no-certificate, to: controller-without-certificate, texts: ['has no certificate']}
+  - from: peer-no-route
+    to: router-cannot-reach-controller
+    texts:
+      - 'dial of new underlay failed%sno route to host'
+      - 'no route to host%sdial of new underlay failed'
+      - 'dial of new underlay failed%snetwork is unreachable'
+      - 'network is unreachable%sdial of new underlay failed'
   - {from: peer-no-version, to: cluster-peer-not-connected, texts: ['no version header supplied in hello']}
   - {from: peer-timeout, to: cluster-peer-not-connected, texts: ['timeout waiting for message']}
   - {from: pod-killed-for-memory, to: container-killed-for-memory, texts: ['OOMKilled%s: true']}
@@ -698,6 +715,7 @@ moved:
     texts:
       - 'reconnection attempt'
       - 'unable to connect controller'
+  - {from: router-side-underlay-late, to: router-cannot-reach-controller, texts: ['dial of new underlay failed']}
   - {from: router-unknown, to: router-connection-refused-by-controller, texts: ['with multi-underlay']}
   - {from: sdk-code-already-enrolled, to: client-mfa-code-needed, texts: ['identity already enrolled']}
   - {from: sdk-code-invalid-config, to: identity-not-loaded, texts: ['configuration is invalid']}

@@ -36,25 +36,19 @@ recipes:
         command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && for type in identities authenticators services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > second-$type.json; done
       - do: >-
           Compare the exports to choose which data to keep. Lines with `<` show what only {keep|the first controller}
-          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. After the repair,
-          repeat the changes that you need. Routers and identities whose certificate only the discarded controller has
-          must enroll again.
+          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. Changed passwords
+          are not shown. After the repair, repeat the changes that you need, or revoked access will return. Routers and
+          identities whose certificate only the discarded controller has must enroll again.
         command: '@compare-exports'
-        warning: >-
-          access that was revoked only on the discarded controller returns. Changed passwords do not appear in the
-          exports.
         if: {unknown: [kept-writes, lost-writes]}
       - do: >-
           Compare the exports to choose which data to keep. Lines with `<` show what only {keep|the first controller}
-          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. After the repair,
-          repeat the changes that you need. Routers and identities whose certificate only the discarded controller has
-          must enroll again.
+          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. Changed passwords
+          are not shown. After the repair, repeat the changes that you need, or revoked access will return. Routers and
+          identities whose certificate only the discarded controller has must enroll again.
           From before any join, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller},
           and {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
         command: '@compare-exports'
-        warning: >-
-          access that was revoked only on the discarded controller returns. Changed passwords do not appear in the
-          exports.
         if: {known: [kept-writes, lost-writes]}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
       - do: >-
