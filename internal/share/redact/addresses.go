@@ -138,7 +138,7 @@ func (r *Redactor) isAllowedHost(v string) bool {
 	if v == "" || r.isAlias(v) || v == "localhost" {
 		return true
 	}
-	if _, err := netip.ParseAddr(v); err == nil {
+	if _, ok := parseIP(v); ok {
 		return true
 	}
 	low := strings.ToLower(v)
@@ -152,6 +152,15 @@ func (r *Redactor) isAllowedHost(v string) bool {
 		}
 		low = rest
 	}
+}
+
+// parseIP is netip.ParseAddr, without the cost of an error for a hostname.
+func parseIP(s string) (netip.Addr, bool) {
+	if s == "" || !isDigit(s[0]) && strings.IndexByte(s, ':') < 0 {
+		return netip.Addr{}, false
+	}
+	a, err := netip.ParseAddr(s)
+	return a, err == nil
 }
 
 // redactIPs replaces the IP addresses in s. If knownOnly is set, it replaces only those that already have an alias.
@@ -265,7 +274,7 @@ func isPlausibleIPv6(s string) bool {
 // aliasForIP returns the alias for a, which was written as text, or "" if it is kept. The zone of an IPv6 address gets
 // an alias of its own, as in net-1.ip-1%name-1, because one address can appear with several.
 func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string {
-	if r.allowedValues[strings.ToLower(text)] || r.allowedValues[a.Unmap().String()] {
+	if r.isAllowed(text) || !a.Is4() && r.allowedValues[a.Unmap().String()] { // IPv4 has only one spelling
 		return ""
 	}
 	alias := ""

@@ -17,6 +17,16 @@ func isDigits(s string) bool {
 	return len(s) > 0
 }
 
+// isHex reports whether s consists of hex digits.
+func isHex(s string) bool {
+	for i := range len(s) {
+		if c := lowerByte(s[i]); !isDigit(c) && (c < 'a' || c > 'f') {
+			return false
+		}
+	}
+	return true
+}
+
 // isWordByte reports whether c is an ASCII letter, a digit or an underscore.
 func isWordByte(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_'

@@ -153,7 +153,7 @@ func (r *Redactor) newWorker(learn bool) *Redactor {
 	w.offsets, w.members, w.out, w.jsonBuf, w.pendingCounts = nil, nil, nil, nil, nil
 	w.pending, w.running, w.workers, w.learned, w.prober = nil, nil, nil, nil, nil
 	w.cacheBudget = maxCacheBytes / numWorkers
-	w.knownIndex.lowerBuf, w.compoundIndex.lowerBuf = nil, nil
+	w.knownIndex.lowerBuf, w.secretIndex.lowerBuf, w.compoundIndex.lowerBuf = nil, nil, nil
 	w.workerState = workerState{learningWorker: learn}
 	if learn {
 		w.aliases, w.allowedValues = newAliasTable(), maps.Clone(r.allowedValues)

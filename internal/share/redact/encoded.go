@@ -1,7 +1,9 @@
 package redact
 
 import (
+	"bytes"
 	"encoding/base64"
+	"encoding/binary"
 	"encoding/hex"
 	"net/url"
 	"strings"
@@ -92,13 +94,16 @@ func (r *Redactor) redactBase64OrHex(run string, depth int) string {
 	if strings.IndexByte(run, '.') >= 0 {
 		return run
 	}
-	if len(run)%2 == 0 && len(run) >= 12 {
+	if len(run)%2 == 0 && len(run) >= 12 && isHex(run) {
 		if raw, err := hex.DecodeString(run); err == nil {
 			if out, ok := r.redactDecoded(raw, depth); ok {
 				return hex.EncodeToString([]byte(out))
 			}
 			return run
 		}
+	}
+	if !r.plain && !mayBeBase64Text(run) {
+		return run
 	}
 	body := strings.TrimRight(run, "=")
 	enc := base64.RawStdEncoding
@@ -112,7 +117,7 @@ func (r *Redactor) redactBase64OrHex(run string, depth int) string {
 	if err != nil {
 		return run
 	}
-	if len(run) >= 12 && basicAuthPattern.get().Match(raw) {
+	if len(run) >= 12 && bytes.IndexByte(raw, ':') > 0 && basicAuthPattern.get().Match(raw) {
 		return r.replaceValue(Secret, run)
 	}
 	out, ok := r.redactDecoded(raw, depth)
@@ -145,7 +150,7 @@ func isPrintable(s string) bool {
 	}
 	nonASCII := 0
 	for _, c := range s {
-		if c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b || c == 0x7f {
+		if isBinaryRune(c) {
 			return false
 		}
 		if c > 0x7e {
@@ -153,4 +158,39 @@ func isPrintable(s string) bool {
 		}
 	}
 	return nonASCII*8 <= len(s)
+}
+
+// isBinaryRune reports whether c is a control character that text does not have.
+func isBinaryRune(c rune) bool {
+	return c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b || c == 0x7f
+}
+
+// base64Values holds the value of each character of the standard and the URL alphabet.
+var base64Values = func() (values [256]byte) {
+	for i, c := range []byte("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/") {
+		values[c] = byte(i)
+	}
+	values['-'], values['_'] = values['+'], values['/']
+	return values
+}()
+
+// mayBeBase64Text reports whether the first 8 bytes of run decode to the start of a text. Few words and IDs do.
+func mayBeBase64Text(run string) bool {
+	if len(run) < 8 || strings.IndexByte(run[:8], '=') >= 0 {
+		return true
+	}
+	var bits uint64
+	for i := range 8 {
+		bits = bits<<6 | uint64(base64Values[run[i]])
+	}
+	var decoded [8]byte
+	binary.BigEndian.PutUint64(decoded[:], bits)
+	for rest := decoded[2:]; utf8.FullRune(rest); {
+		c, size := utf8.DecodeRune(rest)
+		if isBinaryRune(c) || c == utf8.RuneError && size == 1 {
+			return false
+		}
+		rest = rest[size:]
+	}
+	return true
 }

@@ -77,7 +77,7 @@ func (r *Redactor) linkAliases() {
 		}
 		class, alias := name.class, r.aliases.useAlias(name)
 		if id := r.aliases.findOrInsert(class, l.id); !id.written {
-			id.class, id.alias, id.isID = class, alias, true
+			id.class, id.alias, id.isID, id.searchable = class, alias, true, false // indexed again, by its new class
 			r.indexForFreeTextSearch(id)
 		}
 	}

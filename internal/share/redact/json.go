@@ -85,6 +85,11 @@ func stringEnd(s string, i int) int {
 
 // scanString is like stringEnd, but also reports whether the string has no escapes.
 func scanString(s string, i int) (int, bool) {
+	for j := i + 1; j < min(len(s), i+24) && s[j] != '\\' && s[j] != '\n'; j++ { // most are too short to search
+		if s[j] == '"' {
+			return j + 1, true
+		}
+	}
 	plain := true
 	for i++; ; i++ {
 		n := strings.IndexByte(s[min(i, len(s)):], '"')

@@ -61,18 +61,21 @@ func endsInQueryParam(s string) bool {
 // classOfFreeTextKey returns the class of the values of a key in free text, or "" if the key implies none. The
 // distinguished name attributes O, OU and CN count only in uppercase.
 func (r *Redactor) classOfFreeTextKey(key string) Class {
-	c := r.classOf(key)
-	if f := normalizeKey(key); (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
+	info := r.lookupKey(key)
+	if f := info.normalized; (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
 		return ""
 	}
-	return c
+	return info.class
 }
 
 // dnAttributeClass returns the class of key if the equals sign at s[i] belongs to a distinguished name, such as
 // uid=rcasas,ou=People,dc=acme. It returns "" otherwise, because these short keys are ambiguous elsewhere.
 func dnAttributeClass(s, key string, i int) Class {
+	if s[i] != '=' {
+		return ""
+	}
 	c := dnAttributes[strings.ToLower(key)]
-	if c == "" || s[i] != '=' {
+	if c == "" {
 		return ""
 	}
 	before, after := strings.TrimRight(s[:i-len(key)], " "), strings.IndexByte(s[i:], ',')

@@ -64,6 +64,9 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 		return
 	}
 	r.knownIndex.add(lowerASCII(text))
+	if c == Secret {
+		r.secretIndex.add(lowerASCII(text))
+	}
 	if c.isChosenName() {
 		r.indexName(text)
 	}
@@ -83,7 +86,12 @@ func (r *Redactor) redactKnownInTail(dst []byte, from int) []byte {
 }
 
 // redactKnownValues replaces the whole-word occurrences in s of private values that were learned elsewhere.
-func (r *Redactor) redactKnownValues(s string) string { return r.redactIndexed(&r.knownIndex, s) }
+func (r *Redactor) redactKnownValues(s string) string {
+	if r.mode < Standard && !r.plain { // all others are exempt
+		return r.redactIndexed(&r.secretIndex, s)
+	}
+	return r.redactIndexed(&r.knownIndex, s)
+}
 
 // redactIndexed replaces the whole-word occurrences in s of the values in index.
 func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
@@ -104,17 +112,16 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 		if lengths == nil {
 			continue
 		}
-		if len(low) == 0 {
-			for j := range len(s) {
-				low = append(low, lowerByte(s[j]))
-			}
+		low = low[:0]
+		for j := i; j < min(len(s), i+lengths[0]); j++ {
+			low = append(low, lowerByte(s[j]))
 		}
 		for _, n := range lengths {
 			end := i + n
 			if end > len(s) || end < len(s) && isWordByte(s[end]) && isWordByte(s[end-1]) {
 				continue
 			}
-			at, known := r.aliases.positions[string(low[i:end])]
+			at, known := r.aliases.positions[string(low[:n])]
 			if !known {
 				continue
 			}

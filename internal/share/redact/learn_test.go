@@ -28,7 +28,7 @@ func TestLearn_AliasesIndependentOfSharedLines(t *testing.T) {
 	}
 }
 
-func TestHashIgnoringTimes(t *testing.T) {
+func TestHashIgnoringNumbers(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		same bool
@@ -40,9 +40,13 @@ func TestHashIgnoringTimes(t *testing.T) {
 		{`device 02:42:10:11:00:02`, `device 02:42:10:11:00:03`, false},
 		{`peer fd00:10:20:30::1`, `peer fd00:10:20:31::1`, false},
 		{`19:32:09`, `19:32:10`, true},
+		{`(5461)[      9.800] INFO src[tcp:100.64.0.1:37498]`, `(5461)[     10.000] INFO src[tcp:100.64.0.1:54556]`, true},
+		{`ziti[7]: [  9.800] INFO x`, `ziti[7]: [ 10.000] INFO x`, true},
+		{`tcp:100.64.0.1:37498`, `tcp:100.64.0.2:37498`, false},
+		{`{"user":37498}`, `{"user":54556}`, false},
 		{`a:`, `b:`, false},
 	} {
-		if got := hashIgnoringTimes(c.a) == hashIgnoringTimes(c.b); got != c.same {
+		if got := hashIgnoringNumbers(c.a) == hashIgnoringNumbers(c.b); got != c.same {
 			t.Errorf("%s and %s: equal hashes = %v, want %v", c.a, c.b, got, c.same)
 		}
 	}

@@ -30,7 +30,7 @@ func isSeparatedMAC(v string) bool {
 // isBareMAC reports whether v is 12 hex digits, the form in which the controller stores a MAC address. A revision or a
 // container ID looks the same, so it counts only in a field for MAC addresses or in a list: posture checks, responses
 // and failures list them under "macAddresses", "addresses", "actualValue" and "expectedValue".
-func isBareMAC(v string) bool { return len(v) == 12 && strings.Trim(v, "0123456789abcdefABCDEF") == "" }
+func isBareMAC(v string) bool { return len(v) == 12 && isHex(v) }
 
 // redactListedMAC returns the alias, in quotes, if raw is a JSON string with a MAC address from a list.
 func (r *Redactor) redactListedMAC(raw string) (string, bool) {

@@ -40,7 +40,7 @@ func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, boo
 		return append(dst, s...), true
 	}
 	begin := len(r.offsets)
-	stmt, marks := r.statements.find(text, r.offsets)
+	stmt, marks := r.statements.find(text, r.offsets, r.plain)
 	r.offsets = marks
 	if stmt == nil {
 		return dst, false

@@ -65,7 +65,7 @@ func endsInAddressKeyword(s string) bool {
 
 // mayMatchNetErrorHost reports whether netErrorHostPattern may match s.
 func mayMatchNetErrorHost(s string) bool {
-	for _, word := range []string{"tcp", "udp", "lookup ", "Host:", "DNS:", "ssh ", "resol"} {
+	for _, word := range []string{" tcp", " udp", "lookup ", "Host:", "DNS:", "ssh ", "resol"} {
 		if strings.Contains(s, word) {
 			return true
 		}

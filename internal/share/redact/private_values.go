@@ -179,14 +179,15 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 	urlPath := strings.TrimPrefix(tail, "]")
 	port, isPort := strings.CutPrefix(urlPath, ":")
 	if isPort {
-		end := strings.IndexByte(port+"/", '/')
-		port, urlPath = port[:end], port[end:]
+		after := port
+		port, _, _ = strings.Cut(after, "/")
+		urlPath = after[len(port):]
 	}
 	if isPort && (len(port) > 5 || !isDigits(port)) ||
 		urlPath != "" && urlPath != "/" && !apiPathPattern.get().MatchString(urlPath) {
 		return dst[:from], false
 	}
-	if a, err := netip.ParseAddr(host); err == nil {
+	if a, ok := parseIP(host); ok {
 		if t := r.aliasForIP(a, host, false); t != "" {
 			host = t
 		}

@@ -80,7 +80,7 @@ func isGeneratedID(v string) bool {
 }
 
 func isLowerHexWithDigit(v string) bool {
-	return strings.Trim(v, "0123456789abcdef") == "" && strings.ContainsAny(v, "0123456789")
+	return isHex(v) && lowerASCII(v) == v && strings.ContainsAny(v, "0123456789")
 }
 
 // isRandomMixedCase reports whether v switches often between lowercase, uppercase and digits, and has no long run of

@@ -16,6 +16,7 @@ type Redactor struct {
 	classes         map[Class]bool        // all valid alias prefixes
 	configPatterns  []Pattern             // from configurations
 	secretCommands  []SecretCommand       // from configurations
+	commandNames    *keywordFilter        // for the first of secretCommands
 	allowedHosts    map[string]bool       // domains that are kept, with their subdomains
 	allowedValues   map[string]bool       // lowercase values that are kept, except as secrets
 	privateStems    map[string]bool       // names of files and directories that are replaced
@@ -30,6 +31,7 @@ type Redactor struct {
 	prefixCache     map[string]string     // cache of appendCollectorPrefix
 	keptWords       map[string]int        // counts of unknown words that were kept
 	knownIndex      valueIndex            // values to search for in free text
+	secretIndex     valueIndex            // those of them that are secrets
 	compoundIndex   valueIndex            // those of them that are names with spaces or punctuation
 	nameWords       map[string]bool       // lowercase distinctive words of the names among them
 	sortedKnown     *sortedValueList      // the same values, for clipped text; built on demand
@@ -53,6 +55,7 @@ type Redactor struct {
 	prober          *Redactor // for listSecrets
 	workerState
 
+	plain        bool        // use no caches or prefilters; tests compare the result with the fast one
 	secretsPass  bool        // redactSecretsOnly has lowered mode temporarily
 	secretsCache resultCache // the counterpart of textCache for redactSecretsOnly
 	keyCache     keyCache    // cache of lookupKey
@@ -120,6 +123,8 @@ func New(mode Mode, configs ...*Config) (*Redactor, error) {
 			maps.Copy(r.commonWords, c.statements.words)
 		}
 	}
+	r.commandNames = newKeywordFilter(r.secretCommands[:min(len(r.secretCommands), maxKeywords)],
+		func(c SecretCommand) string { return c.Name })
 	for w := range strings.FieldsSeq(dictionary) {
 		r.commonWords[w] = true
 	}

@@ -16,7 +16,11 @@ type SecretCommand struct {
 
 // redactSecretCommands replaces the secrets in the command lines that s contains.
 func (r *Redactor) redactSecretCommands(s string) string {
+	candidates := r.keywordCandidates(r.commandNames, s)
 	for i := range r.secretCommands {
+		if i < maxKeywords && candidates&(1<<i) == 0 {
+			continue
+		}
 		c := &r.secretCommands[i]
 		sp := splicer{src: s}
 		for at := 0; ; {

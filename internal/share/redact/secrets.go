@@ -110,8 +110,11 @@ var secretKeywords = sync.OnceValue(func() *keywordFilter {
 
 // redactSecrets replaces the matches of secretPatterns in s.
 func (r *Redactor) redactSecrets(s string) string {
+	candidates := r.keywordCandidates(secretKeywords(), s)
+	if candidates == 0 {
+		return s
+	}
 	low := strings.ToLower(s)
-	candidates := secretKeywords().candidates(low)
 	for i := 0; i < len(secretPatterns) && candidates>>i != 0; i++ {
 		p := &secretPatterns[i]
 		if candidates&(1<<i) == 0 || !strings.Contains(low, p.keyword) {
@@ -130,7 +133,7 @@ func (r *Redactor) redactSecrets(s string) string {
 		})
 		if out != s {
 			s, low = out, strings.ToLower(out)
-			candidates = secretKeywords().candidates(low)
+			candidates = r.keywordCandidates(secretKeywords(), s)
 		}
 	}
 	return s

@@ -15,7 +15,8 @@ import (
 type statement struct {
 	head         string
 	placeholders []placeholder
-	numLetters   int // number of letters in the literal text
+	numLetters   int     // number of letters in the literal text
+	pairs        pairSet // of the literal text
 }
 
 // placeholder is a formatting verb in a statement, such as %s.
@@ -132,6 +133,10 @@ func (si *statementIndex) add(line string) error {
 			stmt.placeholders = slices.Delete(stmt.placeholders, i+1, i+2)
 		}
 	}
+	stmt.pairs.add(stmt.head)
+	for _, p := range stmt.placeholders {
+		stmt.pairs.add(p.after)
+	}
 	switch {
 	case len(stmt.placeholders) == 0:
 		si.literal[stmt.head] = true
@@ -161,23 +166,32 @@ func (si *statementIndex) sortBySpecificity() {
 }
 
 // find returns the statement that matches all of s, or nil. It appends the start and end of each placeholder's value to
-// offsets.
-func (si *statementIndex) find(s string, offsets []int) (*statement, []int) {
+// offsets. If plain is set, it tries even the statements that a pairSet rules out.
+func (si *statementIndex) find(s string, offsets []int, plain bool) (*statement, []int) {
 	if len(s) >= longPrefixLen {
-		if x, got := firstMatch(si.byLongPrefix[s[:longPrefixLen]], s, offsets); x != nil {
+		if x, got := firstMatch(si.byLongPrefix[s[:longPrefixLen]], s, offsets, plain); x != nil {
 			return x, got
 		}
 	}
 	if len(s) >= shortPrefixLen {
-		if x, got := firstMatch(si.byShortPrefix[s[:shortPrefixLen]], s, offsets); x != nil {
+		if x, got := firstMatch(si.byShortPrefix[s[:shortPrefixLen]], s, offsets, plain); x != nil {
 			return x, got
 		}
 	}
-	return firstMatch(si.unindexed, s, offsets)
+	return firstMatch(si.unindexed, s, offsets, plain)
 }
 
-func firstMatch(list []*statement, s string, offsets []int) (*statement, []int) {
+func firstMatch(list []*statement, s string, offsets []int, plain bool) (*statement, []int) {
+	const minFiltered = 5 // fewer statements are faster to try
+	var pairs pairSet
+	filtered := !plain && len(list) >= minFiltered
+	if filtered {
+		pairs.add(s)
+	}
 	for _, x := range list {
+		if filtered && !pairs.includes(&x.pairs) {
+			continue
+		}
 		if got, ok := x.match(s, offsets); ok {
 			return x, got
 		}
