@@ -98,8 +98,9 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	}
 	shared.Page.CreatedAt = opts.Time
 	opts.Analyzer.Limits = in.limits // with the calendar and time zone of the analysis
-	archive, err := bundle.Build(c.Context(), shared, opts)
-	if err != nil {
+	ctx, meter := e.showPhases(c.Context(), "redacting logs")
+	archive, err := bundle.Build(ctx, shared, opts)
+	if meter.stop(); err != nil {
 		return err
 	}
 	if err := x.mapLock.Write(shared.Redactor); err != nil {
@@ -227,14 +228,16 @@ func verifyCommand(e *env) *cobra.Command {
 against the logs. The bundle may be an archive, a repacked archive or an extracted directory.`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cc *cobra.Command, args []string) error {
+			ctx, meter := e.showPhases(cc.Context(), "verifying")
+			defer meter.stop()
 			b, release, err := bundle.Open(args[0])
 			if err != nil {
 				return err
 			}
 			defer release()
 			name := textutil.Escape(args[0])
-			v, err := bundle.Verify(cc.Context(), b)
-			if err != nil {
+			v, err := bundle.Verify(ctx, b)
+			if meter.stop(); err != nil {
 				return fmt.Errorf("%s: %w", name, err)
 			}
 			for _, problem := range v.Problems {

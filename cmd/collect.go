@@ -98,8 +98,16 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 		return err
 	}
 	trial.Discard()
-	opt.Progress = func(target, message string) { fmt.Fprintf(e.err, "%s: %s\n", target, message) }
-	result, err := collect.Run(c.Context(), opt)
+	ctx, meter := e.showPhases(c.Context(), "collecting")
+	defer meter.stop()
+	opt.Progress = func(target, message string) {
+		if meter == nil {
+			fmt.Fprintf(e.err, "%s: %s\n", target, message)
+			return
+		}
+		meter.printAbove(textutil.Escape(target+": "+message) + "\n")
+	}
+	result, err := collect.Run(ctx, opt)
 	if err != nil {
 		return err
 	}
@@ -112,7 +120,7 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 		return err
 	}
 	defer archive.Discard()
-	if err := result.WriteArchive(c.Context(), archive); err != nil {
+	if err := result.WriteArchive(ctx, archive); err != nil {
 		return fmt.Errorf("write %s: %w", name, fileio.StripPathError(err))
 	}
 	if opt.SudoUser != "" {
@@ -121,6 +129,7 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if err := archive.Commit(); err != nil {
 		return err
 	}
+	meter.stop()
 	fmt.Fprintf(e.err, "Wrote %s to %s. It is not redacted; to share it, use zlog bundle.\n\n",
 		textutil.Count(len(result.Manifest.Files), "file", "files"), name)
 	return nil

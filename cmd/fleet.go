@@ -76,8 +76,9 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 			return fmt.Errorf("--resume: %w", err)
 		}
 	}
+	ctx, meter := e.showPhases(ctx, "diagnosing clusters")
 	clusters, err := fleet.Diagnose(ctx, *opt)
-	if err != nil {
+	if meter.stop(); err != nil {
 		return err
 	}
 	shown := state.MarkNew(clusters, opt.Analysis.Rules.AllIDs)

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -38,6 +39,7 @@ type env struct {
 	outputFiles       []outputFile     // files that the command will write
 	temp              fileio.TempFiles // removed when the command ends
 	state             *runState
+	started           time.Time
 	noPager           bool
 	previewsPipe      bool // show the answer so far while an open pipe pauses
 	noColor           bool
@@ -89,11 +91,12 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 // newEnv returns an env whose output streams escape terminal control characters; see unescaped for exceptions.
 func newEnv(in io.Reader, out, errOut io.Writer, pack fs.FS) *env {
 	return &env{
-		in:    in,
-		out:   textutil.NewEscapingWriter(&errorTrackingWriter{Writer: out}),
-		err:   textutil.NewEscapingWriter(errOut),
-		pack:  pack,
-		state: &runState{},
+		in:      in,
+		out:     textutil.NewEscapingWriter(&errorTrackingWriter{Writer: out}),
+		err:     textutil.NewEscapingWriter(errOut),
+		pack:    pack,
+		state:   &runState{},
+		started: time.Now(),
 	}
 }
 

@@ -117,7 +117,7 @@ func TestProgressMeter(t *testing.T) {
 	if b.String() != "\r\x1b[K" {
 		t.Errorf("stop wrote %q", b.String())
 	}
-	if newProgressMeter(&b, nil, nil) != nil {
+	if (&env{err: &b}).newProgressMeter(nil, nil) != nil {
 		t.Error("got a meter for a writer that is not a terminal")
 	}
 	(*progressMeter)(nil).stop()

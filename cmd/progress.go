@@ -2,48 +2,61 @@ package cmd
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"os"
 	"sync"
 	"time"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/internal/input/fileio"
 	"zlog/internal/report/summary"
 	"zlog/parser"
 )
 
-// progressMeter shows reading progress on a terminal, once reading has taken more than a second.
+// progressMeter shows on a terminal what a command is doing, once it has taken more than a second. It is redrawn by a
+// timer, so it does not stand still in a phase that reports nothing.
 type progressMeter struct {
-	mu        sync.Mutex  // the pipe timer and the readers draw concurrently
-	pipeTimer *time.Timer // redraws the meter if an open pipe delivers nothing
-	stopped   bool
-	w         io.Writer
-	size      int64 // total size of the sources, or 0 if unknown
-	width     int   // terminal width in columns
-	start     time.Time
-	lastDraw  time.Time
-	name      string
-	read      map[string]int64 // bytes read so far, by source
-	total     int64
+	mu       sync.Mutex // the timer and the readers draw concurrently
+	timer    *time.Timer
+	stopped  bool
+	w        io.Writer
+	width    int           // terminal width in columns
+	start    time.Time     // of this meter
+	earlier  time.Duration // how long the command had run by then
+	lastDraw time.Time
+
+	phases progress.Tracker // if it has a phase, the fields below are not shown
+
+	size     int64 // total size of the sources, or 0 if unknown
+	hasPipe  bool
+	name     string
+	read     map[string]int64 // bytes read so far, by source
+	total    int64
+	lastRead time.Time
 }
 
-// Timing of the progress meter: the delay before it first appears, the interval between updates, and the delay before
-// it notes that a pipe is still open.
+// Timing of the progress meter: the delay before it first appears, the interval between updates, the delay before it
+// notes that a pipe is still open, and the pause after which reading is taken to be over.
 const (
 	meterDelay    = time.Second
 	meterInterval = 150 * time.Millisecond
 	openPipeDelay = 2 * time.Second
+	readingPause  = 500 * time.Millisecond
 )
 
-// newProgressMeter returns a meter that draws on w, or nil if w is not a terminal. pipe is the input pipe, if there is
-// one.
-func newProgressMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *progressMeter {
-	if !isTTY(w) || os.Getenv("TERM") == "dumb" {
+// newProgressMeter returns a running meter that draws on standard error, or nil if that is not a terminal. pipe is the
+// input pipe, if there is one.
+func (e *env) newProgressMeter(sources []*parser.Source, pipe *fileio.Pipe) *progressMeter {
+	if !isTTY(e.err) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
-	m := &progressMeter{w: unwrapEscapingWriter(w), width: terminalWidth(w), start: time.Now()}
+	m := &progressMeter{
+		w: unwrapEscapingWriter(e.err), width: terminalWidth(e.err), hasPipe: pipe != nil,
+		start: time.Now(), earlier: time.Since(e.started),
+	}
 	for _, s := range sources {
 		if s.Size() <= 0 {
 			m.size = 0
@@ -51,12 +64,38 @@ func newProgressMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) 
 		}
 		m.size += s.Size()
 	}
-	if pipe != nil {
-		m.mu.Lock()
-		m.pipeTimer = time.AfterFunc(openPipeDelay, m.showOpenPipe)
-		m.mu.Unlock()
-	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.timer = time.AfterFunc(meterInterval, func() { m.tick(time.Now()) })
 	return m
+}
+
+// showPhases starts a meter for the phases that are reported to the returned context, beginning with first. Stop the
+// meter before printing anything. It is nil if standard error is not a terminal.
+func (e *env) showPhases(ctx context.Context, first string) (context.Context, *progressMeter) {
+	m := e.newProgressMeter(nil, nil)
+	if m != nil {
+		ctx = progress.With(ctx, &m.phases)
+		progress.Start(ctx, first, 0)
+		context.AfterFunc(ctx, m.stop)
+	}
+	return ctx, m
+}
+
+// tick redraws the meter if it is due, and sets the timer again.
+func (m *progressMeter) tick(now time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.stopped {
+		m.drawIfDue(now)
+		m.timer.Reset(meterInterval)
+	}
+}
+
+func (m *progressMeter) drawIfDue(now time.Time) {
+	if m.earlier+now.Sub(m.start) >= meterDelay && now.Sub(m.lastDraw) >= meterInterval {
+		m.draw(now)
+	}
 }
 
 // update records that bytes of the named source have been read in total.
@@ -69,49 +108,45 @@ func (m *progressMeter) updateAt(now time.Time, name string, bytes int64) {
 		m.read = map[string]int64{}
 	}
 	m.total += bytes - m.read[name]
-	m.name, m.read[name] = name, bytes
-	if now.Sub(m.start) >= meterDelay && now.Sub(m.lastDraw) >= meterInterval {
-		m.draw(now)
-	}
-}
-
-// showOpenPipe tells the user that zlog is still waiting for the input pipe to close.
-func (m *progressMeter) showOpenPipe() {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.name = cmp.Or(m.name, "-"); !m.stopped {
-		m.draw(time.Now())
-	}
+	m.name, m.read[name], m.lastRead = name, bytes, now
+	m.drawIfDue(now)
 }
 
 // printAbove writes lines in place of the meter, and draws it again below them.
 func (m *progressMeter) printAbove(lines string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	fmt.Fprint(m.w, "\r\x1b[K", lines)
-	m.draw(time.Now())
+	if fmt.Fprint(m.w, "\r\x1b[K", lines); !m.stopped {
+		m.draw(time.Now())
+	}
 }
 
-func (m *progressMeter) draw(now time.Time) { m.show(now, m.statusLine(now.Sub(m.start))) }
-
-func (m *progressMeter) show(now time.Time, text string) {
+func (m *progressMeter) draw(now time.Time) {
 	m.lastDraw = now
-	fmt.Fprintf(m.w, "\r%s\x1b[K", textutil.Clip(text, m.width-1))
+	fmt.Fprintf(m.w, "\r%s\x1b[K", textutil.Clip(m.statusLine(now), m.width-1))
 }
 
 // updateDownload shows how many lines and bytes have been downloaded from a log store.
 func (m *progressMeter) updateDownload(done, all, wire int64) {
-	if took := time.Since(m.start); took >= meterDelay {
-		m.show(time.Now(), fmt.Sprintf("downloading %d of %d lines  %s, %s/s",
-			done, all, summary.FormatBytes(wire), summary.FormatBytes(int64(float64(wire)/took.Seconds()))))
-	}
+	rate := summary.FormatBytes(int64(float64(wire) / time.Since(m.start).Seconds()))
+	m.phases.Start(fmt.Sprintf("downloading %d of %d lines  %s, %s/s", done, all, summary.FormatBytes(wire), rate), 0)
 }
 
-// statusLine returns the meter's text, such as "reading 1.2 GB of 3.0 GB 410.0 MB/s ctrl1.log".
-func (m *progressMeter) statusLine(took time.Duration) string {
-	done := m.total
-	if m.pipeTimer != nil && m.name == "-" && took >= openPipeDelay {
-		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to diagnose, or use -f", summary.FormatBytes(done))
+// statusLine returns the meter's text, such as "reading 1.2 GB of 3.0 GB  410.0 MB/s  ctrl1.log" or
+// "compressing 40%  12s".
+func (m *progressMeter) statusLine(now time.Time) string {
+	done, took := m.total, now.Sub(m.start)
+	elapsed := fmt.Sprintf("  %ds", int((m.earlier + took).Seconds()))
+	switch phase := m.phases.String(); {
+	case phase != "":
+		return phase + elapsed
+	case m.hasPipe && cmp.Or(m.name, "-") == "-" && took >= openPipeDelay:
+		return fmt.Sprintf("still reading, %s so far; press Ctrl-C to diagnose, or use -f%s",
+			summary.FormatBytes(done), elapsed)
+	case m.name == "":
+		return "waiting for input" + elapsed
+	case !m.hasPipe && done >= m.size && now.Sub(m.lastRead) >= readingPause:
+		return "analyzing " + summary.FormatBytes(done) + elapsed
 	}
 	s := "reading " + summary.FormatBytes(done)
 	if m.size >= done && m.size > 0 {
@@ -125,17 +160,29 @@ func (m *progressMeter) statusLine(took time.Duration) string {
 	return s + textutil.Escape(name)
 }
 
-// stop stops the meter and clears its line. It does nothing if m is nil.
+// stop stops the meter and clears its line. It does nothing if m is nil or stopped.
 func (m *progressMeter) stop() {
 	if m == nil {
 		return
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.stopped = true; m.pipeTimer != nil {
-		m.pipeTimer.Stop()
+	if m.timer != nil {
+		m.timer.Stop()
 	}
 	if !m.lastDraw.IsZero() {
 		fmt.Fprint(m.w, "\r\x1b[K")
 	}
+	m.stopped, m.lastDraw = true, time.Time{}
+}
+
+// stoppingWriter stops a meter before it writes, for output that may reach the same terminal.
+type stoppingWriter struct {
+	meter *progressMeter
+	w     io.Writer
+}
+
+func (s stoppingWriter) Write(p []byte) (int, error) {
+	s.meter.stop()
+	return s.w.Write(p)
 }

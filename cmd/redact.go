@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -67,6 +68,8 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 	if err != nil {
 		return err
 	}
+	ctx, meter := e.showPhases(ctx, "analyzing logs")
+	defer meter.stop()
 	o, err := e.analyzeForNames(ctx, rep.bundleInput())
 	if err != nil {
 		return err
@@ -76,9 +79,12 @@ func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redaction
 		if opts.Stream = e.out; !isTTY(e.out) {
 			opts.Stream = unwrapEscapingWriter(e.out)
 		}
+		if !isRegularFile(e.out) {
+			opts.Stream = stoppingWriter{meter, opts.Stream}
+		}
 	}
 	copies, err := bundle.CopyLogs(ctx, rep.bundleInput(), o, r, opts)
-	if err != nil {
+	if meter.stop(); err != nil {
 		return fmt.Errorf("redact: %w", err)
 	}
 	failures := append(mapSlice(unopened, error.Error), copies.Errors...)
@@ -109,4 +115,14 @@ func (e *env) printCopySummary(s redact.Summary, dir string) {
 		fmt.Fprintf(e.err, "  %-24s %s\n",
 			textutil.Escape(src.Name), cmp.Or(strings.Join(counts, ", "), "nothing to redact"))
 	}
+}
+
+// isRegularFile reports whether w writes to a file on disk.
+func isRegularFile(w io.Writer) bool {
+	f, ok := fileOf(w)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode().IsRegular()
 }

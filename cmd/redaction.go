@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
@@ -79,8 +80,9 @@ func (e *env) redactedReport(
 	if err != nil {
 		return nil, err
 	}
-	shared, err := bundle.Redact(c.Context(), rep.bundleInput(), o, r, scope)
-	if err != nil {
+	ctx, meter := e.showPhases(c.Context(), "finding private values")
+	shared, err := bundle.Redact(ctx, rep.bundleInput(), o, r, scope)
+	if meter.stop(); err != nil {
 		return nil, err
 	}
 	e.printReadErrors(shared.Page.Result)
@@ -122,6 +124,7 @@ func (e *env) analyzeForNames(ctx context.Context, in bundle.Input) (*analysis.O
 	if err != nil {
 		return nil, err
 	}
+	progress.Start(ctx, "analyzing logs", 0)
 	a := &analysis.Analyzer{Rules: set, Limits: in.Limits}
 	if a.Limits.Calendar == nil { // other dates could give other findings, and so other aliases
 		a.Limits.Calendar = parser.NewCalendar(a.LatestStart(time.Now()))
@@ -200,7 +203,12 @@ func (e *env) newReplayableInput(c *cobra.Command, in *inputFlags, paths []strin
 	}
 	for _, p := range paths {
 		if p == "-" && r.stdin == nil {
-			if r.stdin, err = e.temp.Buffer(e.in); err != nil {
+			_, meter := e.showPhases(c.Context(), "reading standard input")
+			if lacksPipedInput(e.in) { // the user is typing
+				meter.stop()
+			}
+			r.stdin, err = e.temp.Buffer(e.in)
+			if meter.stop(); err != nil {
 				return nil, fmt.Errorf("read standard input: %w", err)
 			}
 		} else if info, err := os.Stat(p); err == nil && info.Mode()&os.ModeNamedPipe != 0 {

@@ -69,10 +69,12 @@ names are redacted by default; see --level. The same logs always produce the sam
 		if err != nil {
 			return err
 		}
+		ctx, meter := e.showPhases(cc.Context(), "finding private values")
+		defer meter.stop()
 		render := map[string]func(io.Writer) error{}
 		var result *diagnosis.Result
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format != briefFormat }) {
-			shared, err := bundle.Redact(cc.Context(), rep.bundleInput(), o, r, bundle.CitedLines)
+			shared, err := bundle.Redact(ctx, rep.bundleInput(), o, r, bundle.CitedLines)
 			if err != nil {
 				return err
 			}
@@ -86,13 +88,14 @@ names are redacted by default; see --level. The same logs always produce the sam
 			if err != nil {
 				return err
 			}
-			brief, err := bundle.Brief(cc.Context(), rep.bundleInput(), o, set, r)
+			brief, err := bundle.Brief(ctx, rep.bundleInput(), o, set, r)
 			if err != nil {
 				return err
 			}
 			result = brief.Result
 			render[briefFormat] = func(w io.Writer) error { return brief.Write(w, briefSize) }
 		}
+		meter.stop()
 		e.printReadErrors(result)
 		if err := x.mapLock.Write(r); err != nil {
 			return err

@@ -135,9 +135,10 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyze
 	}
 	opt := in.loadOptions()
 	opt.Temp, opt.UpToNow = &e.temp, a.Until == timespec.Spec{}
-	if m := newProgressMeter(e.err, nil, nil); m != nil {
+	if m := e.newProgressMeter(nil, nil); m != nil {
 		opt.Progress = func(done, total int64) { m.updateDownload(done, total, received.Load()) }
 		opt.Finished = m.stop
+		defer m.stop()
 	}
 	in.fetched, err = logstore.Load(ctx, q, opt)
 	return in.fetched, err

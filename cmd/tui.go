@@ -14,8 +14,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
 	"zlog/internal/share/bundle"
@@ -103,14 +105,18 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 	quiet.err, quiet.state = &warnings, &runState{} // a signal stops the TUI, not its input
 	l := loader.Start(ctx, quiet.loaderOptions(c, in, sf.follow, paths))
 	addedPath := ""
+	var saving progress.Tracker
+	defer fileio.RemoveUnfinished() // the user may quit while a file is being saved
 	opt := tui.Options{
 		Updates: l.Updates(), Log: l.Log(), Meaning: l.Meaning, RuleLines: l.RuleLines,
 		Report: e.writeUnredacted, Kinds: formatsByReadability(),
 		Redacted: func(format string, w io.Writer, r *diagnosis.Result) error {
-			return e.writeRedacted(ctx, bundle.Input{Limits: in.limits, Open: l.Sources}, format, w, r)
+			logs := bundle.Input{Limits: in.limits, Open: l.Sources}
+			return e.writeRedacted(progress.With(ctx, &saving), logs, format, w, r)
 		},
-		Load: func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
-		Args: reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
+		RedactionPhase: saving.String,
+		Load:           func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
+		Args:           reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
 		ASCII: sf.ascii || asciiLocale(), Color: e.enableColorIfWanted(e.out), Width: terminalWidth(e.out),
 	}
 	if !in.noIgnore {

@@ -14,6 +14,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/fileio"
 	"zlog/internal/report/summary"
 )
 
@@ -71,6 +72,14 @@ func (m *Model) copy(what, text string) tea.Cmd {
 // writeNewFile creates dir/base+ext, adding a number if that name exists, and returns its path. The mode is 0600
 // because logs may contain secrets.
 func writeNewFile(dir, base, ext string, write func(io.Writer) error) (string, error) {
+	temp, err := fileio.CreateAtomic(filepath.Join(dir, base+ext), 0o600)
+	if err != nil {
+		return "", err
+	}
+	defer temp.Discard()
+	if err := write(temp); err != nil {
+		return "", err
+	}
 	for n := 1; n < 1000; n++ {
 		name := base + ext
 		if n > 1 {
@@ -84,11 +93,9 @@ func writeNewFile(dir, base, ext string, write func(io.Writer) error) (string, e
 		if err != nil {
 			return "", err
 		}
-		err = write(f)
-		if e := f.Close(); err == nil {
-			err = e
-		}
-		if err != nil {
+		f.Close() // it only reserves the name
+		temp.Target = name
+		if err = temp.Commit(); err != nil {
 			_ = os.Remove(name)
 		}
 		if full, e := filepath.Abs(name); e == nil {

@@ -169,6 +169,9 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		return m.handleCompareMsg(msg)
 	case noteMsg:
 		m.note, m.noteIsError = msg.text, msg.isError
+	case savingMsg:
+		m.notify(msg.text)
+		return msg.next
 	case tea.KeyMsg:
 		if m.w == 0 { // replay the key once the screen size is known
 			m.pendingKeys = append(m.pendingKeys, msg)

@@ -203,7 +203,7 @@ func (s *testScreen) runCmd(cmd tea.Cmd) {
 		for _, c := range msg {
 			s.runCmd(c)
 		}
-	case noteMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg:
+	case noteMsg, savingMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg:
 		s.send(msg)
 	default:
 		s.sent = append(s.sent, fmt.Sprintf("%T", msg))

@@ -237,6 +237,10 @@ func (p *plainSession) runTeaCmd(cmd tea.Cmd) {
 			break
 		}
 		_, cmd = p.m.Update(msg)
+		if _, ok := msg.(savingMsg); ok {
+			p.printNote()
+			_ = p.out.Flush()
+		}
 	}
 	p.printNote()
 }

@@ -33,7 +33,7 @@ func (m *Model) save() tea.Cmd {
 	if m.log.query != nil {
 		ids = m.log.filterJob.ids
 	}
-	return func() tea.Msg {
+	return whileSaving(nil, func() tea.Msg {
 		name, err := writeNewFile(dir, "zlog-view", ".log", func(w io.Writer) error {
 			b := bufio.NewWriterSize(w, 1<<20)
 			for at := 0; at < n; at += 256 {
@@ -54,7 +54,7 @@ func (m *Model) save() tea.Cmd {
 			return b.Flush()
 		})
 		return savedNote(plural(n, "unredacted line"), name, err)
-	}
+	})
 }
 
 func writeLines(w io.Writer, lines []string) error {
@@ -86,8 +86,8 @@ func (m *Model) writeReport(kind string) tea.Cmd {
 		ext = "." + kind
 	}
 	result, dir, write := m.result, m.opt.Dir, m.opt.Redacted
-	return func() tea.Msg {
+	return whileSaving(m.opt.RedactionPhase, func() tea.Msg {
 		name, err := writeNewFile(dir, "zlog-report", ext, func(w io.Writer) error { return write(kind, w, result) })
 		return savedNote("redacted report", name, err)
-	}
+	})
 }

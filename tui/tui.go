@@ -96,6 +96,8 @@ type Options struct {
 	Report    func(kind string, w io.Writer, r *diagnosis.Result) error // kind is one of Kinds
 	Redacted  func(kind string, w io.Writer, r *diagnosis.Result) error // like Report, but redacted and slow
 	Kinds     []string                                                  // report formats, preferred first
+	// RedactionPhase returns what Redacted is doing. It may be nil.
+	RedactionPhase func() string
 	// Accept ignores a finding or message type in r and in later results. Calling undo reverts that.
 	Accept func(r *diagnosis.Result, pattern, reason string) (left *diagnosis.Result, undo func() error, err error)
 	Load   func(path string) (*Update, error) // loads other logs for comparison

@@ -23,6 +23,7 @@ import (
 	"time"
 	"unicode"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/fileio"
@@ -281,6 +282,11 @@ func (r *Result) WriteArchive(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
+	var size int64
+	for _, f := range r.files {
+		size += f.data.Size()
+	}
+	phase := progress.Start(ctx, "compressing", size)
 	compressed := gzip.NewWriter(w)
 	archive := tar.NewWriter(compressed)
 	for _, f := range append([]file{{name: "collection.json", data: inMemory(append(manifest, '\n'))}}, r.files...) {
@@ -291,7 +297,7 @@ func (r *Result) WriteArchive(ctx context.Context, w io.Writer) error {
 		if err := archive.WriteHeader(header); err != nil {
 			return err
 		}
-		if _, err := io.Copy(archive, fileio.NewReaderFromStart(f.data)); err != nil {
+		if _, err := io.Copy(archive, io.TeeReader(fileio.NewReaderFromStart(f.data), phase)); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
@@ -52,6 +53,7 @@ func Brief(
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
 	s.findPeriods()
+	progress.Start(ctx, "ranking messages", 0)
 	s.unknown = findUnknownFiles(ctx, in, o)
 	for _, src := range in.Open() {
 		src.Read(

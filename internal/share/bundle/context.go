@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strings"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/redact"
 	"zlog/parser"
@@ -77,6 +78,7 @@ func (rep *Report) readContext(ctx context.Context, src *parser.Source) map[int]
 
 // redactContext returns the redacted lines around each cited line.
 func (rep *Report) redactContext(ctx context.Context) []diagnosis.Context {
+	progress.Start(ctx, "redacting the report", 0)
 	contexts := []diagnosis.Context{}
 	for _, src := range rep.input.Open() {
 		byMember := rep.readContext(ctx, src)

@@ -72,10 +72,10 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 		}
 		defer dir.close()
 	}
-	result := &Copies{}
+	result, phase := &Copies{}, startPass(ctx, "redacting logs", rep.original)
 	for _, src := range in.Open() {
 		c := &copier{opts: opts, dir: dir, redactor: r, source: src.Name, names: names[src.Name], member: -1}
-		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
+		logs := rep.readShared(ctx, src, phase, func(l parser.RawLine) {
 			if !l.Evidence || !opts.snapshot {
 				c.line(l)
 			}

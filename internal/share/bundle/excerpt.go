@@ -22,20 +22,6 @@ const excerptContextLines = 20
 // records as a silence, so omitting lines never makes a node appear to have stopped logging.
 const maxExcerptGap = 2 * time.Second
 
-// lineSet holds line numbers by log name.
-type lineSet map[string]map[int]bool
-
-func (s lineSet) add(source string, from, to int) {
-	m := s[source]
-	if m == nil {
-		m = map[int]bool{}
-		s[source] = m
-	}
-	for l := max(from, 1); l <= to; l++ {
-		m[l] = true
-	}
-}
-
 // selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the timeline and the findings, the
 // context of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
 // Unless counted is nil, it adds the lines that counts depend on: warnings, errors and whatever counted matches.
@@ -74,12 +60,14 @@ func (rep *Report) selectExcerpt(ctx context.Context, counted *rules.Matcher) li
 		keep.add(u.Source, u.Line, u.Line)
 	}
 	sort.Slice(times, func(i, j int) bool { return times[i].Before(times[j]) })
+	phase := startPass(ctx, "selecting excerpts", original)
 	for _, src := range rep.input.Open() {
 		selectors := map[string]*excerptLineSelector{}
 		got := src.Read(
 			ctx,
 			parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true},
 			func(e *event.Event) {
+				phase.Add(max(e.Lines, 1))
 				s := selectors[e.Source]
 				if s == nil {
 					name := strings.Clone(e.Source)
@@ -115,7 +103,7 @@ func isCounted(matcher *rules.Matcher, e *event.Event) bool {
 func (s lineSet) addRaftEntries(o *analysis.Outcome) {
 	kept := map[uint64]bool{}
 	for e := range o.History.Entries {
-		if s[e.Source][e.Line] {
+		if s[e.Source].has(e.Line) {
 			kept[e.Index] = true
 		}
 	}
@@ -146,7 +134,7 @@ type streamState struct {
 
 func (s *excerptLineSelector) add(e *event.Event) {
 	end := e.Line + max(e.Lines, 1) - 1
-	if s.keep[s.source][e.Line] {
+	if s.keep[s.source].has(e.Line) {
 		s.keep.add(s.source, e.Line, end)
 	}
 	if e.Time.IsZero() {
@@ -172,7 +160,7 @@ func (s *excerptLineSelector) add(e *event.Event) {
 		s.keep.add(s.source, p.line, p.line+p.lines-1)
 		s.keep.add(s.source, e.Line, end)
 		p.kept = e.Time
-	} else if s.keep[s.source][e.Line] {
+	} else if s.keep[s.source].has(e.Line) {
 		p.kept = e.Time
 	}
 	p.line, p.lines, p.at = e.Line, max(e.Lines, 1), e.Time

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
@@ -32,7 +33,7 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 	for _, s := range res.Sources {
 		isLog := s.UsableEvents() > 0 && s.Format != diagnosis.FormatPlainText // any file may quote an error
 		if !s.Evidence && !isLog && s.Lines > s.Blank {
-			files[s.Name], names = map[int]bool{}, append(names, s.Name)
+			files[s.Name], names = &lineNumbers{}, append(names, s.Name)
 		}
 	}
 	for e := range evidence(res) {
@@ -59,7 +60,7 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 	}
 	for _, s := range res.Sources {
 		// The parser also understands stack dumps, terminal sessions and what systemd or Kubernetes says about a node.
-		used := s.Events > 0 || len(files[s.Name]) > 0 || !s.First.IsZero()
+		used := s.Events > 0 || files[s.Name] != nil && files[s.Name].count > 0 || !s.First.IsZero()
 		if used && s.UsableEvents()+s.Continuation > s.Unparsed && !slices.Contains(lists, s.Name) {
 			delete(files, s.Name)
 		}
@@ -68,17 +69,19 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 }
 
 // omitsFile reports whether nothing of the named file is shared.
-func (u unknownFiles) omitsFile(name string) bool { return u[name] != nil && len(u[name]) == 0 }
+func (u unknownFiles) omitsFile(name string) bool { return u[name] != nil && u[name].count == 0 }
 
 // omitsLine reports whether a line of the named file is not shared.
-func (u unknownFiles) omitsLine(name string, line int) bool { return u[name] != nil && !u[name][line] }
+func (u unknownFiles) omitsLine(name string, line int) bool {
+	return u[name] != nil && !u[name].has(line)
+}
 
 // notice returns what the user is told about s, or "" if all of it is shared.
 func (u unknownFiles) notice(s *diagnosis.Source) string {
 	switch lines := u[s.Name]; {
 	case u.omitsFile(s.Name):
 		return leftOutNotice
-	case lines != nil && len(lines) < s.Lines-s.Blank:
+	case lines != nil && lines.count < s.Lines-s.Blank:
 		return partlyLeftOutNotice
 	}
 	return ""
@@ -92,10 +95,12 @@ func (u unknownFiles) sharedMessages(messages []diagnosis.Unknown) []diagnosis.U
 }
 
 // readShared is like src.ReadRaw, but skips the files that are left out and blanks the lines that are.
-func (rep *Report) readShared(ctx context.Context, src *parser.Source, fn func(parser.RawLine)) []diagnosis.Source {
+func (rep *Report) readShared(
+	ctx context.Context, src *parser.Source, phase *progress.Phase, fn func(parser.RawLine),
+) []diagnosis.Source {
 	names := rep.logs.members[src.Name]
 	return src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
-		if l.Member < len(names) && rep.unknown.omitsLine(names[l.Member], l.Number) {
+		if phase.Add(1); l.Member < len(names) && rep.unknown.omitsLine(names[l.Member], l.Number) {
 			if rep.unknown.omitsFile(names[l.Member]) {
 				return
 			}

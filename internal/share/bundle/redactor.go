@@ -74,12 +74,13 @@ type logIndex struct {
 func (rep *Report) learnPrivateValues(ctx context.Context) {
 	in, r := rep.input, rep.Redactor
 	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
+	phase := startPass(ctx, "finding private values", rep.original)
 	for _, src := range in.Open() {
 		member := -1
 		var stream *redact.Stream
 		long := map[int]map[int]int{}
 		logs := src.ReadRaw(ctx, in.Limits, func(l parser.RawLine) {
-			if l.Member != member {
+			if phase.Add(1); l.Member != member {
 				member, stream = l.Member, r.RewoundStream(memberKey(src.Name, l.Member))
 			}
 			if l.Cut == 0 {

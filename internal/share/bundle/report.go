@@ -11,6 +11,7 @@ import (
 	"context"
 	"strings"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
@@ -105,6 +106,15 @@ func (rep *Report) resultToRedact() *diagnosis.Result {
 	}
 	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
 	return res
+}
+
+// startPass reports the start of a pass over the input. Its work is counted in lines.
+func startPass(ctx context.Context, name string, res *diagnosis.Result) *progress.Phase {
+	lines := 0
+	for i := range res.Sources {
+		lines += res.Sources[i].Lines
+	}
+	return progress.Start(ctx, name, int64(lines))
 }
 
 // logName returns the name under which the report shows a log.

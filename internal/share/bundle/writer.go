@@ -20,6 +20,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/internal/pipeline/analysis"
@@ -98,7 +99,7 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 			return nil, err
 		}
 		if diff == "" {
-			return w.pack(c)
+			return w.pack(ctx, c)
 		}
 		reason = "excerpts would change the diagnosis: " + diff
 	}
@@ -110,7 +111,7 @@ func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) 
 		reason = "redacted excerpts did not reproduce the diagnosis"
 	}
 	c.manifest.Why, c.manifest.Difference = reason, diff
-	return w.pack(c)
+	return w.pack(ctx, c)
 }
 
 // draft is what an archive will hold.
@@ -126,9 +127,10 @@ func (w *writer) assembleAndCheck(ctx context.Context, keep lineSet) (*draft, st
 	if err != nil {
 		return nil, "", err
 	}
+	progress.Start(ctx, "checking the bundle", 0)
 	var temp fileio.TempFiles
 	defer temp.RemoveAll()
-	a, err := c.write(&temp, writeTar) // not compressed, because it may be rejected
+	a, err := c.write(ctx, &temp, writeTar, io.Discard) // not compressed, because it may be rejected
 	if err != nil {
 		return nil, "", err
 	}
@@ -147,7 +149,7 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 		return nil, err
 	}
 	c.manifest.Why = reason
-	return w.pack(c)
+	return w.pack(ctx, c)
 }
 
 // assemble returns the contents of a bundle with the given log lines, or with the whole logs if keep is nil.
@@ -156,6 +158,8 @@ func (w *writer) assemble(ctx context.Context, keep lineSet) (*draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	w.rep.Redactor.ReleaseBuffers()
+	progress.Start(ctx, "writing the reports", 0)
 	if err := w.syncEvidenceWithCopies(ctx, logs); err != nil {
 		return nil, err
 	}
@@ -179,15 +183,24 @@ func (w *writer) assemble(ctx context.Context, keep lineSet) (*draft, error) {
 }
 
 // pack compresses c in the format that the options select.
-func (w *writer) pack(c *draft) (*Archive, error) {
+func (w *writer) pack(ctx context.Context, c *draft) (*Archive, error) {
+	format, size := writeTarball, int64(0)
 	if w.opts.Zip {
-		return c.write(w.opts.Temp, writeZip)
+		format = writeZip
 	}
-	return c.write(w.opts.Temp, writeTarball)
+	for _, f := range c.files {
+		size += f.Size
+	}
+	return c.write(ctx, w.opts.Temp, format, progress.Start(ctx, "compressing", size))
 }
 
-// write writes c, with its manifest and checklist, to a new file in temp.
-func (c *draft) write(temp *fileio.TempFiles, format func(io.Writer, []file, time.Time) error) (*Archive, error) {
+// An archiveFormat writes files to out. It reads their contents through open.
+type archiveFormat func(out io.Writer, files []file, open func(file) io.Reader, modTime time.Time) error
+
+// write writes c, with its manifest and checklist, to a new file in temp. The files are also copied to counter.
+func (c *draft) write(
+	ctx context.Context, temp *fileio.TempFiles, format archiveFormat, counter io.Writer,
+) (*Archive, error) {
 	m := c.manifest
 	var b bytes.Buffer
 	if err := report.ChecklistMarkdown(&b, &m); err != nil {
@@ -204,10 +217,26 @@ func (c *draft) write(temp *fileio.TempFiles, format func(io.Writer, []file, tim
 	if err != nil {
 		return nil, err
 	}
-	if err := format(out, files, cmp.Or(m.Made.UTC(), time.Unix(0, 0)).Truncate(time.Second)); err != nil {
+	open := func(f file) io.Reader {
+		return io.TeeReader(fileio.NewReaderFromStart(f.data), cancelableWriter{ctx, counter})
+	}
+	if err := format(out, files, open, cmp.Or(m.Made.UTC(), time.Unix(0, 0)).Truncate(time.Second)); err != nil {
 		return nil, err
 	}
 	return &Archive{Data: out.Contents(), Manifest: m}, out.Flush()
+}
+
+// cancelableWriter is a writer that fails once its context is canceled.
+type cancelableWriter struct {
+	ctx context.Context
+	w   io.Writer
+}
+
+func (c cancelableWriter) Write(p []byte) (int, error) {
+	if err := c.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return c.w.Write(p)
 }
 
 // manifest returns the manifest of a bundle with excerpts, without its list of files.
@@ -272,10 +301,11 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 	sources := rep.input.Open()
 	fileNames := copyNames(sources, rep.logs.members, rep.logName, true)
 	var files []file
+	phase := startPass(ctx, "redacting logs", rep.original)
 	for _, src := range sources {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
 		var stream *redact.Stream
-		logs := rep.readShared(ctx, src, func(l parser.RawLine) {
+		logs := rep.readShared(ctx, src, phase, func(l parser.RawLine) {
 			if l.Evidence {
 				return
 			}
@@ -286,7 +316,7 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 				c = &spooledLog{spool: spool, offset: spool.Size(), hash: sha256.New()}
 				copies[l.Member] = c
 			}
-			if keep == nil || l.Member < len(names) && keep[names[l.Member]][l.Number] {
+			if keep == nil || l.Member < len(names) && keep[names[l.Member]].has(l.Number) {
 				queueForRedaction(stream, l, c.write)
 				c.kept++
 			} else {
@@ -360,33 +390,33 @@ func nodeOf(r *diagnosis.Result, name string) string {
 	return ""
 }
 
-func writeTarball(out io.Writer, files []file, modTime time.Time) error {
+func writeTarball(out io.Writer, files []file, open func(file) io.Reader, modTime time.Time) error {
 	z := gzip.NewWriter(out)
-	return errors.Join(writeTar(z, files, modTime), z.Close())
+	return errors.Join(writeTar(z, files, open, modTime), z.Close())
 }
 
-func writeTar(out io.Writer, files []file, modTime time.Time) error {
+func writeTar(out io.Writer, files []file, open func(file) io.Reader, modTime time.Time) error {
 	w := tar.NewWriter(out)
 	for _, f := range files {
 		h := &tar.Header{Typeflag: tar.TypeReg, Name: rootDir + f.Name, Mode: 0o600, Size: f.Size, ModTime: modTime}
 		if err := w.WriteHeader(h); err != nil {
 			return err
 		}
-		if _, err := io.Copy(w, fileio.NewReaderFromStart(f.data)); err != nil {
+		if _, err := io.Copy(w, open(f)); err != nil {
 			return err
 		}
 	}
 	return w.Close()
 }
 
-func writeZip(out io.Writer, files []file, modTime time.Time) error {
+func writeZip(out io.Writer, files []file, open func(file) io.Reader, modTime time.Time) error {
 	w := zip.NewWriter(out)
 	for _, f := range files {
 		member, err := w.CreateHeader(&zip.FileHeader{Name: rootDir + f.Name, Method: zip.Deflate, Modified: modTime})
 		if err != nil {
 			return err
 		}
-		if _, err := io.Copy(member, fileio.NewReaderFromStart(f.data)); err != nil {
+		if _, err := io.Copy(member, open(f)); err != nil {
 			return err
 		}
 	}

@@ -63,6 +63,13 @@ func (r *Redactor) Flush() {
 	r.awaitBatch()
 }
 
+// ReleaseBuffers calls Flush, and frees the memory that only speeds up the redaction of many lines.
+func (r *Redactor) ReleaseBuffers() {
+	r.Flush()
+	r.pending, r.running, r.workers, r.learned = &batch{}, &batch{}, nil, nil
+	r.clearCaches()
+}
+
 // dispatchBatch processes the pending batch. A large batch runs in the background while the next one is filled.
 func (r *Redactor) dispatchBatch() {
 	r.awaitBatch()
