@@ -10,8 +10,8 @@ import (
 
 // describeDifference describes how what the recipient of a bundle would see differs from what its sender saw. It
 // returns "" if they agree. Names are not compared, because only one side has aliases.
-func describeDifference(sender, recipient *analysis.Outcome) string {
-	want, got := sender.Result, recipient.Result
+func describeDifference(want *diagnosis.Result, wantDials []string, recipient *analysis.Outcome) string {
+	got := recipient.Result
 	if want.Verdict != got.Verdict {
 		return fmt.Sprintf("%s instead of %s", got.Verdict, want.Verdict)
 	}
@@ -27,7 +27,7 @@ func describeDifference(sender, recipient *analysis.Outcome) string {
 			return "the times, counts or impact of " + want.Diagnoses[i].ID + " would differ"
 		}
 	}
-	if !slices.Equal(dialFigures(sender), dialFigures(recipient)) {
+	if !slices.Equal(wantDials, dialFigures(recipient)) {
 		return "the numbers of dials would differ"
 	}
 	return ""

@@ -25,8 +25,8 @@ const maxExcerptGap = 2 * time.Second
 // selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the timeline and the findings, the
 // context of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
 // Unless counted is nil, it adds the lines that counts depend on: warnings, errors and whatever counted matches.
-func (rep *Report) selectExcerpt(ctx context.Context, counted *rules.Matcher) lineSet {
-	o, original := rep.outcome, rep.original
+func (rep *Report) selectExcerpt(ctx context.Context, o *analysis.Outcome, counted *rules.Matcher) lineSet {
+	original := rep.original
 	keep := lineSet{}
 	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the timeline has only their first lines
 	for _, m := range o.History.Matches {

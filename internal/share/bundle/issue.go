@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/rules"
 )
@@ -27,13 +28,17 @@ func IssueFile(archive string) string {
 func (w *writer) shrink(ctx context.Context, a *Archive) (*Archive, error) {
 	reason := fmt.Sprintf("the archive would be %s, and attachments are limited to %s",
 		textutil.Size(a.Data.Size()), textutil.Size(w.opts.MaxSize))
-	var err error
+	progress.Start(ctx, "analyzing logs", 0)
+	o, err := w.opts.Analyzer.Analyze(ctx, w.rep.input.Open(), nil) // the first history was dropped
+	if err != nil {
+		return nil, err
+	}
 	matchers := []*rules.Matcher{nil} // for the smallest excerpts
 	if a.Manifest.Logs == "whole" {
 		matchers = []*rules.Matcher{w.rep.outcome.Rules.Matcher(), nil}
 	}
 	for _, counted := range matchers {
-		a, err = w.archive(ctx, w.rep.selectExcerpt(ctx, counted), reason)
+		a, err = w.archive(ctx, w.rep.selectExcerpt(ctx, o, counted), reason)
 		if err != nil || a.Data.Size() <= w.opts.MaxSize {
 			return a, err
 		}

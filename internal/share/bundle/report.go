@@ -44,7 +44,7 @@ type Report struct {
 
 	input    Input
 	scope    Scope
-	outcome  *analysis.Outcome // not redacted
+	outcome  *analysis.Outcome // not redacted; Build drops its history and network
 	original *diagnosis.Result // not redacted; lines are numbered in reading order
 	cited    map[string][]int  // sorted line numbers by log name, as in original
 	logs     logIndex
@@ -87,7 +87,8 @@ func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, u
 	r.DeclareEntities(o.Entities())
 	declareEntityNames(o.Evidence, r)
 	r.DeclareAffected(res)
-	r.KeepCommands(func() []string { return ruleCommands(o.Rules) })
+	set := o.Rules // the redactor must not keep all of o alive
+	r.KeepCommands(func() []string { return ruleCommands(set) })
 	return &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,
 		original: res, cited: citedLines(res), dir: dir, unknown: unknown,

@@ -55,8 +55,9 @@ type Archive struct {
 }
 
 // Build writes a bundle for rep, whose scope must be Excerpts or WholeLogs. The same input yields the same bytes.
+// Call it once for each Report.
 func Build(ctx context.Context, rep *Report, opts Options) (*Archive, error) {
-	w := &writer{rep: rep, opts: opts}
+	w := &writer{rep: rep, opts: opts, dials: dialFigures(rep.outcome)}
 	a, err := w.buildReproducingArchive(ctx)
 	if err == nil && opts.MaxSize > 0 && a.Data.Size() > opts.MaxSize {
 		return w.shrink(ctx, a)
@@ -66,8 +67,9 @@ func Build(ctx context.Context, rep *Report, opts Options) (*Archive, error) {
 
 // writer builds candidate archives for one report.
 type writer struct {
-	rep  *Report
-	opts Options
+	rep   *Report
+	opts  Options
+	dials []string // see dialFigures
 }
 
 // file is one file of an archive.
@@ -93,8 +95,11 @@ func checksum(data []byte) string {
 // otherwise with the whole logs. If even those do not, the manifest says how they differ.
 func (w *writer) buildReproducingArchive(ctx context.Context) (*Archive, error) {
 	rep, reason := w.rep, ""
+	o := rep.outcome
+	// The check is a second analysis. With the lines of the first still in memory, it would need twice as much.
+	rep.outcome = &analysis.Outcome{Result: o.Result, Evidence: o.Evidence, Rules: o.Rules, ReadFailed: o.ReadFailed}
 	if rep.scope != WholeLogs {
-		c, diff, err := w.assembleAndCheck(ctx, rep.selectExcerpt(ctx, rep.outcome.Rules.Matcher()))
+		c, diff, err := w.assembleAndCheck(ctx, rep.selectExcerpt(ctx, o, o.Rules.Matcher()))
 		if err != nil {
 			return nil, err
 		}
@@ -139,7 +144,7 @@ func (w *writer) assembleAndCheck(ctx context.Context, keep lineSet) (*draft, st
 	if err != nil {
 		return nil, "", err
 	}
-	return c, describeDifference(w.rep.outcome, got), nil
+	return c, describeDifference(w.rep.outcome.Result, w.dials, got), nil
 }
 
 // archive builds an archive with the given log lines. reason explains why it has no others.

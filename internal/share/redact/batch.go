@@ -142,7 +142,13 @@ func (r *Redactor) awaitBatch() {
 		}
 	}
 	b.lines = b.lines[:0]
+	if slices.ContainsFunc(r.workers, func(w *Redactor) bool { return w.numMerged > maxWorkerValues }) {
+		r.workers = nil
+	}
 }
+
+// maxWorkerValues is the number of values after which learning workers are replaced, since each keeps its own copy.
+const maxWorkerValues = 8 << 10
 
 // workerState holds the fields that are used only by a Redactor that is a worker of another Redactor.
 type workerState struct {
