@@ -20,6 +20,7 @@ const (
 	routerWait  = 35 * time.Second // how long a router keeps waiting after its client timed out
 
 	maxLinesPerSubject = 40          // lines that are compared per log and subject
+	maxPairsPerLog     = 12_800      // as for one subject that eight other logs have
 	offsetBucket       = time.Second // many logs have only whole seconds
 )
 
@@ -213,12 +214,16 @@ type pairing struct {
 func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 	own := map[string][]*observation{}
 	l.addBySubject(own)
+	since := pairingStart(own, index)
 	var pairs []pairing
 	paired := map[[2]*observation]bool{}
 	for _, subject := range textutil.SortedKeys(own) { // the most reliable first
 		lines := own[subject]
 		weight := lines[0].pairingSubjects()[subject]
 		for _, o := range lines {
+			if weight < byCircuit && o.time.Before(since) {
+				continue
+			}
 			for _, other := range index[subject] {
 				pair := [2]*observation{o, other}
 				isCounterpart := other.log != l && (weight == byCircuit || o.loggedBy != other.loggedBy)
@@ -230,6 +235,29 @@ func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 		}
 	}
 	return pairs
+}
+
+// pairingStart returns the time from which the lines in own can be paired with those in index within maxPairsPerLog.
+// The latest lines are preferred, because those are what index has of the other logs.
+func pairingStart(own, index map[string][]*observation) time.Time {
+	type cost struct {
+		at    time.Time
+		pairs int
+	}
+	var costs []cost
+	for subject, lines := range own {
+		for _, o := range lines {
+			costs = append(costs, cost{o.time, len(index[subject])})
+		}
+	}
+	slices.SortFunc(costs, func(a, b cost) int { return b.at.Compare(a.at) })
+	total := 0
+	for _, c := range costs {
+		if total += c.pairs; total > maxPairsPerLog {
+			return c.at
+		}
+	}
+	return time.Time{}
 }
 
 // bestOffset returns the time difference with the most weight, and that weight. It sorts pairs.
