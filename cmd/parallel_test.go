@@ -24,7 +24,7 @@ func noisyLogs(tb testing.TB, set *rules.Set, n, size int) []string {
 	var paths []string
 	for i := range n {
 		path := filepath.Join(dir, fmt.Sprintf("node%d.log", i))
-		if err := os.WriteFile(path, generateLog(tb, set, 300+10*i, 200, size), 0o600); err != nil {
+		if err := os.WriteFile(path, generateLog(tb, set, logProfile{known: 300 + 10*i, unknown: 200}, size), 0o600); err != nil {
 			tb.Fatal(err)
 		}
 		paths = append(paths, path)
