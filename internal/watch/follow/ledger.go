@@ -89,7 +89,9 @@ func (l *Ledger) Observe(
 	for _, d := range due {
 		x, why := a.owner[d], resolution(d)
 		if x == nil || !x.Open {
-			if x = l.reopen(x, d, slices.Contains(due, causeOf(d, ds)), why != ""); x == nil {
+			lead := leadOf(d, ds) // its direct cause may still be provisional
+			isExplained := slices.Contains(due, causeOf(d, ds)) || lead != d && slices.Contains(due, lead)
+			if x = l.reopen(x, d, isExplained, why != ""); x == nil {
 				continue
 			}
 			events = append(events, x.event(Open, "", d))

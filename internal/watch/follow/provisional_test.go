@@ -16,6 +16,8 @@ func TestLedger_ProvisionalDiagnosis(t *testing.T) {
 	}
 	confirmed, crash := diagnosisAt("a", 1), diagnosisAt("crash", 2)
 	crash.Role, crash.ExplainedBy = diagnosis.Consequence, "a"
+	middle := provisional(2)
+	middle.Role, middle.ExplainedBy = diagnosis.Consequence, "lead"
 	type step struct {
 		ds      []diagnosis.Diagnosis
 		now     int // seconds
@@ -33,6 +35,9 @@ func TestLedger_ProvisionalDiagnosis(t *testing.T) {
 			{one(provisional(1)), 300, "open a", 0},
 			{one(provisional(310)), 310, "", 0},
 			{one(provisional(320)), 320, "", 0},
+		},
+		"links a consequence to its lead": {
+			{[]diagnosis.Diagnosis{diagnosisAt("lead", 0), middle, crash}, 0, "open lead", maxSilence},
 		},
 		"does not hide a crash": {{[]diagnosis.Diagnosis{provisional(2), crash}, 0, "open crash", maxSilence}},
 	} {
