@@ -139,3 +139,19 @@ func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
 		t.Errorf("want the steps for only the second server:\n%s", out)
 	}
 }
+
+func TestIncidents_ConcurrentRouters(t *testing.T) {
+	const refused = "-111/connection refused"
+	back := phase{101, 101, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[1] connected. EdgeRouter version: v1.6.8|a|b|linux|amd64"}
+	for secondFails, want := range map[int]string{60: "[er1] 08:20 over; [er2] 09:00 ongoing", 21: "[er1 er2] 08:20 ongoing"} {
+		phases := []phase{routerFails(20, 100, "er1", refused), back, routerFails(secondFails, 240, "er2", refused)}
+		current, earlier := diagnoseJSON(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases})).Incidents()
+		var got []string
+		for _, d := range append(earlier, current...) {
+			got = append(got, fmt.Sprint(d.Place, " ", d.From.Format("15:04"), " ", d.Status))
+		}
+		if strings.Join(got, "; ") != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

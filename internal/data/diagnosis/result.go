@@ -270,8 +270,8 @@ type Diagnosis struct {
 	Pattern     Pattern      `json:"pattern,omitempty"` // set if it consists of many brief failures
 	Cluster     string       `json:"cluster,omitempty"` // a name in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // set if it is a known OpenZiti bug
-	// Subject names the services of an incident that was told apart from a concurrent one. Its findings share it, and
-	// may have the same IDs as those of the other incident.
+	// Subject names the services or routers of an incident that was told apart from a concurrent one. Its findings
+	// share it, and may have the same IDs as those of the other incident.
 	Subject string `json:"subject,omitempty"`
 
 	RuledOut []RuledOut `json:"ruled_out,omitempty"`

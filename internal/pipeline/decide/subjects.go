@@ -36,7 +36,7 @@ func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judge
 	for _, subject := range subjects {
 		own := slices.DeleteFunc(judgeScope(s.Part(subject.Name, func(m *event.Match) bool {
 			sig := s.Rules.Signature(m.Signature)
-			return subject.Lines[m] || sig != nil && sig.Severity == diagnosis.Info
+			return subject.Lines[m] || sig != nil && sig.Severity == diagnosis.Info && !subject.Foreign[m]
 		})), func(c *finding.Judged) bool {
 			return !slices.ContainsFunc(slices.Concat(c.Lines, c.Facts()),
 				func(m *event.Match) bool { return subject.Lines[m] })

@@ -44,7 +44,7 @@ type Scope struct {
 	readings map[readingKey]*rules.Reading
 }
 
-// Part returns a scope with only some of the matches and facts of s. subject names the services that it is about, or is
+// Part returns a scope with only some of the matches and facts of s. subject names what it is about, or is
 // "" for the rest of the cluster, which keeps the unknown messages.
 func (s *Scope) Part(subject string, includes func(*event.Match) bool) *Scope {
 	excludes := func(m *event.Match) bool { return !includes(m) }

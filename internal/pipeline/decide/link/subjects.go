@@ -22,6 +22,8 @@ const maxSubjects = 8
 type Subject struct {
 	Name  string
 	Lines map[*event.Match]bool // its matches and facts
+	// Foreign holds the routine lines that it must be decided without, since they tell of the other outage.
+	Foreign map[*event.Match]bool
 }
 
 // Subjects returns the outages that the findings of a cluster have mixed up with another one.
@@ -34,14 +36,19 @@ func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 	}
 	taken := map[*event.Match]bool{}
 	for _, inc := range incidents {
+		all = append(all, routerSubjects(s, inc, taken)...)
+	}
+	for _, inc := range incidents {
 		for _, o := range otherOutages(s, inc, incidents) {
 			if lines := linesOf(s, o, taken); len(lines) > 0 {
-				all = append(all, Subject{strings.Join(o.Services, ", "), lines})
+				all = append(all, Subject{Name: listed(o.Services), Lines: lines})
 			}
 		}
 	}
 	return all
 }
+
+func listed(names []string) string { return strings.Join(names, ", ") }
 
 // isAboutServices reports whether an incident begins at a service, and not at a node that services depend on.
 func isAboutServices(inc *finding.Incident) bool {

@@ -1,0 +1,131 @@
+package link
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A wave holds the routers that failed at about the same time, and the tunnelers that lost the controller with them.
+type wave struct {
+	onset time.Time
+	nodes inventory.Set
+}
+
+// routerSubjects returns the routers of an incident that failed long before another, since nothing but their messages
+// connects them. A certificate or a name is different: it fails each router whenever that next needs it.
+func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Match]bool) (all []Subject) {
+	if lead := inc.Lead(); lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS || s.History == nil {
+		return nil
+	}
+	waves := wavesOf(s, inc)
+	if len(waves) < 2 || len(waves) > maxSubjects {
+		return nil
+	}
+	during := keep(slices.Concat(s.Matches, s.Facts), func(m *event.Match) bool {
+		return inc.From.Sub(m.LastAt) <= event.Nearby && (inc.Status != diagnosis.Resolved || m.At.Sub(inc.End()) <= lag)
+	})
+	failed := inventory.Set{}
+	for _, w := range waves {
+		maps.Copy(failed, w.nodes)
+	}
+	about := nodesIn(s, during, failed)
+	for _, w := range waves[:len(waves)-1] {
+		subject := Subject{
+			Name:  listed(w.nodes.OfKind(inventory.Router).Names()),
+			Lines: map[*event.Match]bool{}, Foreign: map[*event.Match]bool{},
+		}
+		for _, m := range during {
+			switch {
+			case len(about[m]) == 0:
+			case len(about[m].Without(w.nodes)) > 0 || taken[m]:
+				subject.Foreign[m] = true
+			default:
+				subject.Lines[m], taken[m] = true, true
+			}
+		}
+		all = append(all, subject)
+	}
+	return all
+}
+
+// wavesOf returns, in order, the waves in which routers failed for long during an incident.
+func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
+	onset := map[*inventory.Entity]time.Time{}
+	for _, f := range inc.Members {
+		for _, e := range f.Edges {
+			node := e.Target
+			if node.Kind != inventory.Router {
+				node = e.Observer
+			}
+			isBlamed := inc.Fault != nil && inc.Fault.Place[node] || node == e.Target && e.Class == rules.Refused
+			counts := e.Layer == rules.ControlLayer || e.Layer == rules.APILayer || isBlamed && node.Kind == inventory.Router
+			if at := onset[node]; !counts || !at.IsZero() && !e.Line.At.Before(at) {
+				continue
+			}
+			back := s.History.NextConnect(e.Observer.Name, e.Target.Name, e.Line.At)
+			if back.IsZero() || back.Sub(e.Line.At) > event.Related {
+				onset[node] = e.Line.At
+			}
+		}
+	}
+	nodes := inventory.NewSet(slices.Collect(maps.Keys(onset))...)
+	routers := nodes.OfKind(inventory.Router).Sorted()
+	slices.SortStableFunc(routers, func(a, b *inventory.Entity) int { return onset[a].Compare(onset[b]) })
+	for i, router := range routers {
+		if i == 0 || onset[router].Sub(onset[routers[i-1]]) > lag {
+			waves = append(waves, wave{onset[router], inventory.Set{}})
+		}
+		waves[len(waves)-1].nodes.Add(router)
+	}
+	for tunneler := range nodes.OfKind(inventory.Tunneler) {
+		for _, w := range waves {
+			if onset[tunneler].Sub(w.onset).Abs() <= event.Related {
+				w.nodes.Add(tunneler)
+			}
+		}
+	}
+	return waves
+}
+
+// nodesIn returns which of some nodes each line or fact is about: those that logged it or that it names, or else those
+// that its services depend on. A failed dial that names nothing is about the same as a line that was logged with it.
+func nodesIn(s *finding.Scope, all []*event.Match, nodes inventory.Set) map[*event.Match]inventory.Set {
+	about := map[*event.Match]inventory.Set{}
+	bySecond := map[int64]inventory.Set{}
+	var anonymous []*event.Match
+	for _, m := range all {
+		lines := event.Logged(m)
+		named := inventory.Set{}
+		for i, text := range s.Read(lines...) {
+			named.Add(s.Inventory.Node(lines[i].Node))
+			for _, ref := range text.References {
+				named.Add(s.Inventory.Add(ref, lines[i].Node))
+			}
+		}
+		services := named.OfKind(inventory.Service)
+		if !named.Meets(nodes) {
+			named = services.WithProviders()
+		}
+		maps.DeleteFunc(named, func(e *inventory.Entity, _ bool) bool { return !nodes[e] })
+		about[m] = named
+		switch {
+		case !isServiceFailure(s, m):
+		case len(named) > 0:
+			bySecond[m.At.Unix()] = named
+		case len(services) == 0:
+			anonymous = append(anonymous, m)
+		}
+	}
+	for _, m := range anonymous {
+		at := m.At.Unix()
+		about[m] = inventory.Union(bySecond[at-1], bySecond[at], bySecond[at+1])
+	}
+	return about
+}
