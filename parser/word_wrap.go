@@ -137,7 +137,8 @@ func (w *wrapping) startsRecord(text []byte) bool {
 		return true
 	}
 	s := w.classifier.classify(text)
-	return s.kind == kindDump || s.kind == kindJSON || s.kind > kindBlank && s.unambiguous && s.at.clock != event.ClockNone
+	isText := s.kind == kindText && s.unambiguous && s.at.clock != event.ClockNone
+	return s.kind == kindDump || s.kind == kindJSON || isText
 }
 
 // isFull reports whether the first word of next would not have fit on a line, after some spaces.

@@ -85,7 +85,8 @@ func (n *Network) outagesOf(service string, from, to time.Time) (all []*serviceO
 			end++
 		}
 		o := &serviceOutage{servers: map[server]bool{}, refused: true}
-		o.Outage = Outage{Services: []string{service}, From: failures[0], Last: failures[end-1], Failures: failures[:end]}
+		o.Services, o.Failures = []string{service}, failures[:end]
+		o.From, o.Last = failures[0], failures[end-1]
 		failures = failures[end:]
 		if o.Last.Before(from) || o.From.After(to) || len(health.AttemptsAt(slices.Clone(o.Failures))) < 2 {
 			continue
@@ -99,7 +100,8 @@ func (n *Network) outagesOf(service string, from, to time.Time) (all []*serviceO
 			}
 		}
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
-		o.total = 10*countDials(selectDials(dials, true, o.From.Add(staggered), o.Last.Add(-staggered))) <= countDials(failed)
+		succeeded := selectDials(dials, true, o.From.Add(staggered), o.Last.Add(-staggered))
+		o.total = 10*countDials(succeeded) <= countDials(failed)
 		if o.Last.Sub(o.From) >= minIncidentDuration || n.hasFact(service) {
 			all = append(all, o)
 		}

@@ -21,7 +21,8 @@ type wave struct {
 // routerSubjects returns the routers of an incident that failed long before another, since nothing but their messages
 // connects them. A certificate or a name is different: it fails each router whenever that next needs it.
 func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Match]bool) (all []Subject) {
-	if lead := inc.Lead(); lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS || s.History == nil {
+	lead := inc.Lead()
+	if lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS || s.History == nil {
 		return nil
 	}
 	waves := wavesOf(s, inc)
@@ -29,7 +30,8 @@ func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Ma
 		return nil
 	}
 	during := keep(slices.Concat(s.Matches, s.Facts), func(m *event.Match) bool {
-		return inc.From.Sub(m.LastAt) <= event.Nearby && (inc.Status != diagnosis.Resolved || m.At.Sub(inc.End()) <= lag)
+		return inc.From.Sub(m.LastAt) <= event.Nearby &&
+			(inc.Status != diagnosis.Resolved || m.At.Sub(inc.End()) <= lag)
 	})
 	failed := inventory.Set{}
 	for _, w := range waves {
@@ -65,7 +67,8 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 				node = e.Observer
 			}
 			isBlamed := inc.Fault != nil && inc.Fault.Place[node] || node == e.Target && e.Class == rules.Refused
-			counts := e.Layer == rules.ControlLayer || e.Layer == rules.APILayer || isBlamed && node.Kind == inventory.Router
+			counts := e.Layer == rules.ControlLayer || e.Layer == rules.APILayer ||
+				isBlamed && node.Kind == inventory.Router
 			if at := onset[node]; !counts || !at.IsZero() && !e.Line.At.Before(at) {
 				continue
 			}
