@@ -96,13 +96,14 @@ func (w *wrapping) measure(lines [][]byte) bool {
 			}
 		}
 	}
-	forced, atEdge, spaces, betweenWords := 0, 0, 0, 0
+	forced, atEdge, spaces, betweenWords, sentences := 0, 0, 0, 0, 0
 	shapes := map[string]bool{} // the last words of the lines that were broken
 	for _, b := range breaks {
 		shapes[string(b[0][bytes.LastIndexByte(b[0], ' ')+1:])] = true
 		forced += countIf(w.isFull(b[0], b[1], 1))
 		atEdge += countIf(countColumns(b[0]) > w.longest-maxLostSpaces)
 		betweenWords += countIf(bytes.ContainsAny(b[0][len(b[0])-1:], ")]:,") && isNameByte(w.text(b[1])[0]))
+		sentences += countIf(startsSentence(w.text(b[1])))
 		spaces += countIf(bytes.HasSuffix(b[0], []byte(" ")))
 	}
 	// Repeats of a message that was broken once all end at one column. A window's width is usually a round number.
@@ -110,6 +111,10 @@ func (w *wrapping) measure(lines [][]byte) bool {
 	isCoincidence := betweenWords == len(breaks) || len(shapes) == 1 && !isRound
 	w.atColumn = 8*atEdge >= 7*len(breaks) && !isCoincidence && w.longest <= maxWrapWidth
 	w.keepsSpaces = spaces > 0
+	// The longest line is full by definition, so its repeats prove little. The output of a command may follow them.
+	if 2*sentences > len(breaks) || len(shapes) == 1 && len(breaks) < 3 {
+		return false
+	}
 	return len(breaks) >= max(2, records/2) && 8*forced >= 7*len(breaks) &&
 		w.width <= maxWrapWidth && w.longest >= minWrapWidth
 }
@@ -119,6 +124,10 @@ func countIf(b bool) int {
 		return 1
 	}
 	return 0
+}
+
+func startsSentence(text []byte) bool {
+	return len(text) > 1 && text[0] >= 'A' && text[0] <= 'Z' && text[1] >= 'a' && text[1] <= 'z'
 }
 
 func hasInnerSpace(text []byte) bool { return bytes.IndexByte(bytes.TrimSpace(text), ' ') >= 0 }

@@ -86,10 +86,15 @@ func TestWrapping_RejoinsRecords(t *testing.T) {
 	}
 }
 
-func TestWrapping_IgnoresMessagesOfSeveralLines(t *testing.T) {
-	const record = "[2026-03-02T09:00:01.000Z]    INFO App:Net.swift:4 logPath() Network Path Update:\n" +
-		"Status:satisfied\nDNS:true\nInterfaces: en0\n"
-	if w := detectWrapping([]byte(strings.Repeat(record, 5))); w != nil {
-		t.Errorf("%+v", w)
+func TestWrapping_IgnoresOtherLinesBetweenRecords(t *testing.T) {
+	const record = "[2026-03-02T09:00:01.000Z]    INFO App:Net.swift:4 logPath() Network Path Update\n"
+	for _, text := range []string{
+		strings.Repeat(record+"status:satisfied\ndns:true\ninterfaces: en0\n", 5),
+		strings.Repeat(record+"Created the service wiki\n", 5),
+		strings.Repeat(record+"error: no such service\n", 2),
+	} {
+		if w := detectWrapping([]byte(text)); w != nil {
+			t.Errorf("%+v in\n%s", w, text)
+		}
 	}
 }

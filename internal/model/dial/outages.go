@@ -1,8 +1,8 @@
 package dial
 
 import (
-	"net"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -144,10 +144,10 @@ func (n *Network) workedDuring(o, other *serviceOutage) bool {
 // isAt reports whether two servers are on one host.
 func (s server) isAt(other server) bool {
 	host := func(address string) string {
-		if host, _, err := net.SplitHostPort(address); err == nil {
-			return host
+		if port := strings.LastIndexByte(address, ':'); port >= 0 {
+			address = address[:port]
 		}
-		return address
+		return strings.Trim(address, "[]")
 	}
 	return host(s.address) == host(other.address) && (s.from == other.from || !inventory.IsLoopback(host(s.address)))
 }
