@@ -17,10 +17,10 @@ func TestProgressMeter_NeverStandsStill(t *testing.T) {
 	var b bytes.Buffer
 	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	m := &progressMeter{w: &b, size: 3_000_000, width: 80, start: start, timer: time.NewTimer(time.Hour)}
-	check := func(second time.Duration, want string) {
+	check := func(second int, want string) {
 		t.Helper()
 		b.Reset()
-		if m.tick(start.Add(second * time.Second)); strings.Trim(b.String(), "\r\x1b[K") != want {
+		if m.tick(start.Add(time.Duration(second) * time.Second)); strings.Trim(b.String(), "\r\x1b[K") != want {
 			t.Errorf("got %q, want %q", b.String(), want)
 		}
 	}
