@@ -49,6 +49,7 @@ do_build() {
   do_generate
   go build ./...
   go vet ./...
+  go vet -C lab/raft ./...
 }
 
 do_format() {
@@ -60,9 +61,14 @@ do_format() {
 do_modules() {
   go mod verify
   go mod tidy -diff
+  go -C lab/raft mod tidy -diff
 }
 
-do_lint() { go run "$golangci" run --allow-parallel-runners ./...; }
+do_lint() {
+  GOBIN=$scratch/bin go install "$golangci"
+  "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...
+  (cd lab/raft && "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...)
+}
 
 do_quick() { do_format; go vet ./...; go test -short ./...; }
 

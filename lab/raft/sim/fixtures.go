@@ -1,0 +1,56 @@
+package main
+
+import "time"
+
+// A fixture is a short case for zlog's tests. Each row of zlog's table of situations has one, and a near miss.
+type fixture struct {
+	voters, nonvoters int
+	isWindow          bool // the logs begin after the startup lines
+	run               func(c *cluster)
+}
+
+// fixtureFault is how long a fault lasts in a fixture: just longer than zlog takes for a restart.
+const fixtureFault = 150 * time.Second
+
+var fixtures = map[string]fixture{
+	"member-joins":       {3, 0, true, func(c *cluster) { c.leader().add(c.waitingNode(), true) }},
+	"member-removed":     {3, 0, true, func(c *cluster) { c.retire(c.nodes[2]) }},
+	"removed-running":    {3, 0, true, func(c *cluster) { c.leader().remove(c.nodes[2]) }},
+	"moved":              {3, 0, true, func(c *cluster) { c.move(c.nodes[2]) }},
+	"moved-and-added":    {3, 0, true, func(c *cluster) { add := c.move(c.nodes[2]); sleep(30 * time.Second); add() }},
+	"not-listening":      {1, 2, false, func(c *cluster) { c.nodes[2].portClosed = true; c.restart(c.nodes[2], "stopped") }},
+	"partition":          {3, 0, true, func(c *cluster) { c.isolate(c.nodes[0]) }},
+	"partial-cut":        {3, 0, true, func(c *cluster) { c.cutLink(c.nodes[2], c.nodes[0]) }},
+	"voter-off":          {3, 0, false, func(c *cluster) { c.takeDown("off", c.nodes[2]) }},
+	"voter-maintained":   {3, 0, true, func(c *cluster) { c.endAfter(c.takeDown("stopped", c.nodes[2])) }},
+	"only-voter-stopped": {1, 1, true, func(c *cluster) { c.endAfter(c.takeDown("stopped", c.nodes[0])) }},
+	"dead-voter-then-stop": {4, 0, false, func(c *cluster) {
+		c.takeDown("off", c.nodes[3])
+		sleep(fixtureFault)
+		c.takeDown("stopped", c.nodes[2])
+	}},
+}
+
+func (c *cluster) runFixture(f fixture) {
+	c.form(f.voters, f.nonvoters, 2*time.Second)
+	every(20*time.Second, c.probe)
+	if f.isWindow {
+		sleep(4 * time.Minute)
+		c.rotateLogs()
+	}
+	sleep(2 * time.Minute)
+	f.run(c)
+	sleep(fixtureFault)
+}
+
+// waitingNode returns a new controller that has waited long enough to warn that it has no leader.
+func (c *cluster) waitingNode() *node {
+	n := c.newNode()
+	sleep(90 * time.Second)
+	return n
+}
+
+func (c *cluster) endAfter(repair func()) {
+	sleep(fixtureFault)
+	repair()
+}
