@@ -126,7 +126,7 @@ end ctrl3 voter=yes
 `,
 		"never-initialized": `run ctrl1 19:42:48-19:45:03 clean
 leads ctrl1 term 2 from 19:42:51
-end ctrl1 voter=unknown
+end ctrl1 voter=yes
 `,
 	} {
 		t.Run(name, func(t *testing.T) {

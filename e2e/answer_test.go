@@ -16,7 +16,7 @@ import (
 
 const (
 	terminalWidth      = 80
-	maxLinesPerFinding = 30
+	maxLinesPerFinding = 32
 )
 
 func TestAnswer_EveryFixture(t *testing.T) {
@@ -28,7 +28,9 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			r, _ := diagnoseDir(t, filepath.Dir(fixtures[name][0]))
 			answer := string(mustRun(t, nil, fixtures[name]))
 			findings := summary.Findings(r)
-			if got, limit := terminalLines(answer), maxLinesPerFinding*max(1, len(findings)); got > limit {
+			_, table, _ := strings.Cut(answer, "\n\nMembers") // it displaces neither evidence nor steps
+			table, _, _ = strings.Cut(table, "\n\n")
+			if got, limit := terminalLines(answer)-terminalLines(table), maxLinesPerFinding*max(1, len(findings)); got > limit {
 				t.Errorf("%d lines, want at most %d", got, limit)
 			}
 			if sentence := repeatedSentence(answer); sentence != "" {

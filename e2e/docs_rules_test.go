@@ -111,7 +111,7 @@ func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
 			t.Errorf("%s:\n got %v\nwant %v", heading, got, want)
 		}
 	}
-	compare("Facts", "(?m)^\\| `([a-z-]+)` \\| ", slices.Concat(history.Facts, dial.Facts))
+	compare("Facts", "(?m)^\\| `([a-z-]+)`¹? \\| ", slices.Concat(history.Facts, dial.Facts))
 	var effects []string
 	for _, s := range builtInPack(t).Signatures {
 		if s.Effect != "" {

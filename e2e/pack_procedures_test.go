@@ -100,7 +100,8 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 		for _, version := range releaseSeries {
 			steps := stepsForVersion(p.steps, version)
 			moved := indexStep(steps, move)
-			if moved < 0 || p.id == "recipe-move-data" {
+			importsDatabase := p.id == "migration-without-database" // so the directory does not stay empty
+			if moved < 0 || p.id == "recipe-move-data" || importsDatabase {
 				continue
 			}
 			resets++

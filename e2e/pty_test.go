@@ -252,7 +252,7 @@ func TestTUI_Mouse(t *testing.T) {
 	}
 	s.press("\x1bOQ")
 	s.waitFor("mouse capture on")
-	s.press("\x1b[<0;13;3M\x1b[<0;13;3m") // click a tab
+	s.press("\x1b[<0;13;2M\x1b[<0;13;2m") // click a tab
 	s.waitFor("[2 Log]")
 	s.press("g")
 	s.waitFor("line 1 of 681")

@@ -30,7 +30,7 @@ var restrictedImports = map[string]map[string]string{
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
 func TestSecurity_RestrictedImports(t *testing.T) {
 	for _, file := range goFiles(t) {
-		if strings.HasSuffix(file, "_test.go") {
+		if !isInProduct(file) {
 			continue
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ImportsOnly)

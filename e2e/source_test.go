@@ -26,6 +26,11 @@ var genericTexts = map[string]string{
 	"ziti-controller":          "the usual service name",
 }
 
+// isInProduct reports whether a Go file is compiled into zlog. The simulators in lab are modules of their own.
+func isInProduct(file string) bool {
+	return !strings.HasSuffix(file, "_test.go") && !strings.HasPrefix(file, "lab/")
+}
+
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
 func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 	skipIfShort(t)
@@ -34,7 +39,7 @@ func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 		t.Fatalf("only %d texts in the rules", len(texts))
 	}
 	for _, file := range goFiles(t) {
-		if strings.HasSuffix(file, "_test.go") {
+		if !isInProduct(file) {
 			continue
 		}
 		set := token.NewFileSet()

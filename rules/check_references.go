@@ -92,7 +92,8 @@ func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
 	}
 	for _, ref := range ReferencedNames(text) {
 		head, _, _ := strings.Cut(ref, ".")
-		if head != "nodes" && head != "count" && head != "node" && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
+		isBuiltIn := slices.Contains([]string{"nodes", "count", "node", "member-losses", "voter-count"}, head)
+		if !isBuiltIn && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
 			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, n.all()))
 		}
 	}

@@ -82,6 +82,9 @@ func (b *answerBuilder) addBlankLine() {
 	}
 }
 
+// minHeightForMembers is the height from which the member table leaves room for the first step, and so precedes it.
+const minHeightForMembers = 32
+
 // addFinding adds the cause, impact, evidence, effects, next steps and details of the incident that root leads.
 func (b *answerBuilder) addFinding(root *chainLink) {
 	d := root.incident.Finding
@@ -101,6 +104,10 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 		}
 		b.addSections(d.ID, s)
 	}
+	if root.finding == d && b.m.h < minHeightForMembers && a.Members != nil {
+		b.addHeading(a.Members.Title, "")
+		b.addMembers(a.Members)
+	}
 	b.addDetails(d)
 }
 
@@ -119,9 +126,29 @@ func (b *answerBuilder) addExplanation(in *incident, a *summary.Answer) {
 	}
 	b.addText(b.m.styles.plain.Render, a.Cause)
 	labeled("Impact", a.Impact)
+	if b.m.h >= minHeightForMembers {
+		b.addMembers(a.Members)
+	}
 	if dial := in.Finding.Dial; dial != nil {
 		b.addBlankLine()
 		b.addDialPath(dial.Path, "")
+	}
+}
+
+// addMembers adds the member table of a cluster, if there is one.
+func (b *answerBuilder) addMembers(list *summary.MemberList) {
+	if list == nil {
+		return
+	}
+	b.addBlankLine()
+	for i, lead := range list.Leads() {
+		style := b.m.styles.plain
+		if list.Rows[i].IsAway {
+			style = b.m.styles.critical
+		}
+		var u answerItem
+		b.appendWrapped(&u, sanitize(lead), list.Rows[i].State, style.Render)
+		b.add(u)
 	}
 }
 
@@ -216,6 +243,7 @@ func (b *answerBuilder) addDetails(d *diagnosis.Diagnosis) {
 func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 	if a.Explanation != "" {
 		b.addText(b.m.styles.plain.Render, a.Explanation)
+		b.addMembers(a.Members)
 	}
 	if a.Status == summary.StatusHealthy {
 		text := "No rule found a problem in these logs."

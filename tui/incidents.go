@@ -110,7 +110,7 @@ func during(d *diagnosis.Diagnosis, o diagnosis.Occurrence) *diagnosis.Diagnosis
 	}
 	c := *d
 	c.First, c.From, c.Last, c.Until, c.Status = o.From, o.From, o.Last, o.Until, o.Status
-	c.Title, c.Headline, c.Dial, c.Impact = d.TitleOf(&o), "", nil, nil
+	c.Title, c.Headline, c.Dial, c.Impact, c.Members = d.TitleOf(&o), "", nil, nil, nil
 	if len(o.Nodes) > 0 {
 		c.Nodes = o.Nodes
 	}

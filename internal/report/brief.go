@@ -206,6 +206,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(summary.ElideMiddleBytes(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
+			m.writeMembers(about.Members)
 			var lines strings.Builder
 			for _, q := range f.cite.KeyEvidence(about) {
 				if q.Source != "" {

@@ -171,6 +171,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	}
 	m.writeLeadTitle(a)
 	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
+	m.writeMembers(a.Members)
 	m.writeKeyEvidence(a)
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
 	m.printf("%s\n\n", provenanceLine(r))
@@ -273,6 +274,19 @@ func (m *markdownBuilder) writeIntro(a *summary.Answer) {
 	}
 	m.printf("%s\n\n", strings.Join(facts, " · "))
 	m.writeParagraphs(a.Cause, a.Impact, ownDialPath(d).String())
+	m.writeMembers(a.Members)
+}
+
+// writeMembers writes the member table of a cluster, if there is one.
+func (m *markdownBuilder) writeMembers(list *summary.MemberList) {
+	if list == nil {
+		return
+	}
+	m.printf("| %s | Suffrage | State |\n| --- | --- | --- |\n", list.Title)
+	for _, row := range list.Rows {
+		m.writeRow(row.Name, row.Suffrage, row.State)
+	}
+	m.printf("\n")
 }
 
 // writeSections writes each section under its title.

@@ -40,6 +40,7 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 		omitted = t.briefFinding(a, maxAnswerLines-reserved)
 	} else {
 		t.paragraph(a.Explanation)
+		t.members(a.Members)
 	}
 	if a.Status != summary.StatusResolved {
 		t.findingRows("Other findings", a.Rows, 1)
@@ -157,11 +158,16 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		{0, 3, maxNextSteps, true}, {0, 3, 2, false}, {0, 3, 2, true}, {0, 2, 2, false}, {0, 1, 2, false},
 		{0, 2, 1, false},
 	}
+	tableLines := 0 // the member table displaces neither evidence nor steps
+	if a.Members != nil {
+		tableLines = len(a.Members.Rows) + 2
+	}
 	var body *textReport
 	for _, l := range layouts {
 		body = &textReport{termWriter: newTermWriter(t.o), r: t.r, o: t.o, cite: t.cite}
 		body.started = true
 		body.causeAndImpact(a)
+		body.members(a.Members)
 		if dial := a.Finding.Dial; dial != nil {
 			body.dialPath(dial.Path)
 		}
@@ -179,7 +185,8 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		case moreCauses:
 			omitted = "the possible causes and how to check them"
 		}
-		if body.countScreenRows() <= maxLines && (firstStep <= maxLinesBeforeStep || len(a.Rows) > 1) {
+		fits := body.countScreenRows()-tableLines <= maxLines
+		if fits && (firstStep-tableLines <= maxLinesBeforeStep || len(a.Rows) > 1) {
 			break
 		}
 	}
@@ -208,6 +215,21 @@ func (tw *termWriter) causeAndImpact(a *summary.Answer) {
 	tw.paragraph(a.Cause)
 	tw.heading("Impact", "")
 	tw.wrapped(indentBy(2), a.Impact, plain)
+}
+
+// members writes the member table of a cluster, if there is one.
+func (tw *termWriter) members(list *summary.MemberList) {
+	if list == nil {
+		return
+	}
+	tw.heading(list.Title, "")
+	for i, lead := range list.Leads() {
+		style := plain
+		if list.Rows[i].IsAway {
+			style = yellow
+		}
+		tw.wrapped(span{"  " + textutil.Escape(lead), style}, list.Rows[i].State, style)
+	}
 }
 
 // countScreenRows returns the number of rows that the page fills on a terminal, which wraps long commands.

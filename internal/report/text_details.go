@@ -19,6 +19,7 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 		t.fullFinding(a.Finding, a.Explanation, shown)
 	} else {
 		t.paragraph(a.Explanation)
+		t.members(a.Members)
 	}
 	for _, d := range summary.Findings(t.r) {
 		if !shown[d] {
@@ -49,6 +50,7 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
 	shown[d] = true
 	t.paragraph(why)
+	t.members(t.cite.Clock.Members(d.Members, d.Status == diagnosis.Resolved))
 	if d.Dial != nil {
 		t.dialPath(d.Dial.Path)
 	}

@@ -62,6 +62,12 @@ diagnoses:
       - {see: peer-connected, at: node, where: {address: $refusal.address}}
       - {see: peer-connected, at: node, where: {peer: $refusal.peer}}
     when:
+      - name: the rejected controller is known
+        confidence: certain
+        headline: 'Cluster ID mismatch: {refusal.address.name,refusal.address} is from another cluster, and {node} rejects it'
+        steps:
+          - {see: peer-of-another-cluster, at: node, as: refusal, where: {address: "~:"}}
+          - {absent: peer-connected, at: node, where: {address: $refusal.address}, after: refusal}
       - confidence: certain
         steps:
           - {see: peer-of-another-cluster, at: node, as: refusal}
@@ -94,7 +100,7 @@ diagnoses:
       - cause: A new network reuses the address of a former member.
         check: the rejected routers and controllers belong to the network that you are replacing.
     references: ["https://github.com/openziti/ziti/issues/4104"]
-    explains: [cluster-id-mismatch]
+    explains: [cluster-id-mismatch, data-dir-lost, raft-log-lost]
     suppresses: [router-unknown]
     evidence: [bootstrap-complete, peer-of-another-cluster, router-unknown-to-controller]
     resolved-by:
@@ -105,6 +111,13 @@ diagnoses:
           - {see: bootstrap-complete, at: node, as: bootstrap}
           - {see: router-unknown-to-controller, at: node, within: {of: bootstrap, from: 0s, to: 10m}}
           # Only a controller that tries to add a peer logs its address.
+          - {see: peer-of-another-cluster, at: node, where: {address: "!~:"}, within: {of: bootstrap, from: 0s, to: 10m}}
+      - name: a listed member started without data
+        confidence: certain
+        summary: '{node} was initialized again, and now rejects the cluster that still lists it as a member.'
+        steps:
+          - {see: fact:blank-again, at: node, as: lost, where: {removal: none}}
+          - {see: bootstrap-complete, at: node, as: bootstrap, after: lost}
           - {see: peer-of-another-cluster, at: node, where: {address: "!~:"}, within: {of: bootstrap, from: 0s, to: 10m}}
 
   - id: clusters-never-joined

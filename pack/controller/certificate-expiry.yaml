@@ -205,7 +205,7 @@ diagnoses:
         check: compare `current time` in the error with the actual time.
       - cause: A CA in the certificate's chain has expired.
         check: the date in the error would be the CA's expiry date, not the certificate's.
-    explains: [quorum-loss, not-initialized]
+    explains: [quorum-loss, member-down, not-initialized]
     suppresses: [join-unreachable]
     evidence: [cert-expired, cert-bad-remote, cert-remote-expired, cluster-peer-not-connected, incoming-conn-error]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -250,7 +250,7 @@ diagnoses:
       - cause: The verifying controller's clock is wrong.
         check: "`current time` in the error differs from the peers' timestamps."
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [quorum-loss, clock-skew, not-initialized]
+    explains: [quorum-loss, member-down, clock-skew, not-initialized]
     suppresses: [join-unreachable]
     evidence: [cert-expired, cert-bad-remote]
     when:

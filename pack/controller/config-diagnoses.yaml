@@ -234,7 +234,7 @@ diagnoses:
       - cause: The peer's host is down.
         check: the name would resolve, and the dial would be refused or time out.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    explains: [quorum-loss]
+    explains: [quorum-loss, member-down]
     suppresses: [join-unreachable]
     evidence: [peer-dns]
     resolved-by:
@@ -244,18 +244,31 @@ diagnoses:
 
   - id: advertise-address-changed
     title: Controller's address does not match the Raft configuration
+    headline: '{change.member} is not at the address that the cluster has for it'
+    resolved-headline: '{change.member} was not at its listed address for {duration}'
     kind: fault
     severity: error
     summary: The cluster lists {change.member} at {change.old}, but it is now at {change.new}.
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
+    resolved-summary: The cluster kept dialing {change.member} at {change.old}, where it could no longer be reached.
     remedy:
+      - recipe: recipe-add-member
+        with: {do: "Add {change.member} again at its new address, which its certificate's SANs must include. It keeps its data.", address: '{change.new}', other: '{change.leader}'}
+        if: {known: change.leader}
+      - do: If the move was a mistake, restore the old address instead.
+        run-on: '{change.member}'
+        if: {known: change.leader}
       - do: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
         warning: >-
           if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
+        if: {unknown: change.leader}
       - recipe: recipe-add-member
         with: {do: "If you want the new address, re-add the controller with it. The certificate's SANs must include that address. The controller keeps its data.", address: '{change.new}'}
+        if: {unknown: change.leader}
       - recipe: recipe-agent
+    after-recovery:
+      - do: When you move a controller, add it again with its new address as soon as it has started.
     confirm:
       - command: '@cluster list'
         expect: the old address in the ADDRESS column
@@ -263,7 +276,10 @@ diagnoses:
       - cause: Two controllers share an ID.
         check: the old address would still respond.
     references: ["https://github.com/openziti/fabric/issues/606"]
-    explains: [quorum-loss]
+    explains: [quorum-loss, member-down]
+    evidence: [leaderless-threshold, cluster-no-leader, cluster-peer-not-connected, raft-failed-to-contact]
+    resolved-by:
+      - {see: fact:recovered, where: {trouble: $change.trouble}}
     when:
       - {confidence: likely, steps: [{see: fact:address-changed, at: node, as: change}]}
       - name: running but unreachable at the stored address

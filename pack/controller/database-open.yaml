@@ -344,11 +344,23 @@ diagnoses:
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
+      - do: Reset {node} and add it back. It gets the data from {node.alike-voters}, and keeps the older version.
+        command: zlog rules show recipe-rejoin-node
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+        impact: reset
+        member: '{node}'
+        if: {known: node.alike-voters}
+      - do: If you want the newer version instead, reinstall it on {node}, and then upgrade {node.alike-voters}.
+        warning: the cluster is read-only from the start of {node} until every member runs the same version.
+        if: {known: node.alike-voters}
       - do: Reinstall the newer version, which preserves all data.
         run-on: '{node}'
+        warning: a cluster is read-only while its members run different versions.
+        if: {unknown: node.alike-voters}
       - do: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
+        if: {unknown: node.alike-voters}
       - do: >-
           If you must keep the older version and the other members run it with a leader, reset this member and rejoin
           it.
@@ -356,6 +368,7 @@ diagnoses:
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
         member: '{node}'
+        if: {unknown: node.alike-voters}
       - do: >-
           If you must keep the older version and have no such members, restore the backup created by the upgrade. For a
           standalone controller, follow `zlog rules show db-version-unsupported` instead.
@@ -364,6 +377,7 @@ diagnoses:
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
         impact: reset
         member: '{node}'
+        if: {unknown: node.alike-voters}
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database

@@ -270,7 +270,7 @@ diagnoses:
       - cause: The key file is missing or unreadable.
         check: the error would be `no file found` or `permission denied`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [quorum-loss]
+    explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, killed-without-trace]
     evidence: [start-failed-config, controller-did-not-start, go-panic, panic-config, panic-at-start, panic-logged, peer-conn-refused]
     resolved-by:
@@ -308,7 +308,7 @@ diagnoses:
       - cause: A router or client has the wrong key.
         check: the rejected connections would not come from a controller's host.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [quorum-loss]
+    explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, identity-file-missing, config-malformed, join-unreachable]
     evidence: [tls-decrypt-error, tls-invalid-client-signature, channel-hello-failed, start-failed-config, panic-at-start, panic-config, peer-conn-refused]
     resolved-by:

@@ -30,6 +30,21 @@ signatures:
       no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:44:53.783Z"}'
 
+  - id: member-addresses-synced
+    title: Controller sent the cluster's addresses to its routers
+    category: membership
+    severity: info
+    when:
+      - {msg: {is: syncing updated ctrl addresses to connected routers}}
+    effect: addresses-listed
+    capture: [addresses, index]
+    meaning: The cluster's members changed, or the controller started. The list has the address of every member.
+    samples:
+      match:
+        - '{"addresses":["tls:127.0.2.1:6262","tls:127.0.2.2:6262"],"file":"github.com/openziti/ziti/controller/controller.go:651","func":"github.com/openziti/ziti/controller.(*Controller).routerDispatchCallback","index":7,"level":"info","msg":"syncing updated ctrl addresses to connected routers","time":"2026-11-22T20:05:06.299Z"}'
+      no-match:
+        - '{"level":"info","msg":"syncing ctrl addresses to router","time":"2026-11-22T20:05:06.299Z"}'
+
   - id: members-updated
     title: Controller stored a new cluster member list
     category: membership
@@ -353,7 +368,7 @@ diagnoses:
       - cause: A member moved to a new address.
         check: the old process would have stopped before the new one joined.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [duplicate-controller-name, not-initialized, advertise-address-changed, quorum-loss, raft-log-lost, removed-member-still-running]
+    explains: [duplicate-controller-name, not-initialized, advertise-address-changed, quorum-loss, member-down, raft-log-lost, removed-member-still-running]
     suppresses: [database-locked]
     evidence: [raft-updating-config, raft-peer-removed]
     when:
@@ -447,7 +462,7 @@ diagnoses:
       - cause: The joining controller failed to start or was not listening yet.
         check: its log shows a startup error or a startup at that time. If so, add it again.
     references: ["https://github.com/openziti/ziti/issues/3841"]
-    explains: [quorum-loss]
+    explains: [quorum-loss, member-down]
     suppresses: [not-initialized]
     evidence: [peer-conn-refused, peer-timeout, peer-dns, join-peer-unreachable, agent-op-failed, no-type-header]
     when:

@@ -286,7 +286,7 @@ diagnoses:
     alternatives:
       - cause: The network was partitioned.
         check: the controller would have kept logging.
-    explains: [leadership-flapping, quorum-loss]
+    explains: [leadership-flapping, quorum-loss, member-down]
     suppresses: [network-partition, asymmetric-network-partition, failover]
     evidence: [raft-failed-to-contact, raft-stepping-down-quorum, peer-timeout, cluster-peer-not-connected, other-controller-silent, cluster-change-failed-here, controller-record-not-updated]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]

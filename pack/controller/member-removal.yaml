@@ -165,7 +165,9 @@ diagnoses:
         command: '@cluster list'
         run-on: the leader, as root
         warning: if a voter is listed there, or there is no leader, do not stop or reset it. It may still be a member.
+        if: {unknown: removed}
       - recipe: recipe-agent
+        if: {unknown: removed}
       - do: Stop and disable the removed controller.
         command: '@disable ziti-controller'
         run-on: '{removed,refusal.address.name,refusal.address|the removed controller}'
@@ -183,7 +185,7 @@ diagnoses:
       - cause: A controller from another cluster is dialing by mistake.
         check: it would be rejected for its cluster ID or certificate instead of its vote request.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    evidence: [raft-reject-vote-not-in-config, raft-not-in-stable-config, non-member-disconnect]
+    evidence: [leaderless-threshold, raft-removed-self, raft-reject-vote-not-in-config, raft-not-in-stable-config, non-member-disconnect]
     resolved-by:
       - {see: shutdown-begin, at: removed}
       - {see: raft-peer-added, at: voter, where: {address: $refusal.address}}
@@ -199,6 +201,7 @@ diagnoses:
       - name: still logging after removal
         confidence: likely
         blame: [removed]
+        headline: '{removed} was removed from the cluster but is still running'
         summary: '{removed} has kept running for {refusal.for} since it was removed from the cluster.'
         steps:
           - {see: fact:removed-running, at: removed, as: refusal}

@@ -160,6 +160,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
+      suffrage: {shared: suffrage}
       why: {text: refused}
     harmless-note: A planned restart typically causes 10 to 20 of these messages over a few seconds.
     meaning: The peer's host is reachable, but no process is listening on that port.
@@ -195,6 +196,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
+      suffrage: {shared: suffrage}
       why: [{field: error, regex: 'dial \w+ \S+: (connect: )?i/o timeout|connection timed out', text: timeout}, {field: msg, regex: 'dial \w+ \S+: (connect: )?i/o timeout|connection timed out', text: timeout}, {text: silent}]
     meaning: >-
       The peer neither accepted nor refused the request in time. Either the network is dropping packets or the peer
@@ -266,6 +268,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
+      suffrage: {shared: suffrage}
       why: {text: timeout}
       error-name: [{field: error, regex: '(no route to host|network is unreachable)'}, {field: msg, regex: '(no route to host|network is unreachable)'}]
     meaning: The local kernel or a gateway reports that the address is unreachable. This is a network or host problem.

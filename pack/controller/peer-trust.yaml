@@ -333,9 +333,9 @@ diagnoses:
       - cause: A client is logging in for the first time.
         check: there would be a single `bad certificate` error from an address that is not a controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [not-initialized, quorum-loss]
+    explains: [not-initialized, quorum-loss, member-down]
     suppresses: [join-unreachable]
-    evidence: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error]
+    evidence: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error, leaderless-threshold]
     when:
       # Mutual rejection is symmetric, so blame the node that rejects, or is rejected by, several peers.
       - name: rejects several peers
@@ -358,6 +358,15 @@ diagnoses:
           - {see: peer-cert-unknown-authority, at: node, as: refusal}
           - {absent: peer-cert-unknown-authority, at: node, where: {address: "!$refusal.address"}, during: refusal}
           - {absent: peer-cert-unknown-authority, not-at: [node], where: {address: "!$node.address"}, during: refusal}
+      - name: an uninitialized controller is rejected each time it connects
+        confidence: likely
+        blame: [odd]
+        headline: "{odd} cannot join the cluster: {node} does not trust its certificate chain"
+        summary: '{odd} is uninitialized, and {node} closes each of its connections because of its certificate.'
+        steps:
+          - {see: mesh-no-certs-matched, at: node, as: refusal}
+          - {see: peer-disconnected, at: odd, not-at: [node], where: {peer: $node.id}, within: {of: refusal, from: -1s, to: 1s}}
+          - {see: not-initialized, at: odd}
       - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], headline: "{node} does not trust the CA of a peer's certificate", summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # the dialing peer is not logged
 
   - id: certificate-hostname-mismatch
@@ -387,7 +396,7 @@ diagnoses:
       - cause: The certificate belongs to a different node.
         check: its SANs would list that node's names.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates", "https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    explains: [quorum-loss]
+    explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, join-unreachable]
     evidence: [cert-name-mismatch, cert-bad-remote, cluster-peer-not-connected, peer-conn-refused]
     when:

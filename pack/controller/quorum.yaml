@@ -67,7 +67,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:728","func":"github.com/openziti/ziti/controller/raft.(*Controller).ObserveLeaderChanges.func1","level":"warning","msg":"cluster running without leader for longer than configured threshold","time":"2026-11-22T19:34:05.775Z","timeSinceLeader":"1m0.029770269s"}'
 
   - id: leaderless-threshold
-    title: Cluster has no leader
+    title: Controller has no leader
     category: raft
     severity: critical
     program: controller
@@ -178,44 +178,62 @@ signatures:
         - '{"fields.time":500408954,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact","server-id":"ctrl3","time":"2026-11-22T19:38:00.471Z"}'
 
 diagnoses:
+  # The facts behind these diagnoses come from the table in internal/model/cluster/situations.go, which counts the voters.
   - id: quorum-loss
     title: Cluster lost quorum
     includes: [killed-without-trace]
-    headline: The cluster has lost quorum and cannot elect a leader
-    resolved-headline: The cluster lost quorum for {duration} and has recovered
+    headline: 'The cluster has lost quorum: {missing-members}'
+    resolved-headline: 'The cluster lost quorum for {duration}: {missing-members}'
     kind: fault
     severity: critical
-    summary: >-
-      {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}.
-    cause: Without quorum, the cluster cannot elect a leader or accept writes.
+    summary: '{voter-count} {member-losses}'
+    cause: Without quorum, a controller has no leader and accepts no writes.
     remedy:
-      - do: Start the controller, which catches up automatically.
+      - do: Start the controller, which restores quorum.
         command: '@start ziti-controller'
-        run-on: each stopped controller
-        warning: >-
-          do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
-          controller that was removed from the cluster.
-        if: {not-text: [not parsed]}
-      - do: If all are running, open the control port between their hosts, and test it.
-        command: '@test-port "${PEER_HOST:?the hostname of another controller}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"'
-        run-on: each controller's host
-        if: {not-text: [not parsed]}
+        run-on: '{loss.start}'
+        warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
+        if: {known: loss.start, not-text: [not parsed]}
+      - do: Start the controller. Quorum also needs one of the unreachable voters.
+        command: '@start ziti-controller'
+        run-on: '{loss.start-first}'
+        if: {known: loss.start-first, not-text: [not parsed]}
+      - do: Start the controller, so that the cluster can tolerate another failure.
+        command: '@start ziti-controller'
+        run-on: '{loss.start-later}'
+        if: {known: loss.start-later, not-text: [not parsed]}
+      - do: Check that the host is up and that the controller is running, and start it if it is not.
+        command: '@status ziti-controller'
+        run-on: '{loss.unreachable}'
+        warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
+        if: {known: loss.unreachable, unknown: loss.start, not-text: [not parsed]}
+      - do: If it is running, open the control port between the hosts, and test it.
+        command: '@test-port {loss.address.host|the hostname} {loss.address.port|the port}'
+        run-on: '{node}'
+        if: {known: loss.unreachable, unknown: loss.start, not-text: [not parsed]}
       - do: >-
-          If at least half of the voters are permanently lost, recover from the member with the newest data. The
-          procedure starts with a backup.
+          Bring back {loss.spare}, so that the cluster can tolerate another failure. If a member is gone for good, remove
+          it once there is a leader.
+        if: {known: loss.spare, not-text: [not parsed]}
+      - do: >-
+          If too few voters can be brought back, recover from the member with the newest data. The procedure starts with
+          a backup.
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
-        if: {not-text: [not parsed]}
+        if: {unknown: [loss.merely-stopped, loss.one-sided], not-text: [not parsed]}
       - do: To get a leader, rebuild the cluster from {node}.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached {node} will be lost. Never restart the other members with their old data.
         if: {text: [not parsed]}
     after-recovery:
-      - do: Check the system journal for a reboot, an OOM kill or a network outage.
+      - do: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
-        run-on: the controllers that were unreachable
+        run-on: '{loss.members}'
       - do: If they failed together, move them to separate hosts, power supplies or networks.
+        if: {unknown: loss.merely-stopped}
+      - do: Stop only one voter at a time, and only while the others can form a majority.
+        if: {known: loss.merely-stopped}
     confirm:
       - command: '@cluster list'
         expect: no leader, and CONNECTED false for the missing members
@@ -224,25 +242,105 @@ diagnoses:
         check: another controller would have won an election in the meantime.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     suppresses: [failover]
-    evidence: [raft-stepping-down-quorum, raft-failed-to-contact, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-election-timeout, raft-requestvote-failed, cluster-peer-not-connected]
+    evidence: [raft-stepping-down-quorum, raft-failed-to-contact, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-election-timeout, raft-requestvote-failed, cluster-peer-not-connected, other-controller-silent]
     resolved-by:
-      - {see: raft-entering-leader}
-      - {see: raft-entering-follower, at: node, where: {leader: "!"}}
+      - {see: fact:recovered, where: {trouble: $loss.trouble}}
     when:
       - confidence: certain
         steps:
           - {see: fact:quorum-lost, at: node, as: loss}
-          - {absent: fact:shut-out, at: node, within: {of: loss, from: -5s, to: 5s}}
       - confidence: likely
         steps:
-          - {see: fact:quorum-unreachable, at: node, as: loss}
-          - {absent: [fact:frozen, fact:flapping], during: loss}
-      - name: too many voters stalled
-        confidence: likely
+          - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: ""}}
+      - name: the unreachable voters may have a leader
+        confidence: possible
+        headline: '{node} has no leader: {missing-members}'
+        summary: >-
+          {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
+          {node} from a loss of quorum.
         steps:
-          - {see: fact:quorum-unreachable, at: node, as: loss}
-          - {see: fact:frozen, nodes: 2, during: loss}
-          - {absent: fact:flapping, during: loss}
+          - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "no"}}
+      - name: the unreachable voters may have had a leader
+        confidence: possible
+        headline: '{node} had no leader for {duration}: {missing-members}'
+        summary: >-
+          {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
+          {node} from a loss of quorum.
+        steps:
+          - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "yes"}}
+
+  - id: member-down
+    title: Cluster member is down or unreachable
+    headline: '{missing-members}; the cluster still has quorum'
+    resolved-headline: '{missing-members} for {duration}; the cluster kept quorum'
+    kind: fault
+    severity: warning
+    summary: '{member-losses} {voter-count}'
+    cause: A missing member serves no routers or clients, and catches up when it returns.
+    remedy:
+      - do: Unless it is meant to stay down, start the controller.
+        command: '@start ziti-controller'
+        run-on: '{away.start}'
+        if: {known: away.start}
+      - do: >-
+          Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
+          controller exits with status 0 to load a snapshot.
+        run-on: '{away.member}'
+        if: {text: [restart required]}
+      - do: Check that the host is up and that the controller is running.
+        command: '@status ziti-controller'
+        run-on: '{away.unreachable}'
+        if: {known: away.unreachable}
+      - do: If it is running, open the control port between the hosts, and test it.
+        command: '@test-port {away.address.host|the hostname} {away.address.port|the port}'
+        run-on: '{away.witness}'
+        if: {known: away.unreachable}
+      - do: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
+        command: '@cluster remove {away.id|the listed ID}'
+        run-on: the leader, as root
+        warning: it must be reset before it can rejoin.
+        impact: remove
+        member: '{away.member}'
+        if: {not-text: [restart required]}
+    after-recovery:
+      - do: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        run-on: '{away.member}'
+        if: {not-text: [restart required]}
+      - do: >-
+          Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
+          controller exits with status 0 to load a snapshot.
+        run-on: '{away.member}'
+        if: {text: [restart required]}
+    confirm:
+      - command: '@cluster list'
+        expect: CONNECTED false for the missing member, when run on the leader
+    alternatives:
+      - cause: The member is running, and a network fault cuts it off.
+        check: its own log would continue, with one election after another.
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
+    evidence: [raft-failed-to-contact, peer-conn-refused, peer-timeout, peer-no-route, cluster-peer-not-connected, other-controller-silent, leaderless-threshold]
+    resolved-by:
+      - {see: fact:recovered, where: {trouble: $away.trouble}}
+    when:
+      - name: exited to load a snapshot
+        confidence: certain
+        headline: '{away.member} exited to load a Raft snapshot and was not restarted'
+        steps:
+          - {see: fact:member-away, at: node, as: away, where: {state: exited, over: "no"}}
+      - name: exited to load a snapshot, and was started later
+        confidence: certain
+        headline: '{away.member} exited to load a Raft snapshot and was not restarted in time'
+        steps:
+          - {see: fact:member-away, at: node, as: away, where: {state: exited, over: "yes"}}
+      - confidence: certain
+        steps:
+          - {see: fact:member-away, at: node, as: away, where: {leader: "yes"}}
+      - name: no log shows a leader
+        confidence: likely
+        headline: '{missing-members}'
+        steps:
+          - {see: fact:member-away, at: node, as: away, where: {leader: "no"}}
 
   - id: events-tell-of-no-leader
     title: Cluster events show a period with no leader
@@ -281,15 +379,13 @@ diagnoses:
 
   - id: network-partition
     title: Network partition isolated a controller
-    headline: 'Network partition: {node} and {link.peer} cannot reach each other'
-    resolved-headline: A network partition separated {node} and {link.peer} for {duration}
+    headline: A network partition cut {link.members} off from {link.others}
+    resolved-headline: A network partition cut {link.members} off from {link.others} for {duration}
     kind: fault
     severity: critical
     retried: {limit: 20s, once: true}
-    summary: '{node} and {link.peer} were both running but could not reach each other.'
-    cause: >-
-      Connections timed out or had no route, which indicates packet loss rather than a stopped process. A controller
-      that is cut off from the majority cannot accept writes.
+    summary: 'Both sides kept running, but their connections timed out or had no route. {voter-count}'
+    cause: A controller that is cut off from the majority has no leader and accepts no writes.
     remedy:
       - do: >-
           Restore the path between the controllers: check firewalls and security groups for the control port, then
@@ -297,7 +393,7 @@ diagnoses:
         warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
       - do: Test the connection to {link.peer,peer|the peer}.
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
-        run-on: '{node}'
+        run-on: '{link.member,node}'
       - do: If the path is open but the test fails, check that the controller is running and listening.
         command: '@status ziti-controller; @show-ports'
         run-on: "{link.peer,peer|the other controller's host}"
@@ -317,43 +413,25 @@ diagnoses:
         check: its log would have a gap for the entire period.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [leadership-flapping]
-    suppresses: [asymmetric-network-partition, failover, quorum-loss]
-    evidence: [peer-timeout, raft-failed-to-contact, raft-stepping-down-quorum, leaderless-threshold, raft-reject-vote-has-leader, cluster-peer-not-connected, other-controller-silent]
+    suppresses: [failover]
+    evidence: [peer-timeout, raft-failed-to-contact, raft-stepping-down-quorum, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-reject-vote-has-leader, cluster-peer-not-connected, other-controller-silent]
     resolved-by:
-      - {see: fact:link-up, at: node, where: {peer: $link.peer}}
-      - {see: raft-entering-follower, at: node, where: {leader: "!"}}
+      - {see: fact:recovered, where: {trouble: $link.trouble}}
       - {see: peer-connected, at: node, where: {peer: $peer}}
     when:
-      - name: cut off from two peers
-        confidence: certain
-        blame: [node]
-        headline: A network partition cut {node} off from {link.peer} and {second.peer}
-        summary: '{node} kept running but could reach neither {link.peer} nor {second.peer}.'
-        steps:
-          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: up, for: ">=6"}}
-          - {see: fact:link-down, at: node, as: second, where: {why: timeout, peer: "!$link.peer", peer-state: up}, during: link}
-          - {absent: fact:frozen, during: link}
       - confidence: certain
         steps:
-          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: up, for: ">=6"}}
-          - {absent: fact:frozen, during: link}
-      - name: peer's log is missing
-        confidence: likely
+          - {see: fact:partition, at: node, as: link, where: {scope: all, leader: "!no"}}
+      - name: neither side has a majority
+        confidence: certain
+        headline: 'The cluster lost quorum: a network partition cut {link.members} off from {link.others}'
+        summary: Both sides kept running, but their connections timed out or had no route. Neither has a majority.
         steps:
-          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: unseen, for: ">=6"}}
-          - {absent: fact:frozen, during: link}
-      - name: peer's log is missing, so the extent is unknown
-        confidence: possible
-        summary: >-
-          {link.peer} did not respond to {node} for {link.for}. Its own log is needed to tell whether it was down or
-          partitioned, and from which members.
-        steps:
-          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: one, peer-state: unseen, for: ">=6"}}
-          - {absent: fact:frozen, during: link}
-          - {absent: raft-reject-vote-has-leader, where: {address: $link.address}, within: {of: link, from: 2s, to: 25s}}
+          - {see: fact:partition, at: node, as: link, where: {leader: "no"}}
       - name: connection drops repeatedly
         confidence: possible
         severity: warning
+        headline: The connection between {node} and {peer} keeps timing out
         summary: '{node} repeatedly closed its connection to {peer} after missed heartbeats.'
         steps:
           - {see: other-controller-silent, at: node, as: silent, times: 4, in: 15m, bind: {peer: peer}}
@@ -361,30 +439,32 @@ diagnoses:
 
   - id: asymmetric-network-partition
     title: Partial network partition between two controllers
-    headline: Partial network partition between {node} and {link.peer}
-    resolved-headline: A partial network partition separated {node} and {link.peer} for {duration}
+    headline: A partial network partition cut {link.members} off from {link.others}
+    resolved-headline: A partial network partition cut {link.members} off from {link.others} for {duration}
     kind: fault
     severity: error
     retried: {limit: 20s, once: true}
-    summary: '{node} and {link.peer} lost contact for {link.for}, although both could reach the other members.'
+    summary: '{link.member} and {link.peer} lost contact for {link.for}, although both could reach other members.'
     cause: >-
       One network path failed, possibly in only one direction. The affected follower keeps starting elections, which
       the others reject because they have a leader.
     resolved-summary: >-
-      {node} and {link.peer} lost contact for {link.for}, although both could reach the other members. One network
+      {link.member} and {link.peer} lost contact for {link.for}, although both could reach other members. One network
       path failed, possibly in only one direction.
     remedy:
       - do: Test the connection to {link.peer}.
         command: '@test-port {link.address.host|the hostname} {link.address.port|the port}'
-        run-on: '{node}'
+        run-on: '{link.member}'
       - do: Test the reverse direction. If both succeed, the network has recovered.
-        command: '@test-port {node.address.host|the hostname of the first controller} {node.address.port|the port}'
+        command: '@test-port {link.member-address.host|the hostname of the first controller} {link.member-address.port|the port}'
         run-on: '{link.peer}'
       - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
         warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
     after-recovery:
-      - do: Find out which firewall rule, route or link between {node} and {link.peer} changed or failed at that time.
+      - do: >-
+          Find out which firewall rule, route or link between {link.member} and {link.peer} changed or failed at that
+          time.
     confirm:
       - command: '@cluster list'
         expect: >-
@@ -397,18 +477,11 @@ diagnoses:
         check: its log would have a gap.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [leadership-flapping]
-    suppresses: [failover, quorum-loss]
-    evidence: [peer-timeout, raft-failed-to-contact, raft-reject-vote-has-leader, leaderless-threshold, cluster-peer-not-connected, other-controller-silent]
+    suppresses: [failover]
+    evidence: [peer-timeout, raft-failed-to-contact, raft-reject-vote-has-leader, leaderless-threshold, cluster-no-leader, cluster-peer-not-connected, other-controller-silent]
     resolved-by:
-      - {see: fact:link-up, at: node, where: {peer: $link.peer}}
+      - {see: fact:recovered, where: {trouble: $link.trouble}}
     when:
       - confidence: certain
         steps:
-          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: one, peer-state: up, for: ">=6"}}
-          - {absent: fact:frozen, during: link}
-      - name: peer's log is missing, but another member received its vote requests
-        confidence: likely
-        steps:
-          - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: one, peer-state: unseen, for: ">=6"}}
-          - {see: raft-reject-vote-has-leader, where: {address: $link.address}, within: {of: link, from: 2s, to: 25s}}
-          - {absent: fact:frozen, during: link}
+          - {see: fact:partition, at: node, as: link, where: {scope: one, leader: "!no"}}

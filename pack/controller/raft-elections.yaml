@@ -271,6 +271,7 @@ signatures:
     when:
       - {msg: rejecting vote request since we have a leader}
       - {msg: rejecting pre-vote request since we have a leader}
+    effect: vote-requested
     capture:
       address: from
     harmless-note: A few rejections are expected after a restart or brief interruption, and they protect the current leader.

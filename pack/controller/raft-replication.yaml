@@ -410,6 +410,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
+      suffrage: {shared: suffrage}
     meaning: The follower accepted the leader's entries and now receives new ones continuously.
     samples:
       match:

@@ -246,7 +246,7 @@ diagnoses:
       - cause: The controller was never added to the cluster.
         check: the leader would not be trying to replicate to it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
-    explains: [not-initialized, quorum-loss, version-mismatch-read-only]
+    explains: [not-initialized, quorum-loss, member-down, version-mismatch-read-only]
     evidence: [raft-transport-incompatible]
     resolved-by:
       - {see: raft-pipelining, at: node, where: {peer: $refusal.peer}}

@@ -401,4 +401,8 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
-      - {confidence: likely, blame: [node], steps: [{see: fact:killed, at: node}]}
+      - confidence: likely
+        blame: [node]
+        steps:
+          - {see: fact:killed, at: node, as: kill}
+          - {absent: [fact:quorum-lost, fact:quorum-unreachable], within: {of: kill, from: 0s, to: 1m}} # that finding counts it

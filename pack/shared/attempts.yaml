@@ -30,7 +30,7 @@ operations:
   - {name: read the database, layer: process, failure: cannot read its database, success: [db-up-to-date]}
   - {name: load a snapshot, layer: raft, failure: cannot load a snapshot}
   - {name: apply a data model change, layer: raft, failure: cannot apply a data model change}
-  - {name: elect a leader, layer: raft, failure: cannot elect a leader, success: [raft-entering-leader, event-has-leader]}
+  - {name: elect a leader, layer: raft, failure: cannot elect a leader, success: [raft-entering-leader, event-has-leader, "fact:leader-found"]}
   - {name: connect to a peer controller, layer: raft, failure: cannot connect to a peer controller, success: [peer-connected, event-peer-connected]}
   - {name: update controller endpoints, layer: control, failure: cannot update its controller endpoints}
   - {name: validate a peer controller's tokens, layer: raft, failure: cannot validate another controller's tokens}

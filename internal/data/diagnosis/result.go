@@ -45,6 +45,8 @@ type Result struct {
 	Filters       Filters        `json:"asked"`
 	Timeline      Timeline       `json:"timeline"`
 	Interruptions *Interruptions `json:"interruptions,omitempty"` // nil if there were none
+	// Memberships has the members of each Raft cluster at the end of the logs.
+	Memberships []Membership `json:"memberships,omitempty"`
 	// Unrecovered lists the services whose last dials failed, too few of them to be a finding.
 	Unrecovered []DialTally `json:"unrecovered,omitempty"`
 	// Disconnected lists the connections that were lost, in logs that show neither a reconnect nor a problem.
@@ -319,6 +321,8 @@ type Diagnosis struct {
 	Place []string `json:"place,omitempty"`
 	// Dial is set if the finding explains why the dials of a service fail.
 	Dial *DialIncident `json:"dial,omitempty"`
+	// Members is the state of the cluster during a finding about it. It may be nil.
+	Members *MemberTable `json:"members,omitempty"`
 	// Map places the incident that this finding leads in the network. It may be nil.
 	Map *IncidentMap `json:"map,omitempty"`
 }

@@ -41,14 +41,14 @@ func TestQuorumLost_VotersListenAtOtherAddresses(t *testing.T) {
 		for _, at := range []string{"22", x.until} {
 			lines = append(lines, "ctrl1 "+at+" unreachable peer=ctrl2 why=refused", "ctrl1 "+at+" unreachable peer=ctrl3 why=refused")
 		}
-		lines = append(lines, "ctrl1 60 became-candidate", "ctrl1 70 stopping", "ctrl2 15 other", "ctrl2 70 stopping", "ctrl3 15 other", "ctrl3 70 stopping")
-		if got := historytest.FactNodes(historytest.Build(lines...), "quorum-lost"); got != x.lost {
+		lines = append(lines, "ctrl1 60 became-candidate", "ctrl1 70 stopping", "ctrl2 15 became-candidate", "ctrl2 70 stopping", "ctrl3 15 became-candidate", "ctrl3 70 stopping")
+		if got := historytest.FactNodes(historytest.Build(lines...), "quorum-unreachable"); got != x.lost {
 			t.Errorf("%s: quorum lost on %q, want %q", x.name, got, x.lost)
 		}
 	}
 }
 
-func TestQuorumUnreachable_InfersVotersFromDials(t *testing.T) {
+func TestQuorumLost_InfersVotersFromDials(t *testing.T) {
 	ask := func(node string, others ...string) (out []string) {
 		for _, at := range []string{"20", "27", "34", "41", "48"} {
 			out = append(out, node+" "+at+" became-candidate")
@@ -62,13 +62,12 @@ func TestQuorumUnreachable_InfersVotersFromDials(t *testing.T) {
 		name, lost string
 		lines      []string
 	}{
-		{"both dial two unreachable peers", "ctrl1 ctrl2", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4"), ask("ctrl2", "ctrl3", "ctrl4"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
+		{"both dial two unreachable peers", "ctrl1", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4"), ask("ctrl2", "ctrl3", "ctrl4"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
 		{"one that is down is not enough", "", slices.Concat(ask("ctrl1", "ctrl3"), ask("ctrl2", "ctrl3"), []string{"ctrl1 50 stopping", "ctrl2 50 stopping"})},
-		{"one unreachable peer, others unknown", "", slices.Concat(ask("ctrl1", "ctrl3"), []string{"ctrl1 50 stopping"})},
-		{"a leader is found", "", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4"), []string{"ctrl1 50 became-follower leader=ctrl2", "ctrl1 90 stopping"})},
+		{"a third voter wins", "", slices.Concat(ask("ctrl1", "ctrl3", "ctrl4")[:3], []string{"ctrl1 30 became-follower leader=ctrl2", "ctrl1 90 stopping"})},
 	} {
-		if got := historytest.FactNodes(historytest.Build(x.lines...), "quorum-unreachable"); got != x.lost {
-			t.Errorf("%s: quorum-unreachable on %q, want %q", x.name, got, x.lost)
+		if got := historytest.FactNodes(historytest.Build(x.lines...), "quorum-lost"); got != x.lost {
+			t.Errorf("%s: quorum-lost on %q, want %q", x.name, got, x.lost)
 		}
 	}
 }

@@ -1,5 +1,10 @@
-// Package cluster reconstructs the Raft history of a set of nodes: membership, leadership, quorum, forks and
-// partitions, and the facts about them.
+// Package cluster reconstructs the Raft history of a set of nodes, and adds its conclusions as facts.
+//
+//	log lines ─► roster ─► a Snapshot for any moment ─► situations ─► Troubles ─► facts
+//
+// The roster has the configurations and what each log shows about each member. The table in situations.go counts the
+// voters in every snapshot, so that the view of one node is never taken for the state of the cluster. The other files
+// compare the members' Raft logs and leadership terms.
 package cluster
 
 import (
@@ -20,9 +25,9 @@ type Raft struct {
 	PeerContacts []*event.Match // the matches that show a working connection to a Raft peer
 
 	set             *nodes.Set
-	merged          bool     // it combines several clusters
+	roster          *roster
+	parts           []*Raft  // set if it combines several clusters, in which case roster is empty
 	commandNames    []string // command type names, indexed by intake.Entry.Kind
-	usesMemberLists bool     // memberships come from controllers' member lists, not from Raft
 	members         map[*nodes.Node]*memberState
 	resolvedOutages map[*Outage]bool // cache for outageResolved
 }
@@ -38,6 +43,7 @@ type memberState struct {
 func New(set *nodes.Set, commandNames []string) *Raft {
 	raft := newRaft(set, commandNames)
 	raft.collectMemberships()
+	raft.roster = newRoster(set, raft.Memberships)
 	for _, n := range set.Nodes {
 		spans := raft.replayPeerLines(n)
 		raft.members[n] = &memberState{spans: spans, outages: raft.findOutages(n, spans)}
@@ -50,7 +56,8 @@ func New(set *nodes.Set, commandNames []string) *Raft {
 // Merge combines the histories of several clusters. set has the nodes of all of them.
 func Merge(set *nodes.Set, parts []*Raft) *Raft {
 	raft := newRaft(set, parts[0].commandNames)
-	raft.merged = true
+	raft.parts = parts
+	raft.roster = &roster{set: set, configurations: []configuration{{}}}
 	for _, p := range parts {
 		raft.addMemberships(p.Memberships...)
 		raft.Tenures = append(raft.Tenures, p.Tenures...)
@@ -81,15 +88,14 @@ func (raft *Raft) AddFacts() {
 		raft.addRollbackFact(n)
 		raft.addFrozenFacts(n)
 		raft.addParticipationFacts(n)
-		raft.addAbandonedAddressFacts(n)
 	}
+	raft.followMembers()
+	raft.roster.addTroubleFacts()
+	raft.roster.addLeaderlessFacts()
 	raft.addLeadershipFacts()
-	raft.addLeaderlessFacts()
 	raft.addLinkFacts()
 	raft.addSameIDFacts()
 	raft.addReplacementFacts()
-	raft.addAddressChangeFacts()
-	raft.addRemovedRunningFacts()
 	raft.addHistoryConflictFacts()
 	raft.addApplyDisagreementFacts()
 }

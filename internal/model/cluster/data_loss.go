@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"sync"
@@ -23,7 +24,7 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 		switch {
 		case m.Effect == effect.Blank:
 			if state == nil {
-				state = raft.findMemberListing(n, before, m)
+				state = cmp.Or(raft.findMemberListing(n, before, m), exitWithState(n, before, m))
 			}
 			between := func(at time.Time) bool { return at.After(state.At) && at.Before(m.At) }
 			if state != nil && !slices.ContainsFunc(removals(), between) && !previousExitInGap(n, m.At) {
@@ -40,6 +41,20 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 			state = m
 		}
 	}
+}
+
+// exitWithState returns the line with which the process before an uninitialized startup exited, if the node had applied
+// entries since the previous such startup, which may be nil. It serves logs that begin long after the last election.
+func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
+	i := slices.Index(n.Lifetimes, n.LifetimeAt(blank.At))
+	since := n.First.Add(-time.Second)
+	if before != nil {
+		since = before.At
+	}
+	if i < 1 || n.AppliedIndexAt(blank.At) <= maxBootstrapIndex || !appliedBetween(n, since, blank.At) {
+		return nil
+	}
+	return n.Lifetimes[i-1].End
 }
 
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
@@ -122,17 +137,25 @@ func appliedBetween(n *nodes.Node, from, to time.Time) bool {
 // leaderLogCovers reports whether another node was leader between two times and has no gap there, so that its log would
 // show a removal.
 func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
+	hasGap := func(o *nodes.Node) bool {
+		return slices.ContainsFunc(o.Gaps, func(g nodes.Gap) bool { return !g.To.Before(from) && !g.From.After(to) })
+	}
 	for _, r := range raft.Tenures {
 		o := raft.set.Node(r.Node)
 		ledByPeer := o != nil && o != n
 		if !ledByPeer || r.From.After(to) || r.To.Before(from) {
 			continue
 		}
-		if !slices.ContainsFunc(o.Gaps, func(g nodes.Gap) bool { return !g.To.Before(from) && !g.From.After(to) }) {
+		if !hasGap(o) {
 			return true
 		}
 	}
-	return false
+	// A log that begins during a term has no tenure, but only a leader misses a follower or replicates to it.
+	return slices.ContainsFunc(raft.set.SignificantBetween(from, to.Add(event.Nearby)), func(m *event.Match) bool {
+		isLeaders := m.Effect == effect.ContactMissed || m.Effect == effect.Replicating
+		o := raft.set.Node(m.Node)
+		return isLeaders && raft.set.PeerOf(m) == n && !o.First.After(from) && !o.Last.Before(to) && !hasGap(o)
+	})
 }
 
 // removalsOf returns the times at which n was removed from the cluster.

@@ -67,7 +67,7 @@ func TestQuorumLost_RightAfterConnecting(t *testing.T) {
 		name, met, lost string
 	}{
 		{"connected before", "ctrl1 22 peer-connected peer=ctrl2", "ctrl1"},
-		{"connected again", "ctrl1 30 peer-connected peer=ctrl2", ""},
+		{"connected again", "ctrl1 28 peer-connected peer=ctrl2", ""},
 	} {
 		s := historytest.Build(append(append(append([]string{}, lines...), slices.Sorted(slices.Values(append([]string{x.met}, fall...)))...), "ctrl1 60 became-candidate")...)
 		if got := historytest.FactNodes(s, "quorum-lost"); got != x.lost {

@@ -207,7 +207,7 @@ func (raft *Raft) addLeadershipFacts() {
 			raft.set.AddFact("leader-moved", r.Node, r.From, caps, r.Start, before.end)
 		case restarted || before.EndReason == "stopped":
 			raft.set.AddFact("leader-handed-over", r.Node, r.From, caps, r.Start, before.end)
-		case r.Node == before.Node && len(raft.votersAt(r.Node, r.From)) < 2:
+		case r.Node == before.Node && raft.roster.votersAt(r.From) < 2:
 			// the only voter re-elected itself
 		default:
 			if r.Node != before.Node {

@@ -65,7 +65,7 @@ func TestRemovedRunning_FromMemberLists(t *testing.T) {
 
 func TestAddressChanged_FromMemberLists(t *testing.T) {
 	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl3 0 started id=ctrl3", "ctrl1 5 members-updated " + memberListText, "ctrl3 20 stopped", "ctrl3 24 started id=ctrl3"}
-	for address, want := range map[string]string{"tls:10.0.0.3:6262": "", "tls:10.0.0.77:6262": "ctrl1"} {
+	for address, want := range map[string]string{"tls:10.0.0.3:6262": "", "tls:10.0.0.77:6262": "ctrl3"} {
 		if got := historytest.FactNodes(historytest.Build(append(lines, "ctrl1 30 peer-connected peer=ctrl3 address="+address)...), "address-changed"); got != want {
 			t.Errorf("from %s: address-changed on %q, want %q", address, got, want)
 		}

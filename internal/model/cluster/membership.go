@@ -28,7 +28,6 @@ func (raft *Raft) collectMemberships() {
 			}
 		}
 		if len(raft.Memberships) > 0 {
-			raft.usesMemberLists = capture == "list"
 			return
 		}
 	}
@@ -112,44 +111,6 @@ func (raft *Raft) HaveInteracted(a, b *nodes.Node) bool {
 	return names(a, b) || names(b, a)
 }
 
-// listedMembers returns the members listed in m.
-func (raft *Raft) listedMembers(m *event.Match) []raftlog.Server {
-	if raft.usesMemberLists {
-		return raftlog.ParseServers(m.Capture("list"))
-	}
-	return raftlog.ParseServers(m.Capture("servers"))
-}
-
-// votersAt returns the voters at a time, from the node's own latest configuration unless another node's is larger. If
-// none had been logged by then, it uses the first later one.
-func (raft *Raft) votersAt(node string, at time.Time) []raftlog.Server {
-	var own, others, later []raftlog.Server
-	for _, m := range raft.Memberships {
-		switch {
-		case m.At.After(at.Add(time.Second)):
-			if later == nil {
-				later = m.Servers
-			}
-		case m.Node == node:
-			own = m.Servers
-		default:
-			others = m.Servers
-		}
-	}
-	out := own
-	if len(others) > len(out) {
-		out = others
-	}
-	if out == nil {
-		out = later
-	}
-	return votersAmong(out)
-}
-
-func votersAmong(servers []raftlog.Server) []raftlog.Server {
-	return slices.DeleteFunc(slices.Clone(servers), func(sv raftlog.Server) bool { return !sv.Voter })
-}
-
 // memberIDAt returns the ID of the member with one of the addresses in any configuration, or "".
 func (raft *Raft) memberIDAt(addresses ...string) string {
 	for _, m := range raft.Memberships {
@@ -170,7 +131,7 @@ type MissingMember struct{ ID, Address, Why string }
 func (raft *Raft) MissingMembers() []MissingMember {
 	const maxListed = 16
 	var out []MissingMember
-	if raft.merged {
+	if len(raft.parts) > 0 {
 		return nil
 	}
 	seen := map[string]bool{}

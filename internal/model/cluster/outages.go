@@ -53,14 +53,14 @@ func (raft *Raft) addLinkFacts() {
 			}
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
-		voters := raft.votersAt(o.Node.Name, o.From)
+		voters := keep(raft.roster.configurationAt(o.From).seats, func(s seat) bool { return s.suffrage == diagnosis.Voter })
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}
 		addr := o.Address
 		for _, v := range voters {
-			if addr == "" && v.ID == o.ID {
-				addr = v.Address
+			if addr == "" && v.id == o.ID {
+				addr = v.address
 			}
 		}
 		why := "other"
@@ -107,60 +107,21 @@ func (o *Outage) confirmedUntil() time.Time {
 	return o.To
 }
 
-// addAbandonedAddressFacts adds the fact address-left: a member keeps refusing connections at an address where n had
-// reached it before, although its own log shows it running. It must have restarted with a different address.
-func (raft *Raft) addAbandonedAddressFacts(n *nodes.Node) {
-	type refusal struct {
-		from, to time.Time
-		why      []*event.Match
-	}
-	reached := map[string]bool{}
-	refusing := map[string]*refusal{}
-	for _, m := range n.Significant {
-		at := m.Capture("address")
-		switch {
-		case at == "":
-		case m.Effect == effect.PeerConnected:
-			reached[at] = true
-			delete(refusing, at)
-		case m.Effect == effect.Unreachable && m.Capture("why") != "refused":
-			delete(refusing, at)
-		case m.Effect == effect.Unreachable && reached[at]:
-			c := refusing[at]
-			if c == nil {
-				c = &refusal{from: m.At}
-				refusing[at] = c
-			}
-			c.to = event.Later(c.to, m.LastAt)
-			c.why = append(c.why[:min(len(c.why), 3)], m)
-		}
-	}
-	for _, at := range textutil.SortedKeys(refusing) {
-		c := refusing[at]
-		o := raft.set.FindNode("", at)
-		isPeer := o != nil && o != n && o.ID != n.ID
-		if isPeer && c.to.Sub(c.from) >= MaxListenDelay && o.RanThroughout(c.from.Add(-time.Second), c.to) {
-			captures := nodes.Fields("member", o.ID, "old", at, "for", textutil.ParsableDuration(c.to.Sub(c.from)))
-			nodes.ExtendFact(raft.set.AddFact("address-left", n.Name, c.from, captures, c.why...), c.to)
-		}
-	}
-}
-
 // hasAlternatePath reports whether the two ends of an outage were still connected through other voters. If so, a single
 // link failed; otherwise the cluster was partitioned.
-func hasAlternatePath(all []*Outage, o *Outage, voters []raftlog.Server) bool {
+func hasAlternatePath(all []*Outage, o *Outage, voters []seat) bool {
 	reached := map[string]bool{o.Node.ID: true}
 	queue := []string{o.Node.ID}
 	for len(queue) > 0 {
 		at := queue[0]
 		queue = queue[1:]
 		for _, v := range voters {
-			isFailedLink := at == o.Node.ID && v.ID == o.ID
-			if reached[v.ID] || isFailedLink || hasConcurrentOutage(all, at, v.ID, o) {
+			isFailedLink := at == o.Node.ID && v.id == o.ID
+			if reached[v.id] || isFailedLink || hasConcurrentOutage(all, at, v.id, o) {
 				continue
 			}
-			reached[v.ID] = true
-			queue = append(queue, v.ID)
+			reached[v.id] = true
+			queue = append(queue, v.id)
 		}
 	}
 	return reached[o.ID]
@@ -193,12 +154,6 @@ var exitEffects = effect.SetOf(effect.Started, effect.Stopping, effect.Panicked,
 func (raft *Raft) RaftSpans(n *nodes.Node) health.Spans { return raft.members[n].spans }
 
 func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
-	idOf := map[string]string{}
-	for _, m := range raft.Memberships {
-		for _, sv := range m.Servers {
-			idOf[sv.Address] = sv.ID
-		}
-	}
 	var events []connection.Event
 	var exits []health.Exit
 	for _, m := range n.Significant {
@@ -210,8 +165,11 @@ func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 		}
 		id := cmp.Or(m.Capture("peer"), m.Capture("leader"))
 		address := m.Capture("address")
-		if id == "" || strings.Contains(id, ":") {
-			id = cmp.Or(idOf[address], cmp.Or(raft.set.FindNode("", address), &nodes.Node{}).ID, id)
+		if mb := raft.roster.find("", address); mb != nil && (id == "" || strings.Contains(id, ":")) {
+			id = cmp.Or(mb.id, id)
+		}
+		if raftStates[m.Effect] == connection.Failed && raft.roster.isFormerAddress(id, address, m.At) {
+			continue
 		}
 		e := connection.Event{
 			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
@@ -300,6 +258,9 @@ func (o *Outage) DescribeCause() string {
 	return " (" + o.DescribeErrors() + ")"
 }
 
+// logEndTolerance is how long a member must be unreachable at the end of the logs for its own log to be needed.
+const logEndTolerance = 10 * time.Second
+
 // UnexplainedOutages returns one outage for each member that stays unreachable until the end of the logs, and whose own
 // log is missing or ends too early to show why.
 func (raft *Raft) UnexplainedOutages() []*Outage {
@@ -340,10 +301,11 @@ func (raft *Raft) peerRemovedOrSeenLater(o *Outage) bool {
 	namesPeer := func(m *event.Match) bool {
 		return m.Capture("peer") == o.ID || o.Address != "" && m.Capture("address") == o.Address
 	}
+	if raft.IsRemoved(o.ID) {
+		return true
+	}
 	for _, m := range raft.set.Significant {
 		switch {
-		case isRemoval(m) && m.Capture("member") == o.ID:
-			return true
 		case m.At.Before(o.To):
 		case raftlog.ShowsPeerContact(m) && namesPeer(m):
 			return true

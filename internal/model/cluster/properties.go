@@ -23,6 +23,7 @@ import (
 //	listed        its ID, if the other controllers list it as a member
 //	removed       its ID, if it was removed from the cluster
 //	other-voters  the voters of the other controllers' cluster, not counting itself, if there are at least two
+//	alike-voters  the other voters, if they have a leader and none is known to run another version
 //	writes        a summary of the Raft entries that it applied
 func (raft *Raft) Property(controller, property string) string {
 	n := raft.set.Controller(controller)
@@ -61,10 +62,29 @@ func (raft *Raft) Property(controller, property string) string {
 		if len(ids) > 1 {
 			return textutil.And(ids)
 		}
+	case "alike-voters":
+		return textutil.And(raft.alikeVoters(n))
 	case "writes":
 		return raft.WritesBefore(controller, time.Time{})
 	}
 	return ""
+}
+
+// alikeVoters returns the other running voters, if they have a leader and none is known to run another version than n.
+func (raft *Raft) alikeVoters(n *nodes.Node) []string {
+	now := raft.Now()
+	others := keep(now.Voters(), func(st *Status) bool { return st.Name != n.Name && !st.State.IsAway() })
+	versions := map[string]bool{}
+	for _, st := range others {
+		if st.HasLog && st.member.node.LastVersion() != "" {
+			versions[st.member.node.LastVersion()] = true
+		}
+	}
+	delete(versions, n.LastVersion())
+	if len(versions) > 0 || !slices.ContainsFunc(others, now.IsHealthy) {
+		return nil
+	}
+	return Names(others)
 }
 
 // isServer reports whether a member of a Raft configuration is n.
@@ -118,9 +138,8 @@ func (raft *Raft) lastMembersWithout(n *nodes.Node) (servers []raftlog.Server) {
 // those.
 func (raft *Raft) StoppedVoters(besides []string) []string {
 	var names []string
-	for _, sv := range raft.lastVoters(raft.set.End(), nil) {
-		n := raft.set.FindNode(sv.ID, sv.Address)
-		if n != nil && n.State == "stopped" && !slices.Contains(besides, n.Name) {
+	for _, st := range raft.Now().Voters() {
+		if n := st.member.node; n != nil && n.State == "stopped" && !slices.Contains(besides, n.Name) {
 			names = append(names, n.Name)
 		}
 	}

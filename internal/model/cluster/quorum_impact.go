@@ -4,14 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
-	"zlog/internal/model/process"
-	"zlog/internal/model/raftlog"
 )
 
 // QuorumRisks returns a warning, or "", for each of the steps of a procedure, which describes the step's effect on
@@ -31,7 +27,7 @@ func (raft *Raft) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 	for i, step := range steps {
 		if step.Impact != "" {
 			if now == nil {
-				now = raft.quorumState(slices.Concat(targets...))
+				now = raft.quorumState()
 			}
 			warnings[i] = now.applyDisruption(step.Impact, targets[i])
 		}
@@ -43,7 +39,6 @@ func (raft *Raft) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 // down.
 type quorumState struct {
 	raft    *Raft
-	at      time.Time
 	voters  []voter
 	removed []string // IDs and names of the members that earlier steps removed
 }
@@ -62,112 +57,22 @@ const (
 	voterDown
 )
 
-// quorumState returns the state of the voters, as seen by the members that are not among the targets.
-func (raft *Raft) quorumState(targets []string) *quorumState {
-	st := &quorumState{raft: raft, at: raft.timeBeforeFinalShutdown()}
-	for _, sv := range raft.lastVoters(st.at, targets) {
-		v := voter{id: sv.ID, name: sv.ID, address: sv.Address, state: raft.voterStateAt(sv, st.at)}
-		if n := raft.set.FindNode(sv.ID, sv.Address); n != nil {
-			v.name = n.Name
+// quorumState returns the state of the voters at the end of the logs, or no voters if no log lists them.
+func (raft *Raft) quorumState() *quorumState {
+	st, now := &quorumState{raft: raft}, raft.Now()
+	if !now.Listed {
+		return st
+	}
+	for _, mb := range now.Voters() {
+		v := voter{id: mb.ID, name: mb.Name, address: mb.Address}
+		if mb.State.IsAway() || len(mb.failures) > 0 {
+			v.state = voterDown
+		} else if mb.State == diagnosis.MemberRunning {
+			v.state = voterUp
 		}
 		st.voters = append(st.voters, v)
 	}
 	return st
-}
-
-// timeBeforeFinalShutdown returns the end of the logs or, if all controllers were stopped at the end, the moment before
-// that. Operators often stop a cluster before collecting its logs.
-func (raft *Raft) timeBeforeFinalShutdown() time.Time {
-	end := raft.set.End()
-	var first time.Time
-	for _, n := range raft.set.Nodes {
-		last := n.LastLifetime()
-		if !n.IsController() || last == nil || last.To.Before(end.Add(-time.Minute)) {
-			continue
-		}
-		if last.Exit == process.ExitLogEnd {
-			return end
-		}
-		for _, m := range n.Significant {
-			if (m.Effect == effect.Stopping || m.Effect == effect.Stopped) && !m.At.Before(last.From) {
-				if first.IsZero() || m.At.Before(first) {
-					first = m.At
-				}
-				break
-			}
-		}
-	}
-	if first.IsZero() {
-		return end
-	}
-	return first.Add(-time.Millisecond)
-}
-
-// lastVoters returns the voters in the latest configuration, preferring the last leader's and avoiding those of the
-// targets. A removed member has an outdated configuration, and one that bootstrapped its own cluster has a different
-// one.
-func (raft *Raft) lastVoters(at time.Time, targets []string) []raftlog.Server {
-	leader := ""
-	for _, r := range raft.Tenures {
-		if !r.From.After(at) && !slices.Contains(targets, r.Node) {
-			leader = r.Node
-		}
-	}
-	var found []raftlog.Server
-	best := -1
-	for _, m := range raft.Memberships {
-		rank := 1
-		switch {
-		case m.At.After(at):
-			continue
-		case m.Node == leader:
-			rank = 2
-		case slices.Contains(targets, m.Node):
-			rank = 0
-		}
-		if rank >= best {
-			best = rank
-			found = m.Servers
-		}
-	}
-	return votersAmong(found)
-}
-
-// voterStateAt returns whether a member was up at a time, according to its own log and those of its peers.
-func (raft *Raft) voterStateAt(sv raftlog.Server, at time.Time) voterState {
-	for _, n := range raft.set.Nodes {
-		for _, o := range raft.Outages(n) {
-			if o.ID != sv.ID {
-				continue
-			}
-			ongoing := !o.From.After(at) && (o.recovery == nil || o.To.After(at))
-			if ongoing && !raft.outageResolved(o) {
-				return voterDown
-			}
-		}
-	}
-	if n := raft.set.FindNode(sv.ID, sv.Address); n != nil {
-		run := n.LifetimeAt(at)
-		if run == nil {
-			return voterUnknown
-		}
-		exited := run.To.Before(at) && (run != n.LastLifetime() || run.Exit != process.ExitLogEnd)
-		if exited || raft.set.NodesDownAfterLogEnd()[n.Name] {
-			return voterDown
-		}
-		return voterUp
-	}
-	for _, m := range raft.set.Significant {
-		if m.At.After(at) {
-			continue
-		}
-		connected := m.Effect == effect.PeerConnected && m.Capture("peer") == sv.ID
-		followed := m.Effect == effect.BecameFollower && m.Capture("leader") == sv.ID
-		if connected || followed {
-			return voterUp
-		}
-	}
-	return voterUnknown
 }
 
 // applyDisruption applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
@@ -241,7 +146,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 // step.
 func (st *quorumState) allLoggedOrRemoved(members []string) bool {
 	return !slices.ContainsFunc(members, func(m string) bool {
-		return !slices.Contains(st.removed, m) && !st.raft.set.Controller(m).IsController()
+		return !slices.Contains(st.removed, m) && !st.raft.IsRemoved(m) && !st.raft.set.Controller(m).IsController()
 	})
 }
 

@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"strings"
+	"slices"
 	"time"
 
 	"zlog/internal/data/event"
@@ -32,72 +32,27 @@ func (raft *Raft) addSameIDFacts() {
 	}
 }
 
-// addReplacementFacts looks for members that are removed and immediately added again at another address. It adds the
-// fact address-changed if the member had just restarted, and otherwise member-replaced: a second process took its ID.
+// addReplacementFacts adds the fact member-replaced if an ID was added at a new address while its old address was still
+// in use: a second process took its place. If the leader had lost the old address, the member has merely moved.
 func (raft *Raft) addReplacementFacts() {
-	type removal struct {
-		m       *event.Match
-		address string
-	}
-	removals := map[string]removal{} // by logging node and member ID
-	addresses := map[string]string{} // by member ID
-	for _, m := range raft.set.Significant {
-		id := m.Capture("member")
-		switch key := m.Node + "\x00" + id; {
-		case m.Effect != effect.MembersChanged:
-		case isRemoval(m):
-			if addresses[id] != "" {
-				removals[key] = removal{m, addresses[id]}
-			}
-		default:
-			r, removed := removals[key]
-			if !removed || m.At.Sub(r.m.At) > 2*time.Second || m.Capture("address") == r.address {
-				break
-			}
-			name := "member-replaced"
-			if old := raft.set.FindNode("", r.address); old != nil && old.ID == id && restartedRecently(old, m.At) {
-				name = "address-changed"
-			}
-			captures := nodes.Fields("member", id, "old", r.address, "new", m.Capture("address"))
-			raft.set.AddFact(name, m.Node, m.At, captures, m, r.m)
-		}
-		for _, sv := range raftlog.ParseServers(m.Capture("servers")) {
-			addresses[sv.ID] = sv.Address
+	for _, c := range raft.roster.changes {
+		if c.removal != nil && raft.wasInUse(c.oldAddress, c.removal) {
+			captures := nodes.Fields("member", c.line.Capture("member"), "old", c.oldAddress, "new", c.Address)
+			raft.set.AddFact("member-replaced", c.line.Node, c.line.At, captures, c.line, c.removal)
 		}
 	}
 }
 
-// addAddressChangeFacts adds the fact address-changed when a peer connects from an address that differs from the one in
-// the Raft configuration.
-func (raft *Raft) addAddressChangeFacts() {
-	known := map[string]string{}
-	reported := map[string]bool{}
-	for _, m := range raft.set.Significant {
-		for _, v := range raft.listedMembers(m) {
-			known[v.ID] = v.Address
-		}
-		id := m.Capture("peer")
-		addr := m.Capture("address")
-		if m.Effect != effect.PeerConnected || !strings.Contains(addr, ":") {
-			continue
-		}
-		moved := known[id] != "" && known[id] != addr
-		if moved && !reported[id+addr] {
-			reported[id+addr] = true
-			n := raft.set.FindNode(id, "")
-			if n == nil || restartedRecently(n, m.At) {
-				captures := nodes.Fields("member", id, "old", known[id], "new", addr)
-				raft.set.AddFact("address-changed", m.Node, m.At, captures, m)
-			}
+// wasInUse reports whether the leader that logged a removal was still connected to an address. A leader logs nothing
+// about a connection that works, and much about one that does not.
+func (raft *Raft) wasInUse(address string, removal *event.Match) bool {
+	if removal.Effect != effect.MembersChanged || address == "" {
+		return false
+	}
+	for _, m := range slices.Backward(raft.set.SignificantBetween(time.Time{}, removal.At.Add(-time.Millisecond))) {
+		if m.Node == removal.Node && raftlog.NamesPeer(m) && m.Capture("address") == address {
+			return !raftlog.ShowsLostContact(m)
 		}
 	}
-}
-
-func restartedRecently(n *nodes.Node, at time.Time) bool {
-	for _, r := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
-		if r.From.Before(at) && at.Sub(r.From) < 2*time.Minute {
-			return true
-		}
-	}
-	return false
+	return true
 }

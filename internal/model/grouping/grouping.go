@@ -4,8 +4,8 @@
 // clusters that were meant to be one. Each cluster is diagnosed separately, so the logs are first grouped in three
 // steps:
 //
-//  1. Join the logs that mention the same controller or address. Usually this yields one group. A cluster ID is weak
-//     evidence, because a copy of a cluster has the same one.
+//  1. Join the logs that mention the same controller or address, or applied the same entries. Usually this yields one
+//     group. A cluster ID is weak evidence, because a copy of a cluster has the same one.
 //  2. Split each group that shows several clusters (two cluster IDs, two bootstraps, or concurrent processes with one
 //     ID), since clusters reuse IDs and addresses. Logs stay together if their controllers interacted or nothing
 //     distinguishes them. Two bootstrapped clusters that were later joined therefore remain one group.

@@ -1,6 +1,7 @@
 package grouping
 
 import (
+	"fmt"
 	"path"
 	"strings"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/clock"
 	"zlog/internal/model/intake"
 	"zlog/internal/model/raftlog"
 )
@@ -98,6 +100,7 @@ func (l *logSummary) addStream(st *intake.Stream, known map[string][]raftlog.Ser
 		l.addKey("address ", m.Capture("endpoint")) // the controller that a router dials
 		l.addMemberLists(m, known)
 	}
+	l.addEntryKeys(st)
 	if n := len(st.Applied); n > 0 {
 		l.isMainLog = true
 		l.index = max(l.index, st.Applied[n-1].Index)
@@ -108,6 +111,20 @@ func (l *logSummary) addStream(st *intake.Stream, known map[string][]raftlog.Ser
 	if len(l.members) == 0 {
 		for _, c := range l.clusters {
 			l.addKey("cluster ", c)
+		}
+	}
+}
+
+// addEntryKeys records some of the Raft entries that a stream applied, with their minute. The members of a cluster apply
+// each entry together, which joins their logs even if those mention no controller at all.
+func (l *logSummary) addEntryKeys(st *intake.Stream) {
+	const every, limit = 4, 32 // every fourth index, so that logs which begin at different times share some
+	const minIndex = 16        // clusters that one script creates together share their first entries
+	added := 0
+	for _, a := range st.Applied {
+		if a.Index >= minIndex && a.Index%every == 0 && added < limit && clock.HasDate(a.At()) {
+			l.addKey("entry ", fmt.Sprint(a.Index, a.Kind, a.At().Unix()/60))
+			added++
 		}
 	}
 }

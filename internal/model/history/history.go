@@ -50,7 +50,8 @@ var Facts = []string{
 	"failover", "flapping", "no-leader", "shut-out", "quorum-lost", "quorum-unreachable", "link-down", "frozen",
 	"same-id", "member-replaced", "history-conflict", "blank-again", "rolled-back", "versions-differ",
 	"clock-skew", "address-changed", "address-left", "start-stuck", "took-part", "apply-disagreement",
-	"removed-running", "link-up", "came-up", "never-met", "returned",
+	"removed-running", "link-up", "came-up", "never-met", "returned", "partition", "member-away",
+	"recovered", "leader-found",
 }
 
 // Build returns the history of everything collected so far.

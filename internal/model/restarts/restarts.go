@@ -79,7 +79,7 @@ func (f *finder) addKilledAtEndFact(n *nodes.Node) {
 	if !endsWithoutExit || isTruncated(n) || last.EndsAfterSnapshot() {
 		return
 	}
-	if last.Start != nil && !f.wasReachable(n) {
+	if last.Start != nil && !f.wasReachable(n) || f.raft.WasRefusingWhileRunning(n) {
 		return // its address may be wrong, in which case connections are refused while it runs
 	}
 	var refused []*event.Match

@@ -27,19 +27,13 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 	if out != nil {
 		return out
 	}
+	snapshot := v.At(at)
 	for _, n := range v.Nodes {
-		out = append(out, v.nodeStateAt(n, at))
+		out = append(out, v.nodeStateAt(n, snapshot.Find(n.Name), at))
 	}
-	seen := map[string]bool{}
-	for _, mb := range v.Memberships {
-		if mb.At.After(at) {
-			break
-		}
-		for _, sv := range mb.Servers {
-			if !seen[sv.ID] && v.FindNode(sv.ID, sv.Address) == nil {
-				seen[sv.ID] = true
-				out = append(out, v.missingMemberStateAt(sv, at))
-			}
+	for _, mb := range slices.Concat(snapshot.Members, snapshot.Outsiders) {
+		if !mb.HasLog && (mb.Removal != nil || slices.Contains(snapshot.Members, mb)) {
+			out = append(out, missingMemberState(mb, snapshot))
 		}
 	}
 	for i := range out {
@@ -47,7 +41,7 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 		st.Voter = "no"
 		st.Links = []diagnosis.Link{}
 		if st.Raft {
-			st.Voter = v.voterStatusAt(st.ID, at)
+			st.Voter = voterStatus(snapshot, st.Node)
 			st.Links = append(st.Links, v.raftLinksAt(st, at, out)...)
 		}
 		if n := v.Node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
@@ -76,8 +70,9 @@ func (v *Views) runsRaft(n *nodes.Node) bool {
 	})
 }
 
-// nodeStateAt returns the state of a node whose log is present, without its connections.
-func (v *Views) nodeStateAt(n *nodes.Node, at time.Time) diagnosis.State {
+// nodeStateAt returns the state of a node whose log is present, without its connections. member is nil unless it
+// runs Raft.
+func (v *Views) nodeStateAt(n *nodes.Node, member *cluster.Status, at time.Time) diagnosis.State {
 	st := diagnosis.State{
 		Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
 		Version: n.LastVersion(), ClusterID: n.ClusterID,
@@ -101,9 +96,9 @@ func (v *Views) nodeStateAt(n *nodes.Node, at time.Time) diagnosis.State {
 	case booting && (!st.Raft || pastStartup):
 		st.Role = "running"
 	}
-	if mb := v.removalOf(n.ID, at); mb != nil && st.Role == "follower" {
-		st.Why = "removed from the cluster at " + timeSeenFrom(mb.At, at)
-		st.Source, st.Line = mb.Match.Source, mb.Match.Line
+	if member != nil && member.Removal != nil && st.Role == "follower" {
+		st.Why = "removed from the cluster at " + timeSeenFrom(member.Removal.At, at)
+		st.Source, st.Line = member.Removal.Source, member.Removal.Line
 	}
 	runs := restarts.EstimateLifetimes(v.Set, n)
 	firstStartupMissing := len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil
@@ -119,14 +114,11 @@ func (v *Views) nodeStateAt(n *nodes.Node, at time.Time) diagnosis.State {
 			break
 		}
 	}
-	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
+	if member != nil && member.State.IsAway() && !isDown(&st) {
+		setAway(&st, member, at)
 		return st
 	}
-	if m := v.refusedAfterLogEnd(n, at); m != nil {
-		st.Role = "gone"
-		st.Certainty = "inferred"
-		st.Source, st.Line = m.Source, m.Line
-		st.Why = "log ends at " + timeSeenFrom(n.Last, at) + ", and " + m.Node + " got connection refused"
+	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
 		return st
 	}
 	st.Certainty = "unknown"
@@ -137,22 +129,6 @@ func (v *Views) nodeStateAt(n *nodes.Node, at time.Time) diagnosis.State {
 		st.Why += "; as of its last log line at " + timeSeenFrom(n.Last, at)
 	}
 	return st
-}
-
-// removalOf returns the change that removed a member, unless it was added again by the given time.
-func (v *Views) removalOf(id string, at time.Time) (removal *cluster.Membership) {
-	for i := range v.Memberships {
-		switch mb := &v.Memberships[i]; {
-		case mb.At.After(at):
-			return removal
-		case mb.Match.Effect != effect.MembersChanged:
-		case slices.ContainsFunc(mb.Servers, func(sv raftlog.Server) bool { return sv.ID == id }):
-			removal = nil
-		case id != "" && mb.Match.Capture("member") == id:
-			removal = mb
-		}
-	}
-	return removal
 }
 
 // replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
@@ -271,72 +247,6 @@ func markGoneIfExited(st *diagnosis.State, runs []restarts.EstimatedLifetime, at
 			st.Source, st.Line = next.End.Source, next.End.Line
 		}
 	}
-}
-
-// refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
-// log had ended, or nil.
-func (v *Views) refusedAfterLogEnd(n *nodes.Node, at time.Time) *event.Match {
-	for _, m := range v.MentionsOf(n) {
-		if m.At.After(at) {
-			return nil
-		}
-		if raftlog.IsConnectionRefused(m) && m.At.After(n.Last) && v.PeerOf(m) == n {
-			return m
-		}
-	}
-	return nil
-}
-
-// missingMemberStateAt infers the state of a member whose log is missing from the other members' logs.
-func (v *Views) missingMemberStateAt(sv raftlog.Server, at time.Time) diagnosis.State {
-	st := diagnosis.State{
-		Node: sv.ID, Kind: diagnosis.Controller, Raft: true, ID: sv.ID, Address: sv.Address,
-		Role: "unknown", Certainty: "unknown", Why: "log not provided",
-	}
-	for _, m := range v.Matches {
-		if m.At.After(at) {
-			break
-		}
-		same := m.Capture("peer") == sv.ID || m.Capture("address") == sv.Address
-		switch {
-		case m.Effect == effect.BecameFollower && m.Capture("leader") == sv.ID:
-			st.Role = "leader"
-			st.Why = "followed by " + m.Node
-		case same && m.Effect == effect.PeerConnected:
-			st.Why = "connected to " + m.Node
-			if st.Role != "leader" {
-				st.Role = "running"
-			}
-		case same && raftlog.IsConnectionRefused(m):
-			st.Role = "gone"
-			st.Why = m.Node + " got connection refused"
-		case same && (m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed):
-			st.Role = "unknown"
-			st.Why = "unreachable from " + m.Node
-		default:
-			continue
-		}
-		st.Certainty = "inferred"
-		st.Source, st.Line = m.Source, m.Line
-		st.Since = diagnosis.Time{Time: m.At}
-	}
-	return st
-}
-
-func (v *Views) voterStatusAt(id string, at time.Time) string {
-	voter := "unknown"
-	for _, mb := range v.Memberships {
-		if mb.At.After(at) {
-			break
-		}
-		voter = "no"
-		for _, sv := range mb.Servers {
-			if sv.ID == id && sv.Voter {
-				voter = "yes"
-			}
-		}
-	}
-	return voter
 }
 
 // raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.

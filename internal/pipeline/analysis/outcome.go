@@ -39,6 +39,12 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	var missingLogs []diagnosis.Unassessed
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
 	sections.Go(func() {
+		for _, p := range history.Parts() {
+			if m := p.Membership(sess.from); m != nil {
+				m.Cluster = p.Name
+				res.Memberships = append(res.Memberships, *m)
+			}
+		}
 		res.Wanted = history.Coverage.WantedInputs()
 		missingLogs = history.Coverage.MissingLogLimitations()
 	})

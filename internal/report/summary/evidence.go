@@ -194,7 +194,7 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 		l.Weight += fileWeight
 	}
 	if e.Note != "" {
-		l.Weight += 2 * keyWeight
+		l.Weight += 3 * keyWeight
 	} else if e.Key {
 		l.Weight += keyWeight
 	} else if r.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for

@@ -29,7 +29,11 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 		a.Headline = "No problems found, but these controllers form separate clusters"
 		a.Finding, a.Explanation, a.Evidence = d, about.Explanation, about.Evidence
 	}
-	a.Explanation = cmp.Or(a.Explanation, strings.Join(a.openFailureNotes(r), " "))
+	changes := a.Clock.membershipNotes(r)
+	if len(changes) > 0 {
+		a.Members = a.Clock.Members(&r.Memberships[0].Table, false)
+	}
+	a.Explanation = cmp.Or(a.Explanation, strings.Join(append(a.openFailureNotes(r), changes...), " "))
 	a.Notes = slices.Concat(a.eventNotes(r), harmlessNotes(r, a.Unrecognized == nil))
 }
 

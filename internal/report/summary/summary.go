@@ -36,6 +36,7 @@ type Answer struct {
 	Finding       *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
 	Explanation   string               // cause and impact, as one paragraph
 	Cause, Impact string               // its two parts; both are empty if it is not that of a finding
+	Members       *MemberList          // nil unless the cluster is the subject
 	Evidence      []EvidenceLine
 	Steps         []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
 	Prevention    string           // how to prevent a resolved incident from recurring
@@ -73,7 +74,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 		a.Notes = append(a.Notes, a.Clock.otherOccurrenceNotes(a.Finding)...)
 		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
-		a.Details = append(a.interruptionNote(r), untimedNote(found)...)
+		a.Details = slices.Concat(a.interruptionNote(r), untimedNote(found), a.Clock.membershipNotes(r))
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
 		interrupted := len(r.Diagnoses) > 0 || r.Interruptions != nil
@@ -137,6 +138,7 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
 	}
+	a.Members = a.Clock.Members(d.Members, d.Status == diagnosis.Resolved)
 	a.Steps = collapseProcedures(d.Remediation, r.Nodes)
 	return a
 }

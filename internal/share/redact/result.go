@@ -41,7 +41,8 @@ var treatments = func() map[string]fieldTreatment {
 		asNode: `Filters.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
-			Diagnosis.Place Hop.Node`,
+			Diagnosis.Place Hop.Node MemberTable.Leader Member.Name Member.UnreachableFrom Membership.Cluster
+			MembershipChange.Member`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source Argument.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Step.Purpose Step.Risk Confirm.Expect

@@ -7,6 +7,7 @@ type Effect string
 // The effects that are used to reconstruct a cluster's history.
 const (
 	Aborted          Effect = "aborted"
+	AddressesListed  Effect = "addresses-listed"
 	AppendRejected   Effect = "append-rejected"
 	Applied          Effect = "applied" // logged for every write to the data model
 	ApplyFailed      Effect = "apply-failed"
@@ -59,6 +60,7 @@ const (
 	Transfer         Effect = "transfer"
 	Unreachable      Effect = "unreachable"
 	VoteRefused      Effect = "vote-refused"
+	VoteRequested    Effect = "vote-requested"
 	Waiting          Effect = "waiting"
 	WriteFailed      Effect = "write-failed"
 )

@@ -37,6 +37,7 @@ func Findings(
 			func(st diagnosis.Step) diagnosis.Step { return adapter.addContextToPointers(st, d.Nodes) })
 		if h := c.Scope.History; h != nil {
 			repaired[c] = dropCompletedSteps(d, h, repaired[c.Origin])
+			dropStepsAgainstHealthyMembers(d, h.Now())
 			warnOfQuorumRisk(d, h)
 		}
 		d.FromAtLeast = predatesLogs(c)
@@ -80,6 +81,7 @@ func One(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	case finding.Rule:
 		describeRule(&d, c, nodes)
 		markKeyEvidence(&d, c)
+		addMembers(&d, c)
 	case finding.Signature:
 		describeSignature(&d, c, nodes)
 		titleOccurrences(&d, c)

@@ -162,7 +162,6 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 		d.Headline = cmp.Or(d.Headline, d.Title) + ": " + lead.Reason.Summary
 	}
 	if d.Headline != "" && c.Kind == finding.Rule {
-		d.Headline += unreachablePeers(c, d.Headline)
 		return
 	}
 	if len(c.Scope.Nodes) < 2 {
@@ -187,26 +186,6 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 			d.Headline = "Resolved: " + d.Headline
 		}
 	}
-}
-
-// unreachablePeers returns a clause that names the controllers that the others could not reach during a critical Raft
-// incident, or "" if its headline names one already.
-func unreachablePeers(c *finding.Linked, headline string) string {
-	peers := inventory.Set{}
-	for _, f := range c.Incident.Members {
-		for _, e := range f.Edges {
-			if e.Target.Kind == inventory.Controller && (e.Class == rules.Refused || e.Class == rules.Silence) {
-				peers.Add(e.Target)
-			}
-		}
-	}
-	names := peers.Names()
-	isRaftOutage := c.Incident.Lead().Layer == rules.RaftLayer && c.Rule.Severity == diagnosis.Critical
-	inHeadline := func(name string) bool { return strings.Contains(headline, name) }
-	if !isRaftOutage || len(names) == 0 || slices.ContainsFunc(slices.Concat(names, c.Nodes), inHeadline) {
-		return ""
-	}
-	return " (" + listNames(names) + " unreachable)"
 }
 
 // pick returns the text that suits the status of c.

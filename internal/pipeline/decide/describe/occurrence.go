@@ -11,6 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -108,6 +109,9 @@ func commonErrors(c *finding.Linked, lines []*event.Match) []string {
 // predatesLogs reports whether a repeated failure starts with the logs of all its nodes, give or take two repeats.
 func predatesLogs(c *finding.Linked) bool {
 	history := c.Scope.History
+	if t := c.Trouble(); t != nil {
+		return t.From.Sub(history.Begin()) <= cluster.MaxDetectionTime
+	}
 	isRepeated := c.Count >= 2 && !c.From.IsZero() && c.Last.After(c.From.Time)
 	if history == nil || !isRepeated || len(c.Nodes) == 0 {
 		return false

@@ -92,6 +92,8 @@ func placeholderValues(c *finding.Linked) rules.ValueFunc {
 			if all := affectedServices(c); c.Origin != nil && len(all) > 1 { // they fail for one reason
 				return listNames(all)
 			}
+		case "missing-members", "member-losses", "voter-count":
+			return memberValue(c, name)
 		case "count":
 			return strconv.Itoa(c.Count)
 		}

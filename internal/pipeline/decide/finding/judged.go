@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
 	"zlog/internal/model/health"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -77,6 +78,16 @@ type Bugs struct {
 // AllLines returns every line that the candidate accounts for.
 func (c *Judged) AllLines() []*event.Match {
 	return slices.Concat(c.Lines, c.Recoveries, c.Supporting)
+}
+
+// Trouble returns the trouble in the cluster's history that c reports, or nil.
+func (c *Judged) Trouble() *cluster.Trouble {
+	for i := 0; c.Best != nil && c.Scope.History != nil && i < len(c.Best.Evidence); i++ {
+		if t := c.Scope.History.TroubleOf(c.Best.Evidence[i]); t != nil {
+			return t
+		}
+	}
+	return nil
 }
 
 // IsConclusiveBug reports whether c is a known bug whose lines have no other cause, whatever else is found.

@@ -17,6 +17,7 @@ import (
 // judgeRules judges the diagnosis rules that hold, and returns those that stand.
 func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
 	j.suppress(all)
+	j.dropExplainedAbsences(all)
 	return slices.DeleteFunc(all, func(c *finding.Judged) bool {
 		if len(c.Subjects) == 0 {
 			return true
@@ -33,7 +34,7 @@ func (j *judge) judgeRule(c *finding.Judged) {
 		c.Course = health.Undated()
 	}
 	sols := solutions(c)
-	c.Best = bestSolution(sols, c)
+	c.Best = bestSolution(unrecovered(sols, c), c)
 	variant := c.Best.Variant
 	c.Severity = cmp.Or(variant.Severity, c.Rule.Severity)
 	c.Confidence = variant.Confidence
@@ -238,6 +239,23 @@ func (j *judge) isBrief(c *finding.Judged) bool {
 		c.ProvisionalAt = j.End("")
 	}
 	return brief
+}
+
+// unrecovered returns the solutions that keep an ongoing finding open, or else all of them. Of two members that were
+// down together, one may be back.
+func unrecovered(sols []*solve.Solution, c *finding.Judged) []*solve.Solution {
+	isOver := map[*solve.Solution]bool{}
+	for _, p := range c.Subjects {
+		recovered := p.Recovered()
+		for _, a := range p.Solutions {
+			isOver[a] = recovered
+		}
+	}
+	open := slices.DeleteFunc(slices.Clone(sols), func(a *solve.Solution) bool { return isOver[a] })
+	if c.Status != diagnosis.Ongoing || len(open) == 0 {
+		return sols
+	}
+	return open
 }
 
 // bestSolution returns the most confident solution, preferring those in the occurrence that c reports.

@@ -26,8 +26,10 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 		lines := c.Lines
 		if !c.IsConclusiveBug() {
 			depth := j.depthOfOwnError(c)
+			isRaft := j.History != nil && j.Rules.LayerOf(c.Signature) == rules.RaftLayer &&
+				depth >= rules.RaftLayer.Depth()
 			lines = slices.DeleteFunc(slices.Clone(lines),
-				func(m *event.Match) bool { return known.explains(m, depth) })
+				func(m *event.Match) bool { return known.explains(m, depth) || isRaft && j.History.IsRoutine(m) })
 		}
 		hasRule := slices.ContainsFunc(found, func(f *finding.Judged) bool { return f.ID == c.ID })
 		if hasRule {

@@ -30,6 +30,9 @@ func (n *network) date(g *group) {
 			in.ClockCorrected = true
 		}
 	}
+	if lead := g.Lead(); lead.Of.Trouble() != nil { // a member may have been missing long before quorum was lost
+		in.From = lead.Occurrences[0].From.Time
+	}
 	g.Outcome = in.Outcome()
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strings"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -79,8 +80,12 @@ func (n *network) place(m *event.Match, text *rules.Reading) *reading {
 // failures splits a candidate where it pauses, because each run may belong to another incident.
 func (n *network) failures(c *finding.Linked) []*finding.Failure {
 	var runs []*finding.Failure
+	margin := lag
+	if c.Trouble() != nil { // the history of the cluster shows exactly when each one ended
+		margin = event.Nearby
+	}
 	for _, o := range c.Occurrences {
-		if len(runs) == 0 || o.From.Sub(runs[len(runs)-1].Last) > 2*lag {
+		if len(runs) == 0 || o.From.Sub(runs[len(runs)-1].Last) > 2*margin {
 			runs = append(runs, &finding.Failure{Of: c, Start: o.From.Time})
 		}
 		f := runs[len(runs)-1]
@@ -89,7 +94,7 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 	}
 	for _, m := range slices.Concat(c.Lines, c.Supporting) {
 		i, _ := slices.BinarySearchFunc(runs, m.At,
-			func(f *finding.Failure, t time.Time) int { return f.Last.Add(lag).Compare(t) })
+			func(f *finding.Failure, t time.Time) int { return f.Last.Add(margin).Compare(t) })
 		f := runs[min(i, len(runs)-1)]
 		f.Lines = append(f.Lines, m)
 	}
@@ -99,8 +104,34 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 		}
 		slices.SortStableFunc(f.Lines, event.ByTime)
 		n.characterize(f)
+		n.addMissingMembers(f)
 	}
 	return runs
+}
+
+// addMissingMembers makes a trouble of the cluster account for the failures to reach its members, from the time at
+// which the first of them was lost.
+func (n *network) addMissingMembers(f *finding.Failure) {
+	if f.Of.Trouble() == nil {
+		return
+	}
+	for _, fact := range f.Of.Facts() {
+		t := n.History.TroubleOf(fact)
+		if t == nil || !diagnosis.AnyOverlaps(f.Occurrences, fact.At, fact.LastAt) {
+			continue
+		}
+		for _, st := range t.Members {
+			ref := rules.Reference{Kind: string(inventory.Controller), ID: cmp.Or(st.ID, st.Name)}
+			_, hostAndPort, _ := strings.Cut(st.Address, ":") // tls:ctrl1.example:6262
+			if colon := strings.LastIndexByte(hostAndPort, ':'); colon > 0 {
+				ref.Host, ref.Port = strings.Trim(hostAndPort[:colon], "[]"), hostAndPort[colon+1:]
+			}
+			f.Targets.Add(n.Inventory.Add(ref, fact.Node))
+			if st.State.IsAway() {
+				f.Start = event.Earlier(f.Start, st.Since)
+			}
+		}
+	}
 }
 
 // characterize sets the layer, the error, the observers, the targets and the edges of a failure.

@@ -179,7 +179,7 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 				c.ProvisionalAt = time.Time{}
 			}
 		}
-		isAlone := len(g.Members) == 1 && !g.Lead().Own
+		isAlone := len(g.Members) == 1 && !g.Lead().Own || c.Trouble() != nil
 		shares = append(shares, health.Share{Incident: g.Occurrence, Own: g.Lead().Occurrences, Conclusive: isAlone})
 	}
 	if lines := keep(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&

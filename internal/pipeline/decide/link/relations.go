@@ -74,13 +74,19 @@ func includes(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Rule || effect.Kind != finding.Rule {
 		return false
 	}
-	return cause.Origin == nil && slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
+	outlasts := effect.Status == diagnosis.Ongoing && cause.Status == diagnosis.Resolved
+	return cause.Origin == nil && !outlasts && slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
 }
 
-// covers reports whether every occurrence of effect is near an occurrence of cause.
+// covers reports whether every occurrence of effect is near an occurrence of cause. The history of a cluster dates its
+// troubles exactly, so one that began after cause was resolved is another matter.
 func covers(cause, effect *finding.Linked) bool {
+	isExact := cause.Trouble() != nil || effect.Trouble() != nil
 	return every(effect.Occurrences, func(o diagnosis.Occurrence) bool {
-		return diagnosis.AnyOverlaps(cause.Occurrences, o.From.Add(-event.Related), o.End().Add(event.Related))
+		near := diagnosis.Overlapping(cause.Occurrences, o.From.Add(-event.Related), o.End().Add(event.Related))
+		return slices.ContainsFunc(near, func(c diagnosis.Occurrence) bool {
+			return !isExact || c.Status != diagnosis.Resolved || o.From.Sub(c.Until.Time) <= event.Nearby
+		})
 	})
 }
 

@@ -1,0 +1,174 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/diff"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// raftCases are the saved runs of lab/raft, with the findings that each must give. Every row of the table in
+// internal/model/cluster/situations.go has a case that needs it, and a near miss.
+var raftCases = map[string]string{
+	"removed-running":      "removed-member-still-running ongoing",
+	"member-removed":       "",
+	"member-joins":         "",
+	"moved":                "advertise-address-changed ongoing",
+	"moved-and-added":      "",
+	"not-listening":        "advertise-address-changed ongoing",
+	"partition":            "network-partition ongoing",
+	"partial-cut":          "asymmetric-network-partition ongoing",
+	"dead-voter-then-stop": "quorum-loss ongoing",
+	"only-voter-stopped":   "quorum-loss over",
+	"voter-off":            "member-down ongoing",
+	"voter-maintained":     "",
+}
+
+func raftCase(name string, logs ...string) []string {
+	dir := filepath.Join("testdata", "raft", name)
+	if len(logs) == 0 {
+		return []string{dir}
+	}
+	var paths []string
+	for _, log := range logs {
+		paths = append(paths, filepath.Join(dir, log+".log.gz"))
+	}
+	return paths
+}
+
+func incidentsOf(r *diagnosis.Result) string {
+	var all []string
+	for _, d := range slices.Concat(r.Incidents()) {
+		all = append(all, fmt.Sprint(d.ID, " ", d.Status))
+	}
+	return strings.Join(all, ", ")
+}
+
+func TestCluster_SavedCases(t *testing.T) {
+	if saved, _ := filepath.Glob("testdata/raft/*/answer.golden"); len(saved) != len(raftCases) && !*updateScripts {
+		t.Errorf("testdata/raft has %d answers for %d cases", len(saved), len(raftCases))
+	}
+	for name, want := range raftCases {
+		logs, _ := filepath.Glob(filepath.Join(raftCase(name)[0], "*.log.gz"))
+		if got := incidentsOf(diagnoseJSON(t, "", logs...)); got != want {
+			t.Errorf("%s: %q, want %q", name, got, want)
+		}
+		_, answer, _ := runZlog(t, "", logs...)
+		golden := filepath.Join(raftCase(name)[0], "answer.golden")
+		if *updateScripts {
+			if err := os.WriteFile(golden, []byte(answer), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		saved, _ := os.ReadFile(golden)
+		if text := diff.Diff(golden, saved, "got", []byte(answer)); text != nil {
+			t.Errorf("go test ./e2e -run Cluster_SavedCases -update rewrites the file:\n%s", text)
+		}
+	}
+}
+
+// With fewer logs, the answer says less, but nothing that did not happen.
+func TestCluster_OneNodesView(t *testing.T) {
+	for _, x := range []struct {
+		name, log, want, never string
+	}{
+		{"voter-off", "ctrl1", "ctrl3 is unreachable", "partition"},
+		{"partition", "ctrl1", "ctrl1 has no leader: ctrl2 and ctrl3 are unreachable", "cluster has lost quorum"},
+		{"dead-voter-then-stop", "ctrl2", "4 voters, of which 2 are missing", "partition"},
+		{"member-joins", "ctrl4", "No problems found", "no leader"},
+		{"only-voter-stopped", "ctrl2", "Controller has no leader", "ongoing"},
+		{"moved", "ctrl1", "ctrl3 is not at the address", "partition"},
+		{"moved-and-added", "ctrl1", "ctrl3 moved to a new address", "same ID"},
+	} {
+		_, answer, _ := runZlog(t, "", raftCase(x.name, x.log)...)
+		if answer = strings.Join(strings.Fields(answer), " "); !strings.Contains(answer, x.want) || strings.Contains(answer, x.never) {
+			t.Errorf("%s from %s: want %q and not %q in: %s", x.name, x.log, x.want, x.never, answer)
+		}
+	}
+}
+
+func TestCluster_MemberTableInEveryOutput(t *testing.T) {
+	logs := raftCase("dead-voter-then-stop", "ctrl1", "ctrl2", "ctrl3", "ctrl4")
+	for _, args := range [][]string{{"diagnose", "--verbose"}, {"report", "-o", "md"}, {"report", "-o", "html"}, {"report", "-o", "brief"}} {
+		_, out, errOut := runZlog(t, "", append(args, logs...)...)
+		if !strings.Contains(out, "stopped at ") || !strings.Contains(out, "unreachable since ") {
+			t.Errorf("%v has no member table:\n%s%s", args, out, errOut)
+		}
+	}
+	table := diagnoseJSON(t, "", logs...).Diagnoses[0].Members
+	var rows []string
+	for _, m := range table.Members {
+		rows = append(rows, fmt.Sprint(m.Name, " ", m.Suffrage, " ", m.State))
+	}
+	const want = "ctrl1 voter running, ctrl2 voter running, ctrl3 voter stopped, ctrl4 voter unreachable"
+	if got := strings.Join(rows, ", "); got != want || table.Voters != 4 || table.Quorum != 3 {
+		t.Errorf("the JSON has %s, with a quorum of %d of %d", got, table.Quorum, table.Voters)
+	}
+}
+
+func TestCluster_StateAgreesWithAnswer(t *testing.T) {
+	_, out, _ := runZlog(t, "", append([]string{"state"}, raftCase("voter-off", "ctrl1", "ctrl2", "ctrl3")...)...)
+	if !strings.Contains(out, "ctrl3: unreachable from ctrl1; its log ends at") {
+		t.Errorf("the state does not call ctrl3 unreachable:\n%s", out)
+	}
+}
+
+// migrationLog returns the log of a controller that ran standalone and then started in cluster mode.
+func migrationLog(version, uninitialized string, standalone bool, then ...string) string {
+	line := func(clock, level, message, rest string) string {
+		return fmt.Sprintf(`{"level":%q,"msg":%q,"time":"2026-03-02T%sZ"%s}`+"\n", level, message, clock, rest)
+	}
+	started := func(clock string) string {
+		return line(clock, "info", "starting ziti-controller", `,"nodeId":"ctrl1","version":"`+version+`"`)
+	}
+	const initialized = `,"func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized"`
+	var log strings.Builder
+	if standalone {
+		log.WriteString(started("08:00:00") + line("08:00:02", "info", "edge initialized", initialized) +
+			line("08:59:50", "info", "shutting down ziti-controller", ""))
+	}
+	log.WriteString(started("09:00:00") +
+		line("09:00:00.010", "info", "initializing fsm", `,"dbPath":"/var/lib/ziti-controller/raft/ctrl-ha.db"`) +
+		line("09:00:00.020", "info", "initial configuration", `,"index":0,"servers":"[[]]"`))
+	for minute := range 8 {
+		log.WriteString(line(fmt.Sprintf("09:%02d:03", minute), "warning", uninitialized+", no default admin exists. Add this "+
+			"node to a cluster using 'ziti agent cluster add tls:ctrl1.example.com:6262' against an existing cluster member", initialized))
+		for _, router := range []string{"Rq3kLw9aZ", "Tb7mXe2cY"} {
+			log.WriteString(line(fmt.Sprintf("09:%02d:20", minute), "error", "unknown/unenrolled router", `,"routerId":"`+router+`"`))
+		}
+	}
+	for i, message := range then {
+		log.WriteString(line(fmt.Sprintf("09:10:%02d", i), "info", message, ""))
+	}
+	return log.String()
+}
+
+func TestCluster_MigrationWithoutDatabase(t *testing.T) {
+	const old, current = "the controller has not been initialized", "the controller has not yet been initialized"
+	for _, x := range []struct{ name, log, want string }{
+		{"1.6", migrationLog("v1.6.8", old, true), "ongoing"},
+		{"2.0", migrationLog("v2.0.3", current, true), "ongoing"},
+		{"without the earlier run", migrationLog("v2.0.3", current, false), "ongoing"},
+		{"imported later, 1.6", migrationLog("v1.6.8", old, true, "initializing from bolt db"), "over"},
+		{"imported later, 2.0", migrationLog("v2.0.3", current, true, "restoring from bolt db"), "over"},
+	} {
+		r := diagnoseJSON(t, x.log)
+		if got := incidentsOf(r); got != "migration-without-database "+x.want {
+			t.Errorf("%s: %s", x.name, got)
+			continue
+		}
+		var steps string
+		for _, step := range r.Diagnoses[0].Remediation {
+			steps += step.Do + "\n"
+		}
+		if !strings.Contains(steps, "`db`") || strings.Contains(steps, "enroll") {
+			t.Errorf("%s: the steps must be about `db`, not enrollment:\n%s", x.name, steps)
+		}
+	}
+}

@@ -1,0 +1,322 @@
+package cluster
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/raftlog"
+)
+
+// parseSuffrage reads Raft's ServerSuffrage, which JSON logs have as a number.
+func parseSuffrage(text string) diagnosis.Suffrage {
+	switch text {
+	case "0", "Voter":
+		return diagnosis.Voter
+	case "1", "Nonvoter":
+		return diagnosis.NonVoter
+	}
+	return ""
+}
+
+// A configuration is the set of members from some time on.
+type configuration struct {
+	from   time.Time
+	seats  []seat
+	listed bool         // a log lists all of them; otherwise they are those that single lines show
+	line   *event.Match // the line that changed it; nil for the first
+}
+
+func (c configuration) start() time.Time { return c.from }
+
+// A seat is the place of one member in a configuration.
+type seat struct {
+	*member
+	address  string
+	suffrage diagnosis.Suffrage
+	since    time.Time // when it got this address; zero if that was before the logs
+}
+
+// seatOf returns the seat of a member, or nil.
+func (c *configuration) seatOf(mb *member) *seat {
+	if i := slices.IndexFunc(c.seats, func(s seat) bool { return s.member == mb }); i >= 0 {
+		return &c.seats[i]
+	}
+	return nil
+}
+
+// configurationAt returns the configuration that applied at a time.
+func (r *roster) configurationAt(at time.Time) *configuration {
+	return &r.configurations[max(0, latest(r.configurations, at))]
+}
+
+// findConfigurations follows the configuration through the logs. Three kinds of line show it:
+//
+//	updating configuration   the leader's account of a change, which is always current
+//	initial configuration    what a member had stored when it started, which may be out of date
+//	an address list          what a follower tells its routers after a change, without IDs
+func (r *roster) findConfigurations(lists []Membership) {
+	r.configurations = []configuration{r.firstConfiguration(lists)}
+	var changed time.Time // by the leader's last account
+	var newest uint64     // the highest Raft index of a configuration so far
+	for _, m := range r.set.Significant {
+		isListed := len(lists) > 0 && lists[0].Match == m
+		index := raftlog.ParseIndex(m.Capture("index"))
+		switch {
+		case isListed && m.Effect == effect.MembersChanged:
+			changed = m.At
+			r.configure(m, r.seatsIn(lists[0].Servers), true)
+		case isListed && m.Effect == effect.Configured:
+			if index >= newest && !changed.After(r.previousExit(m)) {
+				r.configure(m, r.seatsIn(lists[0].Servers), true)
+			}
+		case isListed: // a new member also logs the lists from before it joined
+			if seats := r.seatsIn(lists[0].Servers); (&configuration{seats: seats}).seatOf(r.writerOf(m)) != nil {
+				r.configure(m, seats, true)
+			}
+		case isRemoval(m): // in a line whose list was cut off
+			current, removed := r.configurationAt(m.At), r.byID[m.Capture("member")]
+			r.configure(m, keep(current.seats, func(s seat) bool { return s.member != removed }), current.listed)
+		case m.Effect == effect.AddressesListed:
+			if index > newest && m.At.Sub(changed) > event.Nearby && !r.isCatchingUp(m) {
+				r.configureAddresses(m)
+			}
+		default:
+			continue
+		}
+		newest = max(newest, index)
+		if isListed {
+			lists = lists[1:]
+		}
+	}
+}
+
+// firstConfiguration returns the configuration at the start of the logs: the first list, less the change that it
+// reports. Without a list, it has the members that single lines show.
+func (r *roster) firstConfiguration(lists []Membership) configuration {
+	if len(lists) == 0 {
+		return r.inferConfiguration()
+	}
+	first := lists[0].Match
+	c := configuration{seats: r.seatsIn(lists[0].Servers), listed: true}
+	switch mb := r.byID[first.Capture("member")]; {
+	case first.Effect != effect.MembersChanged || mb == nil:
+	case isRemoval(first):
+		c.seats = append(c.seats, mb.inferSeat())
+	default:
+		c.seats = slices.DeleteFunc(c.seats, func(s seat) bool { return s.member == mb })
+	}
+	return c
+}
+
+// inferConfiguration returns the members that took part in Raft, and those without a log that connected. A log that
+// does not identify its writer counts only if it cannot be the log of one of the latter.
+func (r *roster) inferConfiguration() (c configuration) {
+	for _, mb := range r.members {
+		isUnnamedPeer := func(o *member) bool { return o.node == nil && !r.names(mb, o) }
+		if (mb.tookPart || mb.node == nil) && (mb.id != "" || !slices.ContainsFunc(r.members, isUnnamedPeer)) {
+			c.seats = append(c.seats, mb.inferSeat())
+		}
+	}
+	return c
+}
+
+func (mb *member) inferSeat() seat {
+	return seat{member: mb, address: cmp.Or(mb.dialed, mb.address), suffrage: mb.suffrage}
+}
+
+// names reports whether the log of mb names another member as its peer or leader.
+func (r *roster) names(mb, other *member) bool {
+	return slices.ContainsFunc(mb.node.Significant, func(m *event.Match) bool {
+		return r.byID[m.Capture("peer")] == other || r.byID[m.Capture("leader")] == other
+	})
+}
+
+func (r *roster) seatsIn(servers []raftlog.Server) (seats []seat) {
+	for _, sv := range servers {
+		if mb := r.byID[sv.ID]; mb != nil {
+			seats = append(seats, seat{member: mb, address: sv.Address, suffrage: diagnosis.NonVoter})
+			if sv.Voter {
+				seats[len(seats)-1].suffrage = diagnosis.Voter
+			}
+		}
+	}
+	return seats
+}
+
+// previousExit returns the time of the last line before the process that logged m, or the zero time.
+func (r *roster) previousExit(m *event.Match) time.Time {
+	n := r.set.Node(m.Node)
+	if i := slices.Index(n.Lifetimes, n.LifetimeAt(m.At)); i > 0 {
+		return n.Lifetimes[i-1].To
+	}
+	return time.Time{}
+}
+
+// isCatchingUp reports whether the writer of m had only just begun to apply entries, which may be old ones.
+func (r *roster) isCatchingUp(m *event.Match) bool {
+	mb := r.writerOf(m)
+	if mb == nil {
+		return true
+	}
+	i := latest(mb.uninitialized, m.At)
+	return i >= 0 && m.At.Sub(mb.uninitialized[i].until) < event.Nearby
+}
+
+// listedAddress matches each address in a list such as ["tls:10.0.0.1:6262","tls:10.0.0.2:6262"].
+var listedAddress = regexp.MustCompile(`\w+:(?:\[[\w:.%]+\]|[\w.-]+):\d+`)
+
+// configureAddresses applies a list of addresses. A member whose address is unknown keeps its seat, and so does one that
+// goes on applying entries, whose address must have changed.
+func (r *roster) configureAddresses(m *event.Match) {
+	addresses := listedAddress.FindAllString(m.Capture("addresses"), maxMembers)
+	if len(addresses) == 0 {
+		return
+	}
+	current := r.configurationAt(m.At)
+	next := configuration{seats: slices.DeleteFunc(slices.Clone(current.seats), func(s seat) bool {
+		return s.address != "" && !slices.Contains(addresses, s.address) && s.writeAfter(m.At.Add(time.Second)).IsZero()
+	})}
+	for _, address := range addresses {
+		if mb := r.find("", address); mb != nil && next.seatOf(mb) == nil {
+			next.seats = append(next.seats, seat{member: mb, address: address})
+		}
+	}
+	isUncertain := func(s seat) bool { return s.suffrage == "" || !slices.Contains(addresses, s.address) }
+	isComplete := len(next.seats) == len(addresses) && !slices.ContainsFunc(next.seats, isUncertain)
+	r.configure(m, next.seats, current.listed && isComplete)
+}
+
+// configure records the seats that a line shows, and how they differ from the previous ones.
+func (r *roster) configure(m *event.Match, seats []seat, listed bool) {
+	before := *r.configurationAt(m.At)
+	next := configuration{from: m.At, seats: seats, listed: listed, line: m}
+	differs := len(seats) != len(before.seats) || listed != before.listed
+	for i := range seats {
+		s, old := &seats[i], before.seatOf(seats[i].member)
+		s.since = m.At
+		if old != nil && old.address == s.address {
+			s.since = old.since
+		}
+		if old == nil || *old != *s {
+			differs = true
+			r.noteSeated(m, *s, old)
+		}
+	}
+	for _, old := range before.seats {
+		if next.seatOf(old.member) == nil {
+			r.noteChange(newChange(diagnosis.Removed, old, m))
+		}
+	}
+	if differs {
+		r.configurations = append(r.configurations, next)
+	}
+}
+
+// A change is something that an operator did to the membership.
+type change struct {
+	diagnosis.MembershipChange
+	oldAddress string
+	line       *event.Match
+	removal    *event.Match // for a move, the first of its two steps
+}
+
+func newChange(kind diagnosis.ChangeKind, s seat, line *event.Match) change {
+	c := change{line: line}
+	c.Time.Time, c.Kind, c.Member = line.At, kind, s.name
+	if kind == diagnosis.Removed {
+		c.oldAddress = s.address
+	} else {
+		c.Suffrage, c.Address = s.suffrage, s.address
+	}
+	return c
+}
+
+// noteSeated records the change that gave a member its seat. old is its previous seat, or nil.
+func (r *roster) noteSeated(m *event.Match, s seat, old *seat) {
+	c := newChange(diagnosis.Joined, s, m)
+	// Adding a known ID at another address removes the member first (addPeerAsLeader in raft/member.go, v1.6.8).
+	last := len(r.changes) - 1
+	wasJustRemoved := last >= 0 && r.changes[last].Kind == diagnosis.Removed && r.changes[last].Member == s.name &&
+		m.At.Sub(r.changes[last].line.At) <= event.Simultaneous
+	switch {
+	case wasJustRemoved && r.changes[last].oldAddress != s.address:
+		c.Kind, c.oldAddress, c.removal = diagnosis.Moved, r.changes[last].oldAddress, r.changes[last].line
+		r.changes = r.changes[:last]
+	case old == nil:
+	case old.address != s.address:
+		c.Kind, c.oldAddress = diagnosis.Moved, old.address
+	case old.suffrage == diagnosis.NonVoter && s.suffrage == diagnosis.Voter:
+		c.Kind = diagnosis.Promoted
+	case old.suffrage == diagnosis.Voter && s.suffrage == diagnosis.NonVoter:
+		c.Kind = diagnosis.Demoted
+	default:
+		return
+	}
+	r.noteChange(c)
+}
+
+// noteChange records a change, unless its line is a startup, which does not show when it was made.
+func (r *roster) noteChange(c change) {
+	if c.line.Effect != effect.Configured {
+		r.changes = append(r.changes, c)
+	}
+}
+
+// removalOf returns the line that removed a member, if it had been removed and not added again by a time.
+func (r *roster) removalOf(mb *member, at time.Time) (removal *event.Match) {
+	for i := latest(r.configurations, at); i >= 0; i-- {
+		if c := &r.configurations[i]; c.seatOf(mb) != nil {
+			if removal != nil && len(c.seats) == 1 { // it was a cluster of its own
+				return nil
+			}
+			return removal
+		}
+		removal = r.configurations[i].line
+	}
+	return nil
+}
+
+// isFormerAddress reports whether the cluster listed a member at another address by a time. Raft goes on dialing the old
+// one for some seconds after a move.
+func (r *roster) isFormerAddress(id, address string, at time.Time) bool {
+	place := r.configurationAt(at).seatOf(r.byID[id])
+	return place != nil && !place.since.IsZero() && address != "" && address != place.address
+}
+
+// isRemoval reports whether m records the removal of a member.
+func isRemoval(m *event.Match) bool {
+	return m.Effect == effect.MembersChanged && (m.Capture("command") == "3" || m.Capture("command") == "RemoveServer")
+}
+
+// IsRemoved reports whether a member, given by name or ID, was removed from its cluster and not added again.
+func (raft *Raft) IsRemoved(name string) bool {
+	if len(raft.parts) > 0 {
+		return slices.ContainsFunc(raft.parts, func(p *Raft) bool { return p.IsRemoved(name) })
+	}
+	return raft.roster.removalOf(raft.roster.named(name), never) != nil
+}
+
+// IsAbandoned reports whether an address belonged to a member that has since moved or been removed.
+func (raft *Raft) IsAbandoned(address string) bool {
+	if len(raft.parts) > 0 {
+		return slices.ContainsFunc(raft.parts, func(p *Raft) bool { return p.IsAbandoned(address) })
+	}
+	wasLeft := slices.ContainsFunc(raft.roster.changes, func(c change) bool { return c.oldAddress == address })
+	return address != "" && wasLeft &&
+		!slices.ContainsFunc(raft.roster.configurationAt(never).seats, func(s seat) bool { return s.address == address })
+}
+
+// votersAt counts the members that are not known to be non-voters at a time.
+func (r *roster) votersAt(at time.Time) (voters int) {
+	for _, s := range r.configurationAt(at).seats {
+		if cmp.Or(s.suffrage, diagnosis.Voter) == diagnosis.Voter {
+			voters++
+		}
+	}
+	return voters
+}

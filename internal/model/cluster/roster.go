@@ -1,0 +1,262 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
+)
+
+// maxMembers limits the controllers that a roster follows. A real cluster has a handful.
+const maxMembers = 32
+
+// A roster is the history of one cluster's members: who they were, which of them were up, and who led. Every statement
+// about the cluster as a whole is read from it, through snapshotAt.
+type roster struct {
+	set            *nodes.Set
+	members        []*member
+	byNode         map[*nodes.Node]*member
+	byID           map[string]*member
+	byAddress      map[string]*member
+	configurations []configuration // in order; the first applies from the start of the logs
+	changes        []change
+	leaders        []leadership              // in order
+	troubles       map[*event.Match]*Trouble // by the fact that reports each
+}
+
+// A member is a controller that was, or tried to be, in the cluster. All of its lists are in order.
+type member struct {
+	id      string      // "" if no log shows the Raft ID of node
+	name    string      // that of node, or else id
+	node    *nodes.Node // nil if its log was not provided
+	address string      // the first that any log shows
+
+	// What single lines show, for logs without a Raft configuration.
+	suffrage diagnosis.Suffrage
+	dialed   string // the first address at which Raft dialed it
+	tookPart bool   // it replicated, voted or led, so it was more than a visitor
+
+	// From its own log.
+	runs          []run
+	writes        []time.Time // when it applied Raft entries
+	leaderless    []LeaderlessPeriod
+	uninitialized []waitingPeriod
+	stalls        []period
+
+	// From the logs of the others.
+	failures      map[*member][]*failure // by the member that could not reach it
+	absences      []*failure             // the failures of all members, merged
+	contacts      []contact
+	announcements []announcement
+}
+
+// A period includes its start and excludes its end.
+type period struct{ from, until time.Time }
+
+func (p period) start() time.Time         { return p.from }
+func (p period) covers(at time.Time) bool { return !at.Before(p.from) && at.Before(p.until) }
+
+// latest returns the index of the last item that starts no later than at, or -1. The items must be in order.
+func latest[T interface{ start() time.Time }](items []T, at time.Time) int {
+	after, _ := slices.BinarySearchFunc(items, at, func(item T, at time.Time) int {
+		return cmp.Or(item.start().Compare(at), -1)
+	})
+	return after - 1
+}
+
+// covering returns the item that covers a time. The items must be in order, and must not overlap.
+func covering[T interface {
+	start() time.Time
+	covers(time.Time) bool
+}](items []T, at time.Time) (item T, found bool) {
+	if i := latest(items, at); i >= 0 && items[i].covers(at) {
+		return items[i], true
+	}
+	return item, false
+}
+
+// raftEffects are logged only by a controller that runs Raft.
+var raftEffects = effect.SetOf(
+	effect.Configured, effect.Blank, effect.BecameFollower, effect.BecameCandidate, effect.BecameLeader,
+	effect.LostLeader, effect.Leaderless, effect.PeerConnected, effect.PeerDisconnected, effect.Replicating,
+	effect.ContactMissed, effect.MembersChanged, effect.Leads, effect.SteppedDown,
+)
+
+// voterEffects are logged only by a voter.
+var voterEffects = effect.SetOf(
+	effect.BecameCandidate, effect.BecameLeader, effect.LostLeader, effect.SteppedDown, effect.Leads,
+	effect.Replicating, effect.ContactMissed, effect.MembersChanged,
+)
+
+// newRoster returns the members and the configurations of a cluster. It has no states until Raft.followMembers adds
+// them.
+func newRoster(set *nodes.Set, lists []Membership) *roster {
+	r := &roster{
+		set: set, byNode: map[*nodes.Node]*member{}, byID: map[string]*member{}, byAddress: map[string]*member{},
+	}
+	for _, list := range lists {
+		for _, sv := range list.Servers {
+			r.addMember(sv.ID, sv.Address)
+		}
+	}
+	for _, n := range set.Nodes {
+		if len(n.SortedEntries()) > 0 {
+			r.addNode(n).tookPart = true
+		}
+	}
+	for _, m := range set.Significant {
+		r.noteMembersIn(m)
+	}
+	slices.SortStableFunc(r.members, func(a, b *member) int { return strings.Compare(a.name, b.name) })
+	for _, mb := range r.members {
+		if mb.node != nil {
+			mb.writes = writeTimes(mb.node)
+			mb.uninitialized = waitingPeriods(mb)
+		}
+	}
+	r.findConfigurations(lists)
+	return r
+}
+
+// noteMembersIn adds the writer of a line and the member that it names, with what the line shows about them.
+func (r *roster) noteMembersIn(m *event.Match) {
+	peer, address := m.Capture("peer"), m.Capture("address")
+	namesRaftPeer := raftlog.NamesPeer(m) && peer != ""
+	if raftEffects[m.Effect] || namesRaftPeer {
+		writer := r.addNode(r.set.Node(m.Node))
+		if voterEffects[m.Effect] {
+			writer.suffrage, writer.tookPart = diagnosis.Voter, true
+		}
+	}
+	if leader := r.addMember(m.Capture("leader"), ""); leader != nil {
+		leader.suffrage, leader.tookPart = diagnosis.Voter, true
+	}
+	if !namesRaftPeer && m.Effect != effect.MemberAdded && m.Effect != effect.MemberRemoved {
+		return
+	}
+	mb := r.addMember(peer, address)
+	if mb == nil || m.Effect == effect.PeerConnected || m.Effect == effect.PeerDisconnected {
+		return
+	}
+	mb.tookPart, mb.dialed = true, cmp.Or(mb.dialed, address)
+	if m.Effect == effect.ContactMissed { // a leader checks its lease only with voters
+		mb.suffrage = diagnosis.Voter
+	}
+	mb.suffrage = cmp.Or(parseSuffrage(m.Capture("suffrage")), mb.suffrage)
+}
+
+// addNode returns the member that wrote a log, which it adds if necessary.
+func (r *roster) addNode(n *nodes.Node) *member {
+	if r.byNode[n] == nil {
+		r.byNode[n] = r.add(&member{id: n.ID, name: n.Name, node: n, address: n.Address})
+	}
+	return r.byNode[n]
+}
+
+// addMember returns the member with an ID, which it adds if necessary. It returns nil if id is not an ID.
+func (r *roster) addMember(id, address string) *member {
+	if id == "" || strings.Contains(id, ":") {
+		return nil
+	}
+	mb := r.byID[id]
+	if n := r.set.FindNode(id, address); mb == nil && n != nil {
+		mb = r.addNode(n)
+	} else if mb == nil {
+		mb = r.add(&member{id: id, name: id})
+	}
+	r.byID[id] = mb
+	if address != "" {
+		r.byAddress[address] = mb
+		mb.address = cmp.Or(mb.address, address)
+	}
+	return mb
+}
+
+func (r *roster) add(mb *member) *member {
+	if len(r.members) < maxMembers {
+		r.members = append(r.members, mb)
+	}
+	return mb
+}
+
+// find returns the member with an ID or, failing that, an address. It returns nil if there is none.
+func (r *roster) find(id, address string) *member {
+	return cmp.Or(r.byID[id], r.byAddress[address], r.byNode[r.set.FindNode(id, address)])
+}
+
+// named returns the member with a name, ID or address, or nil.
+func (r *roster) named(name string) *member {
+	return cmp.Or(r.byNode[r.set.Node(name)], r.find(name, name))
+}
+
+// writerOf returns the member that logged a line, or nil.
+func (r *roster) writerOf(m *event.Match) *member { return r.byNode[r.set.Node(m.Node)] }
+
+// writeTimes returns when a node applied Raft entries, in order.
+func writeTimes(n *nodes.Node) (times []time.Time) {
+	for at := range n.Applied() {
+		times = append(times, at)
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	return times
+}
+
+// writeAfter returns when mb first applied a Raft entry after a time, or the zero time.
+func (mb *member) writeAfter(at time.Time) time.Time {
+	if i := mb.writesUntil(at); i < len(mb.writes) {
+		return mb.writes[i]
+	}
+	return time.Time{}
+}
+
+// writesUntil counts the Raft entries that mb had applied by a time.
+func (mb *member) writesUntil(at time.Time) int {
+	n, _ := slices.BinarySearchFunc(mb.writes, at, func(t, at time.Time) int { return cmp.Or(t.Compare(at), -1) })
+	return n
+}
+
+// A waitingPeriod is one in which a controller had no Raft state, and waited to be initialized or added.
+type waitingPeriod struct {
+	period
+	joined bool // it ended because the controller got Raft state
+}
+
+// never is later than any log line.
+var never = time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// joinEffects show that a controller has Raft state.
+var joinEffects = effect.SetOf(
+	effect.Founded, effect.BecameCandidate, effect.BecameLeader, effect.Leads, effect.LogShort,
+	effect.SnapshotReceived, effect.Configured,
+)
+
+// waitingPeriods returns the periods in which a member was uninitialized, according to its own log. A controller that
+// has Raft state but no administrator logs the same warning, so the warning counts only before any sign of that state.
+func waitingPeriods(mb *member) (all []waitingPeriod) {
+	waiting, hasState := false, false
+	for _, m := range mb.node.Significant {
+		if waiting && all[len(all)-1].until.Before(m.At) {
+			waiting, hasState = false, true
+		}
+		isEmptyList := m.Effect == effect.Configured && len(raftlog.ParseServers(m.Capture("servers"))) == 0
+		waitsAtStart := m.Effect == effect.Waiting && !hasState && mb.writesUntil(m.At) == 0
+		switch {
+		case !waiting && (m.Effect == effect.Blank || waitsAtStart):
+			waiting = true
+			write := mb.writeAfter(m.At)
+			all = append(all, waitingPeriod{period{m.At, cmp.Or(write, never)}, !write.IsZero()})
+		case joinEffects[m.Effect] && !isEmptyList, raftlog.FollowsLeader(m):
+			if waiting {
+				all[len(all)-1].until, all[len(all)-1].joined = m.At, true
+			}
+			waiting, hasState = false, true
+		}
+	}
+	return all
+}

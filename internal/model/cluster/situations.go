@@ -1,0 +1,261 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/raftlog"
+)
+
+// A situation is one kind of trouble that a snapshot can show.
+type situation struct {
+	name string
+	// find returns the instances in a snapshot. open has the members that no earlier situation accounts for.
+	find func(s *Snapshot, open []*Status) []*Trouble
+	// isOver reports whether a snapshot shows that an instance has ended. It must not mistake missing news for that.
+	isOver func(s *Snapshot, t *Trouble) bool
+	// matters reports whether an instance is more than a routine event.
+	matters func(t *Trouble) bool
+	report  func(r *roster, t *Trouble) // adds its facts
+}
+
+// situations are tried in this order at every moment of the logs. Each accounts for the members that it names, which
+// the later ones then pass over. Quorum is counted in any case.
+var situations = []situation{
+	// A running controller is no longer a member. ctrl4 is removed at 10:00, and still logs at 10:20, when the logs
+	// end. If it is stopped in between, that is a routine removal.
+	{"removed-running", findRemoved, hasLeftOrReturned, outlivesItsRemoval, (*roster).reportRemoved},
+
+	// A member runs at another address than the one that the cluster dials. ctrl3 restarts at 10:00 with a new address,
+	// and is added again at 10:15. If that happens within minutes, it is a routine move.
+	{"moved", findMoved, isReachableAtItsAddress, isUnfinishedOrLasts(minAbsence), (*roster).reportMoved},
+
+	// A member runs, but its address refuses connections. ctrl3 restarts at 10:00, and is still refusing at 10:01.
+	{"not-listening", findNotListening, isBack, isUnfinishedOrLasts(minAbsence), (*roster).reportNotListening},
+
+	// Voters that provably run cannot reach each other. From 10:00, ctrl1's dials to ctrl3 time out, while ctrl3 logs
+	// one election after another. If ctrl3 logs nothing, it is only unreachable.
+	{"partition", findPartition, areAllWell, lasts(minOutage), (*roster).reportPartition},
+
+	// No member has a leader, and too few voters are left to elect one. Of three voters, ctrl2 is unreachable from
+	// 10:00 and ctrl3 is stopped at 10:30, which is when quorum is lost.
+	{"quorum-lost", findLostQuorum, hasLeaderAgain, isLastingLoss, (*roster).reportLostQuorum},
+
+	// A member is away, and the others carry on. ctrl3 crashes at 10:00 and is back at 10:10. A clean stop that has
+	// ended is routine, however long it took.
+	{"member-away", findAbsent, isBack, isLastingAbsence, (*roster).reportAbsence},
+}
+
+const (
+	// minOutage is longer than it takes to replace a leader whose connections close: the default heartbeatTimeout of 3s,
+	// which Raft stretches to twice that.
+	minOutage = 6 * time.Second
+	// minAbsence is longer than a restart or a reboot.
+	minAbsence = 2 * time.Minute
+	// removedGrace is how long a removed member may keep running before it is reported.
+	removedGrace = 30 * time.Second
+	// maxColdStart is how long a fully stopped cluster may take to elect a leader after its first member starts.
+	maxColdStart = time.Minute
+)
+
+func lasts(limit time.Duration) func(*Trouble) bool {
+	return func(t *Trouble) bool { return t.held >= limit }
+}
+
+func isUnfinishedOrLasts(limit time.Duration) func(*Trouble) bool {
+	return func(t *Trouble) bool { return !t.IsOver() || t.held >= limit }
+}
+
+// each returns one instance for each member for which holds is true.
+func each(members []*Status, holds func(*Status) bool) (all []*Trouble) {
+	for _, st := range keep(members, holds) {
+		all = append(all, &Trouble{Subject: st, Members: []*Status{st}})
+	}
+	return all
+}
+
+func findRemoved(s *Snapshot, _ []*Status) []*Trouble {
+	return each(s.Outsiders, func(st *Status) bool {
+		return st.Removal != nil && st.HasLog && st.IsProven() && !st.Uninitialized
+	})
+}
+
+func hasLeftOrReturned(s *Snapshot, t *Trouble) bool {
+	st := s.Find(t.Subject.Name)
+	return st.Removal == nil || st.State.IsAway() || st.Uninitialized
+}
+
+// outlivesItsRemoval reports whether a removed member ran for as long as the logs go, or until the whole cluster stopped.
+func outlivesItsRemoval(t *Trouble) bool {
+	ranOn := func(st *Status) bool {
+		i := latest(st.member.runs, t.Until)
+		return i < 0 || st.member.runs[i].exit == "" || st.member.runs[i].downSince.Sub(t.Until) > event.Simultaneous
+	}
+	withLogs := keep(t.Snapshot.Members, func(st *Status) bool { return st.HasLog })
+	return t.held >= removedGrace && (!t.IsOver() || len(withLogs) > 0 && !slices.ContainsFunc(withLogs, ranOn))
+}
+
+func findMoved(_ *Snapshot, open []*Status) []*Trouble {
+	return each(open, func(st *Status) bool { return st.NewAddress != "" })
+}
+
+func isReachableAtItsAddress(s *Snapshot, t *Trouble) bool {
+	st := s.Find(t.Subject.Name)
+	return st.Removal != nil || st.NewAddress == "" && isWell(st, t)
+}
+
+func findNotListening(s *Snapshot, open []*Status) []*Trouble {
+	return each(open, func(st *Status) bool {
+		wasReached := st.member.heardBetween(time.Time{}, s.At) // or else its address never worked
+		keepsRefusing := func(f *failure) bool { return st.refusalWhileRunning(f, s.At) >= MaxListenDelay }
+		return st.HasLog && st.IsProven() && slices.ContainsFunc(st.failures, keepsRefusing) && wasReached
+	})
+}
+
+// refusalWhileRunning returns for how long f shows the member's current process refusing connections.
+func (st *Status) refusalWhileRunning(f *failure, at time.Time) time.Duration {
+	i := latest(st.member.runs, at)
+	if i < 0 || !f.isRefusal() || !raftlog.IsConnectionRefused(f.latest) {
+		return 0
+	}
+	process := st.member.runs[i]
+	return event.Earlier(f.latest.LastAt, process.until).Sub(event.Later(f.line.At, process.from))
+}
+
+// isWell reports whether there is news, since t last held, that a member runs, has a leader and can be reached.
+func isWell(st *Status, t *Trouble) bool {
+	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
+	return isRecent && !st.Leaderless && len(st.failures) == 0
+}
+
+func areAllWell(s *Snapshot, t *Trouble) bool {
+	return !slices.ContainsFunc(t.Members, func(then *Status) bool {
+		st := s.Find(then.Name)
+		return st.Removal == nil && !isWell(st, t)
+	})
+}
+
+// findPartition returns the voters on the far side of the broken connections: those without a leader if the others have
+// one, and otherwise the smaller side.
+func findPartition(s *Snapshot, open []*Status) []*Trouble {
+	running := keep(open, func(st *Status) bool { return st.IsProven() && st.MayVote() })
+	isSevered := func(a, b *Status) bool {
+		there, back := a.failureBy(b), b.failureBy(a)
+		return there != nil && there.isSilence() || back != nil && back.isSilence()
+	}
+	ends := keep(running, func(a *Status) bool {
+		return slices.ContainsFunc(running, func(b *Status) bool { return isSevered(a, b) })
+	})
+	if len(ends) == 0 {
+		return nil
+	}
+	t := &Trouble{Members: keep(ends, func(st *Status) bool { return st.Leaderless })}
+	if !s.HasLeader() || len(t.Members) == 0 { // the first one stands for its side
+		t.Members = keep(ends, func(st *Status) bool { return !isSevered(st, ends[0]) })
+	}
+	t.Others = keep(ends, func(st *Status) bool { return !slices.Contains(t.Members, st) })
+	leads := func(st *Status) bool { return st.Name == s.Leader }
+	isLargerSide := len(t.Members) > len(t.Others) && !slices.ContainsFunc(t.Others, leads)
+	if len(t.Others) > 0 && (isLargerSide || slices.ContainsFunc(t.Members, leads)) {
+		t.Members, t.Others = t.Others, t.Members
+	}
+	t.IsPartial = slices.ContainsFunc(t.Members, func(st *Status) bool { return reachesOtherSide(s, st, t.Members) })
+	if len(t.Others) == 0 { // only members without a leader miss each other
+		return nil
+	}
+	return []*Trouble{t}
+}
+
+// reachesOtherSide reports whether a member that is cut off still reaches a voter outside its side: that voter rejects
+// its requests for votes, or neither of them fails to reach the other.
+func reachesOtherSide(s *Snapshot, st *Status, side []*Status) bool {
+	if request := st.member.voteRequestAt(s.At); request != nil && !slices.Contains(Names(side), request.by.name) {
+		return true
+	}
+	return slices.ContainsFunc(s.Voters(), func(o *Status) bool {
+		isOnOtherSide := !o.State.IsAway() && !slices.Contains(side, o)
+		return isOnOtherSide && st.failureBy(o) == nil && o.failureBy(st) == nil
+	})
+}
+
+// findLostQuorum counts the voters from the side of each member without a leader, and blames as few as it can.
+func findLostQuorum(s *Snapshot, open []*Status) []*Trouble {
+	if s.HasLeader() {
+		return nil
+	}
+	voters := s.Voters()
+	var t *Trouble
+	for _, witness := range s.witnesses {
+		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
+			continue
+		}
+		missing := keep(voters, func(st *Status) bool {
+			f := st.failureBy(witness)
+			isPartitioned := f != nil && f.isSilence() && st.NewAddress == "" && !slices.Contains(open, st)
+			isStarting := f != nil && st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
+				f.latest.LastAt.Sub(f.line.At) < MaxListenDelay
+			return st.State.IsAway() || f != nil && !isPartitioned && !isStarting
+		})
+		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
+		if isTooFew && (t == nil || len(missing) < len(t.Members)) {
+			t = &Trouble{Witness: witness, Members: missing}
+		}
+	}
+	if t == nil {
+		return nil
+	}
+	// Voters without a log may have a leader among themselves. Without a list, assume the smallest cluster that could.
+	unseen := len(keep(s.Members, func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }))
+	possible := len(keep(s.Members, (*Status).MayVote))
+	if !s.Listed && possible == 2 {
+		unseen, possible = unseen+1, 3
+	}
+	t.IsOneSided = unseen >= Quorum(possible)
+	return []*Trouble{t}
+}
+
+func hasLeaderAgain(s *Snapshot, t *Trouble) bool {
+	witness := s.Find(t.Witness.Name) // a voter that has just started is not yet known to lack a leader
+	isStillSeeking := witness.IsProven() && witness.Leaderless
+	return s.HasLeader() && !isStillSeeking || !s.LastWrite.Before(t.Last)
+}
+
+// isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.
+func isLastingLoss(t *Trouble) bool {
+	runs := t.Witness.member.runs
+	i := latest(runs, t.Snapshot.At)
+	isColdStart := i > 0 && runs[i-1].exit == diagnosis.MemberStopped && !t.first.Before(runs[i].from) &&
+		t.IsOver() && t.Until.Sub(runs[i].from) <= maxColdStart
+	if !t.Snapshot.Listed { // an unseen voter may be about to win
+		return t.held >= MaxListenDelay && !isColdStart
+	}
+	return t.Last.Sub(t.From) >= minOutage && !isColdStart
+}
+
+// findAbsent returns the members that another one is trying to reach in vain. That includes a running non-voter,
+// without which the cluster is whole.
+func findAbsent(s *Snapshot, open []*Status) []*Trouble {
+	away := keep(open, func(st *Status) bool {
+		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, (*failure).isSilence)
+		_, isMissed := covering(st.member.absences, s.At)
+		return st.State.IsAway() && st.State != diagnosis.MemberStalled && isMissed || isCutOff
+	})
+	all := each(away, func(*Status) bool { return true })
+	for _, t := range all {
+		t.Members = away
+	}
+	return all
+}
+
+func isBack(s *Snapshot, t *Trouble) bool {
+	st := s.Find(t.Subject.Name)
+	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
+	return st.Removal != nil || isRecent && len(st.failures) == 0
+}
+
+func isLastingAbsence(t *Trouble) bool {
+	wasPlanned := t.Subject.State == diagnosis.MemberStopped && t.IsOver()
+	return t.held >= minAbsence && !wasPlanned
+}

@@ -1,0 +1,182 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/nodes"
+)
+
+// addTroubleFacts adds a fact for each trouble in the history, and the fact recovered for each that has ended.
+func (r *roster) addTroubleFacts() {
+	r.troubles = map[*event.Match]*Trouble{}
+	for _, t := range r.findTroubles(situations) {
+		t.situation.report(r, t)
+	}
+}
+
+// addFact adds the fact that reports t at a node. captures alternate between names and values.
+func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.Match, captures ...string) {
+	key := t.situation.name
+	if t.Subject != nil {
+		key += " " + t.Subject.Name
+	}
+	last := t.Last
+	if t.IsOver() {
+		last = event.Later(t.From, event.Earlier(last, t.Until.Add(-time.Millisecond)))
+		r.set.AddFact("recovered", at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
+	}
+	length := textutil.ParsableDuration(cmp.Or(t.Until, t.Last).Sub(t.From))
+	fields := nodes.Fields(slices.Concat(captures, []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())})...)
+	fact := r.set.AddFact(name, at.name, t.From, fields, because...)
+	nodes.ExtendFact(fact, last)
+	r.troubles[fact] = t
+}
+
+// reporterOf returns a member itself if its log was provided, and otherwise the member whose log shows its state.
+func (r *roster) reporterOf(st *Status) *member {
+	if st.HasLog {
+		return st.member
+	}
+	return r.writerOf(cmp.Or(st.announcement, st.Line))
+}
+
+// proofOf returns the lines that show the states of some members, and the failures to reach them.
+func proofOf(members ...*Status) (lines []*event.Match) {
+	for _, st := range members {
+		if st.State != diagnosis.MemberRunning || !st.HasLog {
+			lines = append(lines, st.Line)
+		}
+		for i := 0; i < len(st.failures) && !st.State.IsAway(); i++ {
+			lines = append(lines, st.failures[i].line)
+		}
+		if lost, found := covering(st.member.absences, st.at); found && st.State.IsAway() {
+			lines = append(lines, lost.line)
+		}
+	}
+	return lines
+}
+
+// leaderlessProofOf returns the lines in which some members show that they have no leader at a time.
+func leaderlessProofOf(at time.Time, members ...*Status) (lines []*event.Match) {
+	for _, st := range members {
+		if p, found := covering(st.member.leaderless, at); found {
+			lines = append(lines, p.Evidence...)
+		}
+	}
+	return lines
+}
+
+func (r *roster) reportRemoved(t *Trouble) {
+	st := t.Subject
+	if r.set.HasConcurrentDuplicate(st.member.node) {
+		return
+	}
+	because := slices.Concat([]*event.Match{st.Removal}, leaderlessProofOf(t.Snapshot.At, st))
+	r.addFact(t, "removed-running", st.member, because, "id", st.ID, "address", st.Address)
+}
+
+func (r *roster) reportMoved(t *Trouble) {
+	st := t.Subject
+	r.addFact(t, "address-changed", r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
+		"member", st.Name, "old", st.Address, "new", st.NewAddress, "leader", t.Snapshot.Leader)
+}
+
+func (r *roster) reportNotListening(t *Trouble) {
+	st := t.Subject
+	r.addFact(t, "address-left", st.failures[0].by, proofOf(st), "member", st.Name, "old", st.Address)
+}
+
+func (r *roster) reportPartition(t *Trouble) {
+	scope := "all"
+	if t.IsPartial {
+		scope = "one"
+	}
+	leader := "unknown"
+	if t.Snapshot.HasLeader() {
+		leader = "yes"
+	} else if !slices.ContainsFunc(t.Snapshot.Members, func(st *Status) bool { return !st.HasLog && !st.State.IsAway() }) {
+		leader = "no"
+	}
+	first, peer := t.Members[0], t.Others[0]
+	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...), leaderlessProofOf(t.Snapshot.At, t.Members...))
+	r.addFact(t, "partition", r.reporterOf(first), because,
+		"members", textutil.And(Names(t.Members)), "others", textutil.And(Names(t.Others)), "scope", scope,
+		"leader", leader, "member", first.Name, "member-address", first.Address,
+		"peer", peer.Name, "address", peer.Address)
+}
+
+// reportLostQuorum adds the fact quorum-lost if voters that are known to be down are enough to explain the loss, and
+// otherwise quorum-unreachable.
+func (r *roster) reportLostQuorum(t *Trouble) {
+	voters := len(t.Snapshot.Voters())
+	need := Quorum(voters) - (voters - len(t.Members))
+	// The last to go is the most likely to come back, and one that was merely stopped even more so.
+	down := keep(t.Members, func(st *Status) bool { return st.State.IsDown() })
+	slices.SortStableFunc(down, func(a, b *Status) int {
+		return cmp.Or(btoi(b.State == diagnosis.MemberStopped)-btoi(a.State == diagnosis.MemberStopped), b.Since.Compare(a.Since))
+	})
+	unreachable := keep(t.Members, func(st *Status) bool { return !st.State.IsDown() })
+	name := "quorum-lost"
+	if voters-len(down) >= Quorum(voters) {
+		name = "quorum-unreachable"
+	}
+	captures := []string{
+		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(t.Members)), "need", strconv.Itoa(Quorum(voters)),
+		"refused", strconv.Itoa(len(down)), "members", textutil.And(Names(t.Members)),
+		"unreachable", textutil.And(Names(unreachable)),
+	}
+	if t.IsOneSided {
+		captures = append(captures, "one-sided", "yes")
+	}
+	if len(unreachable) > 0 {
+		captures = append(captures, "address", unreachable[0].Address)
+	}
+	if len(down) >= need {
+		isStopped := func(st *Status) bool { return st.State == diagnosis.MemberStopped }
+		captures = append(captures, "start", textutil.And(Names(down[:need])),
+			"start-later", textutil.And(Names(down[need:])), "spare", textutil.And(Names(unreachable)))
+		if len(keep(down, isStopped)) >= need {
+			captures = append(captures, "merely-stopped", "yes")
+		}
+	} else {
+		captures = append(captures, "start-first", textutil.And(Names(down)))
+	}
+	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Witness), proofOf(t.Members...))
+	r.addFact(t, name, t.Witness.member, because, captures...)
+}
+
+func (r *roster) reportAbsence(t *Trouble) {
+	st := t.Subject
+	witness := r.reporterOf(st)
+	if len(st.failures) > 0 {
+		witness = st.failures[0].by
+	}
+	down := keep(t.Members, func(st *Status) bool { return st.State.IsDown() })
+	r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
+		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
+		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
+		"leader", yesOrNo(t.Snapshot.HasLeader()),
+		"start", textutil.And(Names(down)), "unreachable", textutil.And(Names(keep(t.Members, func(st *Status) bool {
+			return !st.State.IsDown()
+		}))))
+}
+
+func yesOrNo(b bool) string {
+	if b {
+		return "yes"
+	}
+	return "no"
+}
+
+func btoi(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}

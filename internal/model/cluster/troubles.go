@@ -1,0 +1,220 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/raftlog"
+)
+
+// A Trouble is one instance of a situation, from its start to its end.
+type Trouble struct {
+	// The moment that describes it: the latest state that lasted, or for one that is over, the longest.
+	Snapshot *Snapshot
+	Subject  *Status   // the member that it is about; nil if it is about the cluster
+	Members  []*Status // the members at fault
+	Others   []*Status // of a partition: those that Members cannot reach
+	Witness  *Status   // of a lost quorum: a member that has no leader
+
+	IsPartial  bool // of a partition: Members still reach some voters on the other side
+	IsOneSided bool // of a lost quorum: the voters without a log may have a leader
+
+	From, Last time.Time
+	Until      time.Time // of the recovery; zero if the logs do not show one
+
+	situation *situation
+	first     time.Time     // when a snapshot first showed it, which is some seconds after From
+	held      time.Duration // for how long snapshots showed it
+}
+
+// IsOver reports whether the logs show that t has ended.
+func (t *Trouble) IsOver() bool { return !t.Until.IsZero() }
+
+// TroubleOf returns the trouble that a fact reports, or nil.
+func (raft *Raft) TroubleOf(fact *event.Match) *Trouble { return raft.roster.troubles[fact] }
+
+// A tracker follows one situation of one subject through consecutive snapshots.
+type tracker struct {
+	*Trouble
+	current       *Trouble // in the latest snapshot that showed it
+	stretch       time.Duration
+	longest, late *Trouble // the first snapshots of the longest stretch, and of the last one that lasted
+	longestFor    time.Duration
+}
+
+// findTroubles applies the situations to every moment at which anything changed, and returns the instances that matter.
+func (r *roster) findTroubles(table []situation) (found []*Trouble) {
+	type key struct {
+		situation *situation
+		subject   *member
+	}
+	var all []*tracker
+	active := map[key]*tracker{}
+	times := r.momentsOfChange()
+	for i, at := range times {
+		next := times[min(i+1, len(times)-1)]
+		s := r.snapshotAt(at)
+		open := s.Members
+		seen := map[*tracker]bool{}
+		for row := range table {
+			for _, t := range table[row].find(s, open) {
+				t.Snapshot, t.situation = s, &table[row]
+				k := key{situation: t.situation}
+				if t.Subject != nil {
+					k.subject = t.Subject.member
+				}
+				if active[k] == nil || active[k].IsOver() && at.Sub(active[k].Until) > maxElectionPause {
+					active[k] = newTracker(t)
+					all = append(all, active[k])
+				}
+				active[k].add(t, next)
+				seen[active[k]] = true
+				open = keep(open, func(st *Status) bool { return !t.involves(st) })
+			}
+		}
+		for _, tr := range active {
+			if !seen[tr] && !tr.IsOver() && tr.situation.isOver(s, tr.Trouble) {
+				tr.Until = at
+			}
+		}
+	}
+	for _, tr := range all {
+		if t := tr.result(); t.situation.matters(t) {
+			found = append(found, t)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(found), func(t *Trouble) bool { return t.isPartOfLostQuorum(found) })
+}
+
+func (t *Trouble) involves(st *Status) bool {
+	return slices.Contains(t.Members, st) || slices.Contains(t.Others, st)
+}
+
+func newTracker(first *Trouble) *tracker {
+	t := *first
+	t.first, t.From = first.Snapshot.At, first.onset()
+	return &tracker{Trouble: &t}
+}
+
+// add records that a snapshot shows t, and that nothing changes until next.
+func (tr *tracker) add(t *Trouble, next time.Time) {
+	if tr.current == nil || !tr.current.isLike(t) {
+		tr.current, tr.stretch = t, 0
+	}
+	length := next.Sub(t.Snapshot.At)
+	tr.held += length
+	tr.stretch += length
+	tr.Last, tr.Until = next, time.Time{}
+	if tr.stretch >= tr.longestFor {
+		tr.longest, tr.longestFor = t, tr.stretch
+		tr.Members, tr.Subject = t.Members, t.Subject
+	}
+	if tr.stretch >= event.Nearby { // the logs end at different times, so their last seconds mislead
+		tr.late = t
+	}
+}
+
+// result returns the trouble with the snapshot that describes it.
+func (tr *tracker) result() *Trouble {
+	t := *tr.longest
+	if tr.late != nil && !tr.IsOver() {
+		t = *tr.late
+	}
+	t.From, t.Last, t.Until, t.first, t.held = tr.From, tr.Last, tr.Until, tr.first, tr.held
+	return &t
+}
+
+// isLike reports whether two snapshots show a situation with the same members in the same states.
+func (t *Trouble) isLike(o *Trouble) bool {
+	same := func(a, b *Status) bool { return a.member == b.member && a.State == b.State }
+	return slices.EqualFunc(t.Members, o.Members, same) && slices.EqualFunc(t.Others, o.Others, same) &&
+		t.IsPartial == o.IsPartial && t.IsOneSided == o.IsOneSided && t.Snapshot.HasLeader() == o.Snapshot.HasLeader()
+}
+
+// onset returns when t began. Raft takes some seconds to notice that a member is gone, so that is when the last of the
+// members at fault was lost, unless that was long ago.
+func (t *Trouble) onset() time.Time {
+	var lost time.Time
+	switch {
+	case t.Subject != nil && t.Subject.State.IsAway():
+		return t.Subject.Since
+	case t.Witness != nil:
+		lost = t.LastLost().Since
+	}
+	if t.Snapshot.At.Sub(lost) > event.Nearby {
+		return t.Snapshot.At
+	}
+	return lost
+}
+
+// LastLost returns the member at fault that was the last to go.
+func (t *Trouble) LastLost() *Status {
+	return slices.MaxFunc(t.Members, func(a, b *Status) int { return a.Since.Compare(b.Since) })
+}
+
+// isPartOfLostQuorum reports whether t is the absence of a voter that one of some troubles counts as missing. An absence
+// that goes on long after quorum has returned is a problem of its own.
+func (t *Trouble) isPartOfLostQuorum(all []*Trouble) bool {
+	return t.situation.name == "member-away" && slices.ContainsFunc(all, func(q *Trouble) bool {
+		if q.Witness == nil || !slices.Contains(Names(q.Members), t.Subject.Name) {
+			return false
+		}
+		if !q.IsOver() {
+			return !t.IsOver() || t.Until.After(q.From)
+		}
+		return t.IsOver() && t.Until.After(q.From) && t.Until.Sub(q.Until) <= event.Related/2
+	})
+}
+
+// momentsOfChange returns the times at which a snapshot can differ from the one before, and the end of the logs.
+func (r *roster) momentsOfChange() []time.Time {
+	times := []time.Time{r.set.End()}
+	add := func(p period) { times = append(times, p.from, p.until) }
+	for _, c := range r.configurations {
+		times = append(times, c.from)
+	}
+	for _, mb := range r.members {
+		for _, one := range mb.runs {
+			add(one.period)
+		}
+		for _, p := range mb.leaderless {
+			times = append(times, p.From, p.To, p.To.Add(1))
+		}
+		for _, p := range mb.uninitialized {
+			add(p.period)
+		}
+		for _, p := range mb.stalls {
+			add(p)
+		}
+		for _, by := range r.members {
+			for _, f := range mb.failures[by] {
+				add(f.period)
+			}
+		}
+		for _, c := range mb.contacts {
+			times = append(times, c.At)
+			if c.Effect == effect.VoteRequested {
+				times = append(times, c.LastAt.Add(maxElectionPause))
+			}
+		}
+		for _, a := range mb.announcements {
+			times = append(times, a.At)
+		}
+	}
+	times = slices.DeleteFunc(times, func(t time.Time) bool { return t.IsZero() || t.After(r.set.End()) })
+	slices.SortFunc(times, time.Time.Compare)
+	return slices.CompactFunc(times, time.Time.Equal)
+}
+
+// recoveryAt returns the line that shows a recovery at a time, or nil if only an applied entry does.
+func (r *roster) recoveryAt(at time.Time) *event.Match {
+	for _, m := range r.set.SignificantBetween(at.Add(-time.Millisecond), at) {
+		isGoodNews := m.Effect == effect.BecameLeader || m.Effect == effect.Started || m.Effect == effect.MembersChanged
+		if isGoodNews || raftlog.FollowsLeader(m) || raftlog.ShowsPeerContact(m) {
+			return m
+		}
+	}
+	return nil
+}

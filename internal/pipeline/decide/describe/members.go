@@ -1,0 +1,213 @@
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// addMembers gives a finding about the cluster its member table. A finding about one controller's process gets the
+// table and the count if a member is missing at the time.
+func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
+	if t := c.Trouble(); t != nil {
+		d.Members = t.Snapshot.Table()
+		if names := cluster.Names(t.Members); !slices.Equal(names, d.Nodes) {
+			d.Place = names
+		}
+		markLosses(d, t)
+		return
+	}
+	h := c.Scope.History
+	if h == nil || !c.IsProblem() || c.Rule.EffectiveLayer().Depth() > rules.ProcessLayer.Depth() || c.From.IsZero() {
+		return
+	}
+	s := h.Now()
+	if c.Status == diagnosis.Resolved {
+		s = h.At(c.From.Add(c.Until.Sub(c.From.Time) / 2))
+	}
+	isMissing := func(st *cluster.Status) bool { return st.State.IsAway() && slices.Contains(c.Nodes, st.Name) }
+	if len(s.Members) > 1 && slices.ContainsFunc(s.Members, isMissing) {
+		d.Members = s.Table()
+		if c.Status == diagnosis.Ongoing && s.HasLeader() {
+			d.Summary = strings.TrimSpace(d.Summary + " " + describeMargin(s, false))
+		}
+	}
+}
+
+// markLosses points out the lines that show since when each member has been missing.
+func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
+	for _, st := range t.Members {
+		i := slices.IndexFunc(d.Evidence, func(e diagnosis.Evidence) bool {
+			return st.State.IsAway() && st.Line != nil && e.Source == st.Line.Source && e.Line == st.Line.Quotable().Line
+		})
+		if i >= 0 && t.Witness != nil && st == t.LastLost() {
+			d.Evidence[i].Note = "quorum is lost"
+		} else if i >= 0 {
+			d.Evidence[i].Note = st.Name + " is lost"
+		}
+	}
+}
+
+// memberValue returns the placeholders that count the members of a trouble:
+//
+//	missing-members   ctrl3 is stopped and ctrl4 is unreachable
+//	member-losses     ctrl4 became unreachable at 10:39. ctrl3 shut down at 11:34.
+//	voter-count       2 of 4 voters are missing, and quorum requires 3.
+func memberValue(c *finding.Linked, name string) string {
+	t := c.Trouble()
+	if t == nil {
+		return ""
+	}
+	past := c.Status == diagnosis.Resolved
+	switch {
+	case name == "missing-members":
+		return describeMissing(t.Members, past)
+	case name == "member-losses":
+		return describeLosses(t.Members, c.Scope.History.Begin(), past)
+	case t.Witness != nil:
+		return describeShortfall(t, past)
+	case t.Snapshot.HasLeader():
+		return describeMargin(t.Snapshot, past, t.Members...)
+	}
+	return "The logs do not show whether the other members have a leader."
+}
+
+// be returns the form of "to be" for a number of subjects.
+func be(n int, past bool) string {
+	if past {
+		return textutil.Plural(n, "was", "were")
+	}
+	return textutil.Plural(n, "is", "are")
+}
+
+// describeMissing returns one clause for the members that are down, and one for those that are only unreachable.
+func describeMissing(members []*cluster.Status, past bool) string {
+	names := map[string][]string{}
+	for _, st := range members {
+		word := "unreachable"
+		if st.State == diagnosis.MemberStopped {
+			word = "stopped"
+		} else if st.State.IsDown() {
+			word = "down"
+		}
+		names[word] = append(names[word], st.Name)
+	}
+	var clauses []string
+	for _, word := range textutil.SortedKeys(names) {
+		clauses = append(clauses, fmt.Sprintf("%s %s %s", listNames(names[word]), be(len(names[word]), past), word))
+	}
+	return textutil.And(clauses)
+}
+
+// lossSentences say how members were lost, given their names and the time.
+var lossSentences = map[diagnosis.MemberState]string{
+	diagnosis.MemberStopped:  "%s shut down at %s.",
+	diagnosis.MemberCrashed:  "%s exited without a clean shutdown at %s.",
+	diagnosis.MemberExited:   "%s exited to load a Raft snapshot at %s.",
+	diagnosis.MemberStalled:  "%s hung at %s.",
+	diagnosis.MemberRefusing: "%s began to refuse connections at %s.",
+	diagnosis.MemberSilent:   "%s became unreachable at %s.",
+}
+
+// describeLosses tells how each member was lost, in order. Those that went together share a sentence.
+func describeLosses(members []*cluster.Status, logsBegin time.Time, past bool) string {
+	lost := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return !st.State.IsAway() })
+	slices.SortStableFunc(lost, func(a, b *cluster.Status) int { return a.Since.Compare(b.Since) })
+	var sentences []string
+	for len(lost) > 0 {
+		first, n := lost[0], 1
+		for n < len(lost) && lost[n].State == first.State && lost[n].HasLog == first.HasLog &&
+			lost[n].Since.Sub(first.Since) <= event.Nearby {
+			n++
+		}
+		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
+		sentence := fmt.Sprintf(lossSentences[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
+		switch {
+		case !first.HasLog && first.Since.Sub(logsBegin) <= event.Nearby:
+			sentence = fmt.Sprintf("%s %s already missing when the logs begin.", names, be(n, true))
+		case first.State == diagnosis.MemberSilent && first.HasLog:
+			sentence = strings.TrimSuffix(sentence, ".") +
+				textutil.Plural(n, ", and its log ends there.", ", and each one's log ends there.")
+		}
+		sentences = append(sentences, sentence)
+		lost = lost[n:]
+	}
+	running := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return st.State.IsAway() })
+	if len(running) > 0 {
+		sentences = append(sentences, fmt.Sprintf("%s %s running, but the other members could not connect.",
+			listNames(cluster.Names(running)), be(len(running), past)))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// describeShortfall counts the voters of a cluster that has too few.
+func describeShortfall(t *cluster.Trouble, past bool) string {
+	voters, missing := len(t.Snapshot.Voters()), len(t.Members)
+	switch {
+	case voters == 1 && t.Snapshot.Listed:
+		return fmt.Sprintf("%s %s the only voter.", t.Members[0].Name, be(1, past))
+	case voters == 1:
+		return fmt.Sprintf("%s is the only voter that the logs show.", t.Members[0].Name)
+	case t.Snapshot.Listed:
+		return fmt.Sprintf("%d of %d voters %s missing, and quorum requires %d.",
+			missing, voters, be(missing, past), cluster.Quorum(voters))
+	}
+	return fmt.Sprintf("The logs show %d voters, of which %d %s missing; no log has the full member list.",
+		voters, missing, be(missing, past))
+}
+
+// describeMargin says how many more voters a cluster that has a leader can lose. cutOff are members that run, but take
+// no part. Without a list of the members, each that may vote counts.
+func describeMargin(s *cluster.Snapshot, past bool, cutOff ...*cluster.Status) string {
+	voters, missing := 0, 0
+	for _, st := range s.Members {
+		if st.MayVote() {
+			voters++
+		}
+		if st.MayVote() && (st.State.IsAway() || slices.Contains(cutOff, st)) {
+			missing++
+		}
+	}
+	spare := voters - missing - cluster.Quorum(voters)
+	margin := "the cluster cannot lose another"
+	if spare > 0 {
+		margin = fmt.Sprintf("the cluster can lose %d more", spare)
+	}
+	count := fmt.Sprintf("%d of %d voters %s missing, and quorum requires %d",
+		missing, voters, be(missing, past), cluster.Quorum(voters))
+	switch {
+	case missing == 0:
+		return "Non-voters do not count toward quorum."
+	case spare < 0 || past && !s.Listed:
+		return "The other members kept a leader."
+	case !s.Listed:
+		return fmt.Sprintf("No log lists the members; if there are %d voters, %s.", voters, margin)
+	case past:
+		return count + "."
+	}
+	return count + ", so " + margin + "."
+}
+
+// dropStepsAgainstHealthyMembers deletes the procedure from the first step that would remove or reset a member which
+// the finding does not blame, and whose own log shows it working at the end.
+func dropStepsAgainstHealthyMembers(d *diagnosis.Diagnosis, now *cluster.Snapshot) {
+	i := slices.IndexFunc(d.Remediation, func(step diagnosis.Step) bool {
+		isDestructive := step.Impact == diagnosis.ImpactRemove || step.Impact == diagnosis.ImpactReset
+		st := now.Find(step.Member)
+		return isDestructive && st != nil && now.IsHealthy(st) && !slices.Contains(d.Nodes, st.Name)
+	})
+	for i > 0 && d.Remediation[i].Recipe != nil && d.Remediation[i-1].Recipe != nil {
+		i--
+	}
+	if i >= 0 {
+		d.Remediation = d.Remediation[:i]
+	}
+}

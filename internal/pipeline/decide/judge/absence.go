@@ -1,0 +1,45 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/solve"
+)
+
+// absenceFact says only that a member of the cluster is missing.
+const absenceFact = "fact:member-away"
+
+// dropExplainedAbsences removes the solutions that say that a member is missing, if another rule says why.
+func (j *judge) dropExplainedAbsences(all []*finding.Judged) {
+	for i := 0; i < len(all) && len(j.Of(absenceFact)) > 0; i++ {
+		c := all[i]
+		removeSolutions(c, func(a *solve.Solution) bool {
+			isAbsence := len(a.Required) > 0 && a.Required[0].Signature == absenceFact
+			return isAbsence && slices.ContainsFunc(all, func(o *finding.Judged) bool {
+				return o != c && j.explainsAbsence(o, c.ID, a.Required[0])
+			})
+		})
+	}
+}
+
+// explainsAbsence reports whether c is a fault of the missing member during its absence, which either ends a process or
+// lists the rule about the absence under explains.
+func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Match) bool {
+	endsProcess := c.Rule.EffectiveLayer().Depth() <= rules.ProcessLayer.Depth()
+	if !endsProcess && !slices.Contains(c.Rule.Explains, id) {
+		return false
+	}
+	name := absence.Capture("member")
+	isAboutMember := func(m *event.Match) bool {
+		return endsProcess && m.Node == name || j.Peer(m) == name || m.Capture("address") == absence.Capture("address")
+	}
+	return slices.ContainsFunc(solutions(c), func(a *solve.Solution) bool {
+		from, to := a.Span()
+		during := !from.After(absence.LastAt) && !to.Before(absence.At.Add(-event.Nearby))
+		return during && cmp.Or(a.Variant.Kind, c.Rule.Kind) == "fault" && slices.ContainsFunc(a.Required, isAboutMember)
+	})
+}

@@ -1,0 +1,89 @@
+# Moving a standalone controller into a cluster. The import runs only at a startup without Raft state, and only if the
+# configuration still has `db:` (TryInitializeRaftFromBoltDb in controller/controller.go, v1.6.8 and v2.0.3).
+version: 1
+
+signatures:
+  - id: initializing-from-bolt-db
+    title: Controller is importing its standalone database into a new cluster
+    category: storage
+    severity: info
+    when:
+      - {msg: {is: initializing from bolt db}}
+    meaning: The configuration has both `db` and `cluster`, so the file in `path` becomes the data of a new cluster.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/controller.go:725","func":"github.com/openziti/ziti/controller.(*Controller).InitializeRaftFromBoltDb","level":"info","msg":"initializing from bolt db","path":"/var/lib/ziti-controller/bbolt.db","time":"2026-03-02T09:00:05.100Z","timelineId":"Xq3b9LkPz"}'
+      no-match:
+        - '{"level":"info","msg":"initializing fsm","time":"2026-03-02T09:00:05.100Z"}'
+
+diagnoses:
+  - id: migration-without-database
+    title: Migration to a cluster did not import the database
+    headline: '{node} was switched to cluster mode without importing its database'
+    resolved-headline: '{node} ran in cluster mode without its database for {duration}'
+    kind: fault
+    severity: critical
+    summary: '{node} ran as a standalone controller, and restarted in cluster mode with an empty data directory.'
+    cause: >-
+      A controller imports its old database only if `db` is still set beside `cluster`. Until then it knows no routers
+      or identities. The old file is unchanged.
+    remedy:
+      - do: Stop the controller.
+        command: '@stop ziti-controller'
+        run-on: '{node}'
+        warning: do not re-enroll any router, and do not run "ziti agent cluster init", which creates an empty network.
+        impact: stop
+      - do: Move the new, empty cluster's data aside, because the import runs only without it.
+        command: '@move-data {node.datadir|the dataDir path}'
+        run-on: '{node}'
+        warning: anything that was created since the initialization stays in the moved files.
+        if: {text: [raft cluster bootstrap complete]}
+      - do: Set `db` to the path of the old database file, keep the `cluster` section, and start the controller.
+        command: '@start ziti-controller'
+        run-on: '{node}'
+        warning: do this on one controller only, or each will bootstrap a cluster of its own.
+      - do: Once the routers have reconnected, remove `db` from the configuration. Keep the file as a backup.
+        run-on: '{node}'
+    after-recovery:
+      - do: Remove `db` from the configuration, and keep the file as a backup.
+        run-on: '{node}'
+    default-installation: package
+    confirm:
+      - command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
+        expect: a `cluster` section, and no `db`
+    alternatives:
+      - cause: The controller is meant to join an existing cluster.
+        check: another controller has the network's data. If so, add this one to its cluster, without `db`.
+      - cause: A cluster member lost its data directory.
+        check: the controller's older logs have Raft messages.
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/initialization"]
+    suppresses: [not-initialized, router-unknown]
+    evidence: [not-initialized, leaderless-threshold, router-unknown-to-controller, login-unknown-username]
+    resolved-by:
+      - {see: [initializing-from-bolt-db, restoring-from-bolt-db], at: node}
+    when:
+      - name: it ran standalone before
+        confidence: certain
+        starts-at: waits
+        steps:
+          - {see: not-initialized, at: node, as: waits, where: {address: "!"}}
+          - {see: edge-initialized, at: node, as: standalone, before: waits}
+          - {absent: [storage-opened, raft-initial-config], at: node, before: standalone}
+          - {absent: [peer-connected, raft-entering-leader], not-at: [node]}
+          - {absent: peer-connected, at: node}
+          - {absent: [initializing-from-bolt-db, restoring-from-bolt-db], at: node, before: waits}
+          - {see: [not-initialized, router-unknown-to-controller], at: node, within: {of: waits, from: 30s, to: 24h}}
+          - {maybe: bootstrap-complete, at: node, after: waits}
+      - name: its earlier runs are not logged, but a network depends on it
+        confidence: likely
+        starts-at: waits
+        headline: '{node} is in cluster mode with no data, so it rejects its routers'
+        summary: >-
+          {node} is uninitialized, although enrolled routers connect to it. This is how a migration to a cluster ends if
+          it does not import the database.
+        steps:
+          - {see: not-initialized, at: node, as: waits, where: {address: "!"}}
+          - {see: router-unknown-to-controller, at: node, times: 2, during: waits}
+          - {absent: [fact:blank-again, peer-connected], at: node}
+          - {absent: [initializing-from-bolt-db, restoring-from-bolt-db, raft-entering-leader], at: node, before: waits}
+          - {maybe: bootstrap-complete, at: node, after: waits}
