@@ -152,6 +152,8 @@ linters:
     rules:
       - path: _test\.go
         linters: [errcheck, errorlint, gocyclo, gosec, lll, unparam] # tests quote whole log lines and check results
+      - path: (^|/)sim/
+        text: G40[14]|G505 # the simulator needs seeded randomness, and fingerprints like OpenZiti's
       - path: _test\.go
         text: SA4000 # tests repeat a call to check determinism
 formatters:

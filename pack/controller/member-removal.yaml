@@ -37,6 +37,9 @@ signatures:
     when:
       - {msg: "removed ourself, transitioning to follower"}
       - {msg: "removed ourself, shutting down"}
+    harmless-note: This is expected when the leader is retired and then stopped.
+    harmless:
+      - {then: [shutdown-begin]}
     meaning: >-
       Raft stops on this controller and the remaining members elect a new leader. The process keeps running with data
       that is no longer updated.

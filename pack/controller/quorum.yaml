@@ -187,7 +187,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{voter-count} {member-losses}'
-    cause: Without quorum, a controller has no leader and accepts no writes.
+    cause: Without quorum, a controller has no leader and accepts no writes, such as new terminators.
     remedy:
       - do: Start the controller, which restores quorum.
         command: '@start ziti-controller'

@@ -105,6 +105,7 @@ func (r *roster) firstConfiguration(lists []Membership) configuration {
 	c := configuration{seats: r.seatsIn(lists[0].Servers), listed: true}
 	switch mb := r.byID[first.Capture("member")]; {
 	case first.Effect != effect.MembersChanged || mb == nil:
+	case isRemoval(first) && mb.isForeignTo(r.writerOf(first), lists): // Raft logs it even if the ID is no member's
 	case isRemoval(first):
 		c.seats = append(c.seats, mb.inferSeat())
 	default:
@@ -123,6 +124,19 @@ func (r *roster) inferConfiguration() (c configuration) {
 		}
 	}
 	return c
+}
+
+// isForeignTo reports whether the log of mb shows another cluster than that of other, which may be nil: it has another
+// ID, or lists only mb.
+func (mb *member) isForeignTo(other *member, lists []Membership) bool {
+	if mb.node == nil || other == nil || other.node == nil || other == mb {
+		return false
+	}
+	isAlone := func(l Membership) bool {
+		return l.Node == mb.node.Name && len(l.Servers) == 1 && l.Servers[0].ID == mb.id
+	}
+	idsDiffer := mb.node.ClusterID != "" && other.node.ClusterID != "" && mb.node.ClusterID != other.node.ClusterID
+	return idsDiffer || slices.ContainsFunc(lists, isAlone)
 }
 
 func (mb *member) inferSeat() seat {
@@ -170,8 +184,8 @@ func (r *roster) isCatchingUp(m *event.Match) bool {
 // listedAddress matches each address in a list such as ["tls:10.0.0.1:6262","tls:10.0.0.2:6262"].
 var listedAddress = regexp.MustCompile(`\w+:(?:\[[\w:.%]+\]|[\w.-]+):\d+`)
 
-// configureAddresses applies a list of addresses. A member whose address is unknown keeps its seat, and so does one that
-// goes on applying entries, whose address must have changed.
+// configureAddresses applies a list of addresses. A member whose address is unknown keeps its seat, and so does one
+// that goes on applying entries, whose address must have changed.
 func (r *roster) configureAddresses(m *event.Match) {
 	addresses := listedAddress.FindAllString(m.Capture("addresses"), maxMembers)
 	if len(addresses) == 0 {
@@ -270,10 +284,7 @@ func (r *roster) noteChange(c change) {
 // removalOf returns the line that removed a member, if it had been removed and not added again by a time.
 func (r *roster) removalOf(mb *member, at time.Time) (removal *event.Match) {
 	for i := latest(r.configurations, at); i >= 0; i-- {
-		if c := &r.configurations[i]; c.seatOf(mb) != nil {
-			if removal != nil && len(c.seats) == 1 { // it was a cluster of its own
-				return nil
-			}
+		if r.configurations[i].seatOf(mb) != nil {
 			return removal
 		}
 		removal = r.configurations[i].line
@@ -281,8 +292,8 @@ func (r *roster) removalOf(mb *member, at time.Time) (removal *event.Match) {
 	return nil
 }
 
-// isFormerAddress reports whether the cluster listed a member at another address by a time. Raft goes on dialing the old
-// one for some seconds after a move.
+// isFormerAddress reports whether the cluster listed a member at another address by a time. Raft goes on dialing the
+// old one for some seconds after a move.
 func (r *roster) isFormerAddress(id, address string, at time.Time) bool {
 	place := r.configurationAt(at).seatOf(r.byID[id])
 	return place != nil && !place.since.IsZero() && address != "" && address != place.address
@@ -307,8 +318,8 @@ func (raft *Raft) IsAbandoned(address string) bool {
 		return slices.ContainsFunc(raft.parts, func(p *Raft) bool { return p.IsAbandoned(address) })
 	}
 	wasLeft := slices.ContainsFunc(raft.roster.changes, func(c change) bool { return c.oldAddress == address })
-	return address != "" && wasLeft &&
-		!slices.ContainsFunc(raft.roster.configurationAt(never).seats, func(s seat) bool { return s.address == address })
+	isThere := func(s seat) bool { return s.address == address }
+	return address != "" && wasLeft && !slices.ContainsFunc(raft.roster.configurationAt(never).seats, isThere)
 }
 
 // votersAt counts the members that are not known to be non-voters at a time.

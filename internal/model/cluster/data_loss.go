@@ -51,7 +51,8 @@ func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
 	if before != nil {
 		since = before.At
 	}
-	if i < 1 || n.AppliedIndexAt(blank.At) <= maxBootstrapIndex || !appliedBetween(n, since, blank.At) {
+	isDated := blank.Clock >= event.ClockLocal // or else the order of its files is a guess
+	if i < 1 || !isDated || n.AppliedIndexAt(blank.At) <= maxBootstrapIndex || !appliedBetween(n, since, blank.At) {
 		return nil
 	}
 	return n.Lifetimes[i-1].End
@@ -154,7 +155,8 @@ func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
 	return slices.ContainsFunc(raft.set.SignificantBetween(from, to.Add(event.Nearby)), func(m *event.Match) bool {
 		isLeaders := m.Effect == effect.ContactMissed || m.Effect == effect.Replicating
 		o := raft.set.Node(m.Node)
-		return isLeaders && raft.set.PeerOf(m) == n && !o.First.After(from) && !o.Last.Before(to) && !hasGap(o)
+		covers := m.Clock >= event.ClockLocal && !o.First.After(from) && !o.Last.Before(to) && !hasGap(o)
+		return isLeaders && raft.set.PeerOf(m) == n && covers
 	})
 }
 

@@ -42,6 +42,7 @@ type leaderSearch struct {
 	done     []LeaderlessPeriod
 	open     *LeaderlessPeriod
 	lastSign effect.Effect // the last change of role in the open period
+	isLeader bool          // it entered the leader state, and has not logged that it left it
 }
 
 // LeaderlessPeriods returns the periods in which n had no leader, according to its own log. Only a leader can make a
@@ -79,6 +80,16 @@ func (s *leaderSearch) advanceTo(at time.Time) {
 
 func (s *leaderSearch) add(m *event.Match) {
 	switch m.Effect {
+	case effect.BecameLeader:
+		s.isLeader = true
+	case effect.SteppedDown, effect.BecameFollower, effect.BecameCandidate, effect.Started:
+		s.isLeader = false
+	case effect.LostLeader:
+		if s.isLeader { // a leader waits for no heartbeat, so the line is out of order
+			return
+		}
+	}
+	switch m.Effect {
 	case effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless:
 		if s.open == nil {
 			s.open, s.lastSign = &LeaderlessPeriod{From: s.lossBefore(m)}, ""
@@ -87,7 +98,8 @@ func (s *leaderSearch) add(m *event.Match) {
 			s.lastSign = m.Effect
 		}
 		const maxElectionsQuoted = 12
-		if len(s.open.Evidence) < maxElectionsQuoted || m.Effect == effect.SteppedDown || m.Effect == effect.Leaderless {
+		isMilestone := m.Effect == effect.SteppedDown || m.Effect == effect.Leaderless
+		if len(s.open.Evidence) < maxElectionsQuoted || isMilestone {
 			s.open.Evidence = append(s.open.Evidence, m)
 		}
 		s.open.To = event.Later(s.open.To, m.LastAt)

@@ -89,7 +89,8 @@ func (raft *Raft) followMembers() {
 
 // exitStates maps the exits that a process logs to the state that follows.
 var exitStates = map[process.ExitKind]diagnosis.MemberState{
-	process.ExitClean: diagnosis.MemberStopped, process.ExitPanic: diagnosis.MemberCrashed, process.ExitAborted: diagnosis.MemberCrashed,
+	process.ExitClean: diagnosis.MemberStopped, process.ExitPanic: diagnosis.MemberCrashed,
+	process.ExitAborted:  diagnosis.MemberCrashed,
 	process.ExitSnapshot: diagnosis.MemberExited,
 }
 
@@ -188,8 +189,7 @@ func (r *roster) noteContact(m *event.Match) {
 		return
 	}
 	mb.contacts = append(mb.contacts, contact{m, writer})
-	hasNamesake := mb.node != nil && r.set.HasConcurrentDuplicate(mb.node)
-	if m.Effect == effect.PeerConnected && address != "" && !hasNamesake {
+	if m.Effect == effect.PeerConnected && address != "" {
 		mb.announcements = append(mb.announcements, announcement{contact{m, writer}, address})
 	}
 }
@@ -204,8 +204,8 @@ func (mb *member) heardBetween(from, until time.Time) bool {
 	return false
 }
 
-// voteRequestAt returns a line in which another member rejects the request of mb for a vote, if mb was still sending such
-// requests at a time. A run of them is one line, which later ones do not end.
+// voteRequestAt returns a line in which another member rejects the request of mb for a vote, if mb was still sending
+// such requests at a time. A run of them is one line, which later ones do not end.
 func (mb *member) voteRequestAt(at time.Time) *contact {
 	last := latest(mb.contacts, at)
 	for i := last; i >= 0 && i > last-maxMembers; i-- {

@@ -53,7 +53,8 @@ func (raft *Raft) addLinkFacts() {
 			}
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
-		voters := keep(raft.roster.configurationAt(o.From).seats, func(s seat) bool { return s.suffrage == diagnosis.Voter })
+		seats := raft.roster.configurationAt(o.From).seats
+		voters := keep(seats, func(s seat) bool { return s.suffrage == diagnosis.Voter })
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}

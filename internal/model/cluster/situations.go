@@ -49,8 +49,8 @@ var situations = []situation{
 }
 
 const (
-	// minOutage is longer than it takes to replace a leader whose connections close: the default heartbeatTimeout of 3s,
-	// which Raft stretches to twice that.
+	// minOutage is longer than it takes to replace a leader whose connections close: the default heartbeatTimeout of
+	// 3s, which Raft stretches to twice that.
 	minOutage = 6 * time.Second
 	// minAbsence is longer than a restart or a reboot.
 	minAbsence = 2 * time.Minute
@@ -87,7 +87,8 @@ func hasLeftOrReturned(s *Snapshot, t *Trouble) bool {
 	return st.Removal == nil || st.State.IsAway() || st.Uninitialized
 }
 
-// outlivesItsRemoval reports whether a removed member ran for as long as the logs go, or until the whole cluster stopped.
+// outlivesItsRemoval reports whether a removed member ran for as long as the logs go, or until the whole cluster
+// stopped.
 func outlivesItsRemoval(t *Trouble) bool {
 	ranOn := func(st *Status) bool {
 		i := latest(st.member.runs, t.Until)
@@ -121,6 +122,11 @@ func (st *Status) refusalWhileRunning(f *failure, at time.Time) time.Duration {
 		return 0
 	}
 	process := st.member.runs[i]
+	if i > 0 && st.member.runs[i-1].exit != diagnosis.MemberStopped && process.from.Sub(f.line.At) > minAbsence {
+		if before := st.member.runs[i-1]; before.until.Sub(before.from) < MaxListenDelay {
+			return 0 // in a restart loop, repeated lines are counted together, and so make one long run
+		}
+	}
 	return event.Earlier(f.latest.LastAt, process.until).Sub(event.Later(f.line.At, process.from))
 }
 

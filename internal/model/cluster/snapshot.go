@@ -131,6 +131,9 @@ func (r *roster) snapshotAt(at time.Time) *Snapshot {
 			continue
 		}
 		st.take(place, config.listed, at)
+		if slices.ContainsFunc(config.seats, func(s seat) bool { return s.address == st.NewAddress }) {
+			st.NewAddress = "" // up to 1.3, a member goes by the name in its certificate, which another can share
+		}
 		s.Members = append(s.Members, st)
 		s.witnesses = append(s.witnesses, st)
 		if n := mb.writesUntil(at); n > 0 {
@@ -162,8 +165,9 @@ func (st *Status) take(place *seat, listed bool, at time.Time) {
 // statusAt returns the state of a member. Its own log comes first, and the other logs fill in what that leaves open.
 func (r *roster) statusAt(mb *member, at time.Time) *Status {
 	st := &Status{
-		Name: mb.name, ID: mb.id, Address: mb.address, HasLog: mb.node != nil, State: diagnosis.MemberUnknown, member: mb,
-		at: at,
+		Name: mb.name, ID: mb.id, Address: mb.address, HasLog: mb.node != nil, State: diagnosis.MemberUnknown,
+		member: mb,
+		at:     at,
 	}
 	for _, by := range r.members {
 		if f, found := covering(mb.failures[by], at); found {

@@ -30,8 +30,8 @@ func (s *Snapshot) Table() *diagnosis.MemberTable {
 	return t
 }
 
-// Membership returns the members at the end of the logs, and the changes from a time on. It returns nil if the logs show
-// no more than one member.
+// Membership returns the members at the end of the logs, and the changes from a time on. It returns nil if the logs
+// show no more than one member.
 func (raft *Raft) Membership(since time.Time) *diagnosis.Membership {
 	out := &diagnosis.Membership{Table: *raft.Now().Table(), Changes: []diagnosis.MembershipChange{}}
 	for _, c := range raft.roster.changes {

@@ -32,7 +32,8 @@ func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.M
 		r.set.AddFact("recovered", at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
 	}
 	length := textutil.ParsableDuration(cmp.Or(t.Until, t.Last).Sub(t.From))
-	fields := nodes.Fields(slices.Concat(captures, []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())})...)
+	common := []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())}
+	fields := nodes.Fields(slices.Concat(captures, common)...)
 	fact := r.set.AddFact(name, at.name, t.From, fields, because...)
 	nodes.ExtendFact(fact, last)
 	r.troubles[fact] = t
@@ -100,11 +101,12 @@ func (r *roster) reportPartition(t *Trouble) {
 	leader := "unknown"
 	if t.Snapshot.HasLeader() {
 		leader = "yes"
-	} else if !slices.ContainsFunc(t.Snapshot.Members, func(st *Status) bool { return !st.HasLog && !st.State.IsAway() }) {
+	} else if !slices.ContainsFunc(t.Snapshot.Members, (*Status).mayRunUnseen) {
 		leader = "no"
 	}
 	first, peer := t.Members[0], t.Others[0]
-	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...), leaderlessProofOf(t.Snapshot.At, t.Members...))
+	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
+		leaderlessProofOf(t.Snapshot.At, t.Members...))
 	r.addFact(t, "partition", r.reporterOf(first), because,
 		"members", textutil.And(Names(t.Members)), "others", textutil.And(Names(t.Others)), "scope", scope,
 		"leader", leader, "member", first.Name, "member-address", first.Address,
@@ -119,7 +121,8 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	// The last to go is the most likely to come back, and one that was merely stopped even more so.
 	down := keep(t.Members, func(st *Status) bool { return st.State.IsDown() })
 	slices.SortStableFunc(down, func(a, b *Status) int {
-		return cmp.Or(btoi(b.State == diagnosis.MemberStopped)-btoi(a.State == diagnosis.MemberStopped), b.Since.Compare(a.Since))
+		stoppedFirst := btoi(b.State == diagnosis.MemberStopped) - btoi(a.State == diagnosis.MemberStopped)
+		return cmp.Or(stoppedFirst, b.Since.Compare(a.Since))
 	})
 	unreachable := keep(t.Members, func(st *Status) bool { return !st.State.IsDown() })
 	name := "quorum-lost"
@@ -180,3 +183,5 @@ func btoi(b bool) int {
 	}
 	return 0
 }
+
+func (st *Status) mayRunUnseen() bool { return !st.HasLog && !st.State.IsAway() }

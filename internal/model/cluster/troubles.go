@@ -154,8 +154,8 @@ func (t *Trouble) LastLost() *Status {
 	return slices.MaxFunc(t.Members, func(a, b *Status) int { return a.Since.Compare(b.Since) })
 }
 
-// isPartOfLostQuorum reports whether t is the absence of a voter that one of some troubles counts as missing. An absence
-// that goes on long after quorum has returned is a problem of its own.
+// isPartOfLostQuorum reports whether t is the absence of a voter that one of some troubles counts as missing. An
+// absence that goes on long after quorum has returned is a problem of its own.
 func (t *Trouble) isPartOfLostQuorum(all []*Trouble) bool {
 	return t.situation.name == "member-away" && slices.ContainsFunc(all, func(q *Trouble) bool {
 		if q.Witness == nil || !slices.Contains(Names(q.Members), t.Subject.Name) {

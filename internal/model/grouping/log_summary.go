@@ -115,8 +115,8 @@ func (l *logSummary) addStream(st *intake.Stream, known map[string][]raftlog.Ser
 	}
 }
 
-// addEntryKeys records some of the Raft entries that a stream applied, with their minute. The members of a cluster apply
-// each entry together, which joins their logs even if those mention no controller at all.
+// addEntryKeys records some of the Raft entries that a stream applied, with their minute. The members of a cluster
+// apply each entry together, which joins their logs even if those mention no controller at all.
 func (l *logSummary) addEntryKeys(st *intake.Stream) {
 	const every, limit = 4, 32 // every fourth index, so that logs which begin at different times share some
 	const minIndex = 16        // clusters that one script creates together share their first entries

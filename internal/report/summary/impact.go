@@ -48,7 +48,7 @@ func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	switch {
 	case unseen == "" || len(d.Nodes) == 0:
 		return ""
-	case len(r.Nodes) == 1:
+	case len(r.Nodes) == 1 || d.Members != nil:
 		return unseen
 	}
 	return "The problem involves " + textutil.And(d.Nodes) + ". " + unseen

@@ -124,7 +124,8 @@ func (c Clock) membershipNotes(r *diagnosis.Result) (notes []string) {
 	for changes := r.Memberships[0].Changes; len(changes) > 0; {
 		var names []string
 		first := changes[0]
-		for len(changes) > 0 && kindOf(changes[0]) == kindOf(first) && changes[0].Time.Sub(first.Time.Time) <= time.Minute {
+		for len(changes) > 0 && kindOf(changes[0]) == kindOf(first) &&
+			changes[0].Time.Sub(first.Time.Time) <= time.Minute {
 			textutil.AppendUnique(&names, changes[0].Member)
 			changes = changes[1:]
 		}

@@ -13,12 +13,15 @@ type fixture struct {
 const fixtureFault = 150 * time.Second
 
 var fixtures = map[string]fixture{
-	"member-joins":       {3, 0, true, func(c *cluster) { c.leader().add(c.waitingNode(), true) }},
-	"member-removed":     {3, 0, true, func(c *cluster) { c.retire(c.nodes[2]) }},
-	"removed-running":    {3, 0, true, func(c *cluster) { c.leader().remove(c.nodes[2]) }},
-	"moved":              {3, 0, true, func(c *cluster) { c.move(c.nodes[2]) }},
-	"moved-and-added":    {3, 0, true, func(c *cluster) { add := c.move(c.nodes[2]); sleep(30 * time.Second); add() }},
-	"not-listening":      {1, 2, false, func(c *cluster) { c.nodes[2].portClosed = true; c.restart(c.nodes[2], "stopped") }},
+	"member-joins":    {3, 0, true, func(c *cluster) { c.leader().add(c.waitingNode(), true) }},
+	"member-removed":  {3, 0, true, func(c *cluster) { c.retire(c.nodes[2]) }},
+	"removed-running": {3, 0, true, func(c *cluster) { c.leader().remove(c.nodes[2]) }},
+	"moved":           {3, 0, true, func(c *cluster) { c.move(c.nodes[2]) }},
+	"moved-and-added": {3, 0, true, func(c *cluster) { add := c.move(c.nodes[2]); sleep(30 * time.Second); add() }},
+	"not-listening": {1, 2, false, func(c *cluster) {
+		c.nodes[2].portClosed = true
+		c.restart(c.nodes[2], "stopped")
+	}},
 	"partition":          {3, 0, true, func(c *cluster) { c.isolate(c.nodes[0]) }},
 	"partial-cut":        {3, 0, true, func(c *cluster) { c.cutLink(c.nodes[2], c.nodes[0]) }},
 	"voter-off":          {3, 0, false, func(c *cluster) { c.takeDown("off", c.nodes[2]) }},

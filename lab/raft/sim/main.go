@@ -37,7 +37,7 @@ func main() {
 		fmt.Println(strings.Join(caseNames(rng), "\n"))
 		return
 	}
-	rand.Seed(rng.Int63()) // Raft draws its timeouts from the global source.
+	rand.Seed(rng.Int63()) //nolint:staticcheck // Raft draws its timeouts from the global source
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(800)
 	time.Local = time.UTC
@@ -65,7 +65,7 @@ func simulate(rng *rand.Rand) {
 		c.runCase(*caseName)
 	}
 	c.Until = time.Now()
-	must(os.MkdirAll(filepath.Join(*outputDir, "logs"), 0o755))
+	must(os.MkdirAll(filepath.Join(*outputDir, "logs"), 0o750))
 	for _, n := range c.nodes {
 		if n.outputLock.Lock(); n.output.Len() > 0 {
 			must(os.WriteFile(filepath.Join(*outputDir, "logs", n.name+".log"), n.output.Bytes(), 0o644))

@@ -60,7 +60,8 @@ func defineOperations() map[string]operation {
 	lasting("nonvoter-down", []int{1, 3}, 1, func(c *cluster) func() {
 		return c.takeDown(c.anyHalt(), c.running(c.now().Nonvoters)[0])
 	})
-	lasting("only-voter-stopped", []int{1}, 1, func(c *cluster) func() { return c.takeDown("stopped", c.leader().node) })
+	lasting("only-voter-stopped", []int{1}, 1,
+		func(c *cluster) func() { return c.takeDown("stopped", c.leader().node) })
 	lasting("one-of-two-down", []int{2}, 0, func(c *cluster) func() {
 		return c.takeDown(c.anyHalt(), c.voters(c.oneIn(2))[0])
 	})
@@ -99,7 +100,8 @@ func sizesFor(name string) []int {
 	first, second, isPair := strings.Cut(name, "+")
 	growth := map[string]int{"join-voter": 1, "remove": -1}[first]
 	return slices.DeleteFunc(slices.Clone(operations[first].voters), func(size int) bool {
-		return isPair && (first == "dead-voter-then-stop-ended" || !slices.Contains(operations[second].voters, size+growth))
+		return isPair &&
+			(first == "dead-voter-then-stop-ended" || !slices.Contains(operations[second].voters, size+growth))
 	})
 }
 
@@ -116,7 +118,7 @@ func (c *cluster) runCase(name string) {
 		nonvoters++
 	}
 	c.form(voters, nonvoters, time.Duration(2+c.rng.Intn(8))*time.Second)
-	every([]time.Duration{5, 15, 40}[c.rng.Intn(3)]*time.Second, c.probe)
+	every(time.Duration([]int{5, 15, 40}[c.rng.Intn(3)])*time.Second, c.probe)
 	if c.isWindow {
 		c.writeMany(1100 * c.rng.Intn(2)) // After this many, a new member needs a snapshot.
 		if voters > 1 && c.oneIn(2) {
@@ -260,8 +262,8 @@ var replays = map[string]func(c *cluster){
 	},
 }
 
-func (c *cluster) replayFault(repair func(), seconds time.Duration) {
-	sleep(seconds * time.Second)
+func (c *cluster) replayFault(repair func(), seconds int) {
+	sleep(time.Duration(seconds) * time.Second)
 	repair()
 	sleep(26 * time.Second)
 	c.writeMany(5)

@@ -46,7 +46,8 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
 	for _, st := range t.Members {
 		i := slices.IndexFunc(d.Evidence, func(e diagnosis.Evidence) bool {
-			return st.State.IsAway() && st.Line != nil && e.Source == st.Line.Source && e.Line == st.Line.Quotable().Line
+			return st.State.IsAway() && st.Line != nil &&
+				e.Source == st.Line.Source && e.Line == st.Line.Quotable().Line
 		})
 		if i >= 0 && t.Witness != nil && st == t.LastLost() {
 			d.Evidence[i].Note = "quorum is lost"

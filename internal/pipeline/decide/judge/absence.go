@@ -40,6 +40,7 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 	return slices.ContainsFunc(solutions(c), func(a *solve.Solution) bool {
 		from, to := a.Span()
 		during := !from.After(absence.LastAt) && !to.Before(absence.At.Add(-event.Nearby))
-		return during && cmp.Or(a.Variant.Kind, c.Rule.Kind) == "fault" && slices.ContainsFunc(a.Required, isAboutMember)
+		isFault := cmp.Or(a.Variant.Kind, c.Rule.Kind) == "fault"
+		return during && isFault && slices.ContainsFunc(a.Required, isAboutMember)
 	})
 }
