@@ -83,7 +83,7 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 	context := c.answerOf(l).QuoteContext()
 	heaviest, note, lines := -1, "", c.size.linesPerQuote
 	if l != c.root || c.page.showAllEvidence {
-		lines = 2
+		lines = wholeQuote
 	}
 	for i := range rows {
 		q := &rows[i]

@@ -64,7 +64,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		t.heading("Evidence", "")
 		t.allEvidence(slices.Concat(a.Finding.Evidence, linesNotIn(d.Evidence, a.Finding.Evidence)))
 	case d.Incident != nil:
-		t.briefEvidence(a, 4, false)
+		t.briefEvidence(a, 4)
 	default:
 		t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
 	}
@@ -162,7 +162,7 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 		}
 	}
 	t.heading(title, "")
-	t.evidenceRows(rows, 3, context)
+	t.evidenceRows(rows, maxQuoteWidth, context)
 }
 
 func linesNotIn(lines, evidence []diagnosis.Evidence) []diagnosis.Evidence {

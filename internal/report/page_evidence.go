@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/report/summary"
 )
 
@@ -16,9 +15,6 @@ type pageKeyEvidence struct {
 	Ref, To               string
 	Before, Marked, After string
 }
-
-// maxQuoteWidth is the length beyond which the header drops the middle of an error chain.
-const maxQuoteWidth = 160
 
 // addKeyEvidence fills in the header's evidence, linking each line to its details.
 func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
@@ -43,10 +39,5 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 // shortQuote returns the message of a line, with only those fields whose values appear in context.
 func shortQuote(q *summary.Quote, context string) string {
 	quote := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(context), "\n", " ")
-	return ShortenKeeping(quote, q.Phrase, func(s string) []string {
-		if s = dropMiddleCauses(s, maxQuoteWidth); textutil.Width(s) > 2*maxQuoteWidth {
-			s = clipMiddle(s, 2*maxQuoteWidth)
-		}
-		return []string{s}
-	})[0]
+	return fitQuote(quote, q.Phrase, maxQuoteWidth)
 }

@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	maxAnswerLines     = 30 // the leading finding gives up optional parts to fit
+	maxAnswerLines     = 32 // the leading finding gives up optional parts to fit
 	maxNextSteps       = 3
 	maxCauses          = 3
 	maxRows            = 8 // of other findings or unrecognized errors
 	maxNotes           = 2 // --verbose has the others
 	maxLimitations     = 5 // without a finding, they are the answer
-	maxLinesBeforeStep = 24
+	maxLinesBeforeStep = 26
 )
 
 var statusSymbols = map[summary.Status]span{
@@ -149,14 +149,9 @@ func (tw *termWriter) paragraph(s string) {
 // returns a phrase for the footer that names what --verbose would add.
 func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted string) {
 	causes := unconfirmedCauses(a.Finding)
-	layouts := []struct {
-		causes, evidence, steps int
-		compact                 bool
-	}{
-		{maxCauses, 5, maxNextSteps, false}, {maxCauses, 3, maxNextSteps, false},
-		{0, 5, maxNextSteps, false}, {0, 4, maxNextSteps, false}, {0, 3, maxNextSteps, false},
-		{0, 3, maxNextSteps, true}, {0, 3, 2, false}, {0, 3, 2, true}, {0, 2, 2, false}, {0, 1, 2, false},
-		{0, 2, 1, false},
+	layouts := []struct{ causes, evidence, steps int }{
+		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps},
+		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2}, {0, 2, 1},
 	}
 	tableLines := 0 // the member table displaces neither evidence nor steps
 	if a.Members != nil {
@@ -171,7 +166,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		if dial := a.Finding.Dial; dial != nil {
 			body.dialPath(dial.Path)
 		}
-		body.briefEvidence(a, l.evidence, l.compact)
+		body.briefEvidence(a, l.evidence)
 		body.sections(summary.CauseList("Possible causes", causes[:min(len(causes), l.causes)], false))
 		const stepsHeading = 2
 		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1
@@ -297,7 +292,7 @@ func (t *textReport) unknownRows(rows []summary.Quote) {
 	}
 	shown := min(len(rows), maxRows)
 	t.heading("Unrecognized errors", "")
-	t.evidenceRows(rows[:shown], 3, "")
+	t.evidenceRows(rows[:shown], maxQuoteWidth, "")
 	t.writeOmittedCount(len(rows) - shown)
 }
 

@@ -79,18 +79,6 @@ func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
 	}
 }
 
-func TestAbridge_KeepsOperationAndError(t *testing.T) {
-	quote := "cannot open link: " + strings.Repeat("wrapped by a caller: ", 40) + "connection refused"
-	lines := wrapAndElideMiddle(quote, " ×3", 50, 2)
-	got := strings.Join(lines, " ")
-	if len(lines) != 2 || !strings.HasPrefix(got, "cannot open link:") || !strings.HasSuffix(got, "connection refused ×3") {
-		t.Errorf("abridge = %q", lines)
-	}
-	if lines := wrapAndElideMiddle(strings.Repeat("x", 5000), "", 50, 2); len(lines) > 2 {
-		t.Errorf("one long word takes %d lines", len(lines))
-	}
-}
-
 func TestShortenVariables(t *testing.T) {
 	defined := map[string]bool{}
 	const command = `openssl x509 -in "${CERT:?the certificate}"`

@@ -57,7 +57,8 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	for _, u := range r.Unrecognized {
 		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
 			return append(out, fmt.Sprintf("A warning that matches no rule was logged %s times since %s: %s",
-				textutil.Thousands(u.Count), a.Clock.At(u.First), u.Template))
+				textutil.Thousands(u.Count), a.Clock.At(u.First),
+				ElideMiddleBytes(ReadableMessage(u.Text), MaxWholeQuote)))
 		}
 	}
 	return out

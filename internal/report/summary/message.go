@@ -16,6 +16,9 @@ import (
 // maxRecordBytes limits how much of a record is parsed for its message.
 const maxRecordBytes = 16 << 10
 
+// MaxWholeQuote is the length up to which a message is quoted whole.
+const MaxWholeQuote = 400
+
 // boilerplateFields are the fields that add nothing to a quoted message, such as the time, level and code location.
 var boilerplateFields = map[string]bool{
 	"time": true, "level": true, "file": true, "func": true, "msg": true, "error": true, "source": true, "ts": true,
@@ -63,7 +66,9 @@ func (m Message) Format(width int) string {
 
 // WithFieldsMentionedIn returns the message with up to two fields whose values appear as words in context.
 func (m Message) WithFieldsMentionedIn(context string) string {
-	m.Text = cmp.Or(m.brief, m.Text)
+	if len(m.Text) > MaxWholeQuote {
+		m.Text = cmp.Or(m.brief, m.Text)
+	}
 	words := strings.FieldsFunc(context, func(r rune) bool { return strings.ContainsRune(" ,;()`\"'", r) })
 	for i := range words {
 		words[i] = strings.TrimRight(words[i], ".:")
