@@ -18,14 +18,15 @@ type lineInfo struct {
 	lines         int
 	cutBytes      int
 	wanted        bool
-	first         bool  // the first line of the source
-	last          bool  // the last line of the source
-	boxed         bool  // the line is inside a box drawn by a terminal UI
-	success       bool  // a command reports with this line that it succeeded
-	described     bool  // the line is part of kubectl's description of a pod, or of its events
-	clusterEvent  bool  // it is one of those events
-	marks         []int // IDs of the literals that the filter found in the line
-	marksComplete bool  // marks is complete, so the record need not be searched again
+	novel         uint64 // see event.Event.Novel
+	first         bool   // the first line of the source
+	last          bool   // the last line of the source
+	boxed         bool   // the line is inside a box drawn by a terminal UI
+	success       bool   // a command reports with this line that it succeeded
+	described     bool   // the line is part of kubectl's description of a pod, or of its events
+	clusterEvent  bool   // it is one of those events
+	marks         []int  // IDs of the literals that the filter found in the line
+	marksComplete bool   // marks is complete, so the record need not be searched again
 }
 
 // recordAssembler turns the lines of one source into records. It counts every line exactly once and emits the wanted
@@ -64,15 +65,16 @@ type recordAssembler struct {
 	times             timeRange
 	formatCounts      map[string]int
 	wrapperCounts     [wrapCount]int
-	omitted           int            // lines whose text the collector left out
-	pfxlogCount       int            // count of pfxlog JSON records, kept out of formats for speed
-	slogCount         int            // count of slog JSON records, likewise
-	programCache      map[string]int // cache for programNumber, by source code location
-	lastPlace         []byte         // the location in the previous call of programNumber
-	lastProgram       int            // and its result
-	inspectUntil      int            // JSON lines up to this line number are inspected in full
-	zone              *time.Location // see DateOptions
-	undated           bool           // some record had no date, neither its own nor its wrapper's
+	omitted           int                // lines whose text the collector left out
+	pfxlogCount       int                // count of pfxlog JSON records, kept out of formats for speed
+	slogCount         int                // count of slog JSON records, likewise
+	programCache      map[string]int     // cache for programNumber, by source code location
+	lastPlace         []byte             // the location in the previous call of programNumber
+	lastProgram       int                // and its result
+	inspectUntil      int                // JSON lines up to this line number are inspected in full
+	zone              *time.Location     // see DateOptions
+	recentKinds       *event.RecentKinds // nil unless Options.IncludeNovel is set
+	undated           bool               // some record had no date, neither its own nor its wrapper's
 }
 
 func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *recordAssembler {
@@ -97,6 +99,9 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
 	a.json.reuseBuffers = opt.ReuseBuffers
 	a.root = a.streamFor(nil)
+	if opt.IncludeNovel {
+		a.recentKinds = new(event.RecentKinds)
+	}
 	return a
 }
 
@@ -342,6 +347,9 @@ func (a *recordAssembler) holdRecord(st *stream, head, ident []byte, s *lineShap
 	}
 	st.at, st.silence = a.resolveTime(st, s.at, wrapperTime)
 	st.untimed = isBorrowed(st.at, s.at, wrapperTime)
+	if st.novel = 0; s.kind == kindText {
+		st.novel = a.novelKind(st, st.at, head)
+	}
 	st.fingerprint.add(st.at, head)
 }
 
@@ -372,13 +380,14 @@ func (a *recordAssembler) flush(st *stream) {
 
 // emitHeld parses and emits the record that st is holding, if it is wanted.
 func (a *recordAssembler) emitHeld(st *stream) {
-	emit, learn := st.wanted || st.silence > 0 || st.kind == kindDump, a.shouldSampleForProgram(st, st.line)
+	emit := st.wanted || st.novel != 0 || st.silence > 0 || st.kind == kindDump
+	learn := a.shouldSampleForProgram(st, st.line)
 	if !emit && !learn {
 		return
 	}
 	a.ev.Fields = a.fields
 	st.fillEvent(&a.ev, a.source.Name, a.reuseBuffers)
-	a.fields = a.ev.Fields
+	a.fields, a.ev.Novel = a.ev.Fields, st.novel
 	a.setProgram(&a.ev, st, learn)
 	if emit {
 		a.emit(&a.ev)

@@ -18,7 +18,7 @@ func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
 	a.countJSON(formatPfxlogJSON, p)
 	at, silence := a.resolveTime(st, at, timestamp{})
 	st.fingerprint.add(at, p)
-	if m.wanted || silence > 0 {
+	if m.novel = a.novelKind(st, at, p); m.wanted || m.novel != 0 || silence > 0 {
 		a.fillJSONEvent(st, p, at, silence, m, false)
 		a.setProgram(&a.ev, st, false)
 		a.emit(&a.ev)
@@ -68,7 +68,8 @@ func (a *recordAssembler) addJSON(st *stream, p []byte, s *lineShape, wrapperTim
 	a.countJSON(s.format, p)
 	at, silence := a.resolveTime(st, s.at, wrapperTime)
 	st.fingerprint.add(at, firstLineOf(p))
-	emit, learn := m.wanted || silence > 0 || torn, a.shouldSampleForProgram(st, m.line)
+	m.novel = a.novelKind(st, at, p)
+	emit, learn := m.wanted || m.novel != 0 || silence > 0 || torn, a.shouldSampleForProgram(st, m.line)
 	if !emit && !learn {
 		return
 	}
@@ -94,7 +95,7 @@ func (a *recordAssembler) fillJSONEvent(
 	}
 	ev.Line, ev.Lines, ev.Cut, ev.Torn, ev.Silence = m.line, m.lines, m.cutBytes, torn, silence
 	ev.Time, ev.Clock, ev.Text = at.time(), at.clock, a.eventText(trimNewline(p))
-	ev.Checksum = st.fingerprint.end.Checksum
+	ev.Checksum, ev.Novel = st.fingerprint.end.Checksum, m.novel
 	ev.Marks, ev.Marked, ev.Untimed = m.marks, m.marksComplete, false
 	ev.Level, ev.Msg, ev.Func, ev.File, ev.Fields = event.LevelUnknown, "", "", "", a.fields[:0]
 	a.json.text = a.json.text[:0]

@@ -319,7 +319,8 @@ func (l *lineReader) deliverBlock(b *block) {
 func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]event.Mark, int) {
 	for i := range b.lines {
 		x := &b.lines[i]
-		if x.skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:x.end]) {
+		skippable := x.skippable && !l.assembler.hasNovel(x.at, b.text[pos:x.end])
+		if skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:x.end]) {
 			pos = x.next
 			continue
 		}
@@ -327,10 +328,10 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 			end := pos + bytes.IndexByte(b.text[pos:], '\n')
 			one := lineSpan{end: end, next: end + 1, logrusJSON: true}
 			one.at, _ = l.consumerClassifier.logrusJSONTime(b.text[pos:end])
-			if l.assembler.skipRecords(one.at, x.at, x.extraLines+1, b.text[pos:x.end]) {
+			if skippable && l.assembler.skipRecords(one.at, x.at, x.extraLines+1, b.text[pos:x.end]) {
 				break
 			}
-			if !l.assembler.skipRecords(one.at, one.at, 1, b.text[pos:end]) {
+			if !skippable || !l.assembler.skipRecords(one.at, one.at, 1, b.text[pos:end]) {
 				marks = l.deliverLine(b, &one, pos, marks)
 			}
 			pos = one.next

@@ -38,11 +38,12 @@ type stream struct {
 	lastLineLen   int // length of the held record's last line
 	cutBytes      int
 	wanted        bool
-	marks         []int // IDs of the literals that the filter found in the held record
-	marksComplete bool  // marks is complete
-	ended         bool  // an unrelated line followed the held record
-	inStacks      bool  // the dump's stack traces have started
-	remaining     int   // bytes that continuation lines may still add
+	novel         uint64 // see event.Event.Novel
+	marks         []int  // IDs of the literals that the filter found in the held record
+	marksComplete bool   // marks is complete
+	ended         bool   // an unrelated line followed the held record
+	inStacks      bool   // the dump's stack traces have started
+	remaining     int    // bytes that continuation lines may still add
 	at            timestamp
 	untimed       bool // at is the time of an earlier record
 	silence       time.Duration

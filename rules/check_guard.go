@@ -11,7 +11,7 @@ import (
 // add appends more, the clue patterns of one rule file, to c. It reports invalid regular expressions to d, at their
 // place under the file's root node.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
-	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions)
+	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine)
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
@@ -27,7 +27,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 			d.fail(mappingValue(root, "clues"), "invalid versions %q; use comparisons such as \">=1.2 <2.1\"", t.Name)
 		}
 	}
-	c.Versions = append(c.Versions, more.Versions...)
+	c.Versions, c.Routine = append(c.Versions, more.Versions...), append(c.Routine, more.Routine...)
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 

@@ -47,6 +47,7 @@ type clues struct {
 	Stages    Terms `yaml:"stages"`    // per stage, a pattern that proves that it and all earlier stages succeeded
 	Platforms Terms `yaml:"platforms"` // per platform, a pattern that occurs only in logs from that platform
 	Versions  Terms `yaml:"versions"`  // per version range, a pattern that occurs only in logs of those versions
+	Routine   Terms `yaml:"routine"`   // per activity, a pattern for the function and message of lines that are no clue
 
 	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line
 

@@ -14,7 +14,6 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/pipeline/analysis"
 	"zlog/internal/search/query"
 )
 
@@ -30,27 +29,23 @@ type surveyMsg struct {
 	prompt *prompt
 }
 
-// surveyLog reads every record. It returns nil if ctx is canceled.
+// surveyLog groups the records by the types that they were given as they were loaded. It returns nil if ctx is
+// canceled.
 func surveyLog(ctx context.Context, log Log) *survey {
-	const batchSize = 8192
+	const rowsPerCheck = 8192
 	s := &survey{version: log.Version()}
-	all := make([]uint32, log.Len())
-	for row := range all {
-		all[row] = log.At(row)
-	}
-	indexOf := map[string]int{}
-	for ids := range slices.Chunk(all, batchSize) {
-		if ctx.Err() != nil {
+	indexOf := map[uint32]int{}
+	for row := range log.Len() {
+		if row%rowsPerCheck == 0 && ctx.Err() != nil {
 			return nil
 		}
-		for i, e := range log.Events(ids) {
-			key := analysis.MessageType(&e)
-			if _, known := indexOf[key]; !known {
-				indexOf[key] = len(s.types)
-				s.types = append(s.types, nil)
-			}
-			s.types[indexOf[key]] = append(s.types[indexOf[key]], ids[i])
+		id := log.At(row)
+		number := log.Type(id)
+		i, known := indexOf[number]
+		if !known {
+			i, indexOf[number], s.types = len(s.types), len(s.types), append(s.types, nil)
 		}
+		s.types[i] = append(s.types[i], id)
 	}
 	return s
 }

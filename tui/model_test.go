@@ -16,10 +16,14 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	messages "zlog/internal/input/survey"
 )
 
 // memoryLog is an in-memory Log. Record IDs equal row numbers.
-type memoryLog struct{ events []event.Event }
+type memoryLog struct {
+	events []event.Event
+	types  messages.Types
+}
 
 func (l *memoryLog) Version() uint64                   { return uint64(len(l.events)) }
 func (l *memoryLog) Len() int                          { return len(l.events) }
@@ -27,6 +31,7 @@ func (l *memoryLog) At(row int) uint32                 { return uint32(max(0, mi
 func (l *memoryLog) Row(id uint32) int                 { return int(id) }
 func (l *memoryLog) Head(id uint32) event.Event        { return l.events[id] }
 func (l *memoryLog) CorrectedTime(id uint32) time.Time { return l.events[id].Time }
+func (l *memoryLog) Type(id uint32) uint32             { return l.types.Of(&l.events[id]) }
 func (l *memoryLog) SortByRow(ids []uint32) []uint32 {
 	out := slices.Clone(ids)
 	slices.Sort(out)

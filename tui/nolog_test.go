@@ -16,6 +16,7 @@ func (noLog) At(int) uint32                              { return 0 }
 func (noLog) Row(uint32) int                             { return 0 }
 func (noLog) Head(uint32) event.Event                    { return event.Event{} }
 func (noLog) CorrectedTime(uint32) time.Time             { return time.Time{} }
+func (noLog) Type(uint32) uint32                         { return 0 }
 func (noLog) Events(ids []uint32) []event.Event          { return make([]event.Event, len(ids)) }
 func (noLog) Find(string, int) (uint32, bool)            { return 0, false }
 func (noLog) RowAtTime(time.Time) int                    { return 0 }

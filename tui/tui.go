@@ -32,6 +32,7 @@ type Log interface {
 	Row(id uint32) int                 // inverse of At
 	Head(id uint32) event.Event        // source, line, stream, time and level, without reading from disk
 	CorrectedTime(id uint32) time.Time // time corrected for clock skew
+	Type(id uint32) uint32             // number of its type of message
 	Events(ids []uint32) []event.Event // complete records
 	Find(source string, line int) (uint32, bool)
 	RowAtTime(at time.Time) int // first row at or after the given time

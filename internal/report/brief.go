@@ -32,6 +32,7 @@ type Brief struct {
 	Changes     []diagnosis.Unknown // routine messages that first appeared shortly before the incident
 	Recognized  []diagnosis.Unknown // warnings and errors that a rule matches
 	Routine     []diagnosis.Unknown // warnings and errors that are about as frequent without the incident
+	Restarts    []diagnosis.Moment  // the last exits and starts of each node
 	Entities    []diagnosis.Entity  // those involved in a problem
 
 	UnexplainedTypes, RecognizedTypes, RoutineTypes int // totals, of which the lists may be a part
@@ -52,14 +53,16 @@ func (b *Brief) Write(w io.Writer, size int) error {
 	r := sanitizeResult(b.Result)
 	a := summary.ForResult(r)
 	q := &briefRecordFormatter{cite: summary.NewCiter(r), contexts: b.Contexts, quoted: map[string]bool{}}
+	clues := q.clues(a.Finding)
 	findings := q.findings(r, a)
 	sections := []*briefSection{
-		{heading: "Findings", percent: 40, items: findings},
+		{heading: "Clues", fenced: true, percent: 10, items: clues},
+		{heading: "Findings", percent: 32, items: findings},
 		{heading: "Involved", percent: 6, items: briefEntities(b.Entities)},
-		{heading: "Nodes with logs", percent: 6, items: briefNodes(r)},
-		{heading: "Messages that zlog cannot explain", fenced: true, percent: 18, total: b.UnexplainedTypes,
+		{heading: "Nodes with logs", percent: 10, items: briefNodes(r, b.Restarts, q.cite.Clock)},
+		{heading: "Messages that zlog cannot explain", fenced: true, percent: 16, total: b.UnexplainedTypes,
 			items: q.formatUnknownGroups(b.Unexplained, briefContexts)},
-		{heading: "Other warnings and errors, most notable first", fenced: true, percent: 16,
+		{heading: "Other warnings and errors, most notable first", fenced: true, percent: 12,
 			total: b.RecognizedTypes, items: q.formatUnknownGroups(b.Recognized, 0)},
 		{heading: "New messages shortly before the incident", fenced: true, percent: 8,
 			items: q.formatUnknownGroups(b.Changes, 0)},
@@ -92,12 +95,24 @@ func briefHeader(r *diagnosis.Result, a *summary.Answer) string {
 		redaction)
 }
 
-func briefNodes(r *diagnosis.Result) []string {
+// briefNodes describes each node, with its last exits and starts.
+func briefNodes(r *diagnosis.Result, restarts []diagnosis.Moment, clock summary.Clock) []string {
+	events := map[string][]string{}
+	for _, m := range restarts {
+		events[sanitize(m.Node)] = append(events[sanitize(m.Node)], m.What+" "+clock.At(m.Time))
+	}
 	var nodes []string
 	for _, n := range r.Nodes {
 		facts := []string{string(n.Kind), cmp.Or(n.Version, "version unknown"), n.LastState}
 		facts = slices.DeleteFunc(facts, func(s string) bool { return s == "" || s == "unknown" })
-		nodes = append(nodes, n.Name+": "+strings.Join(facts, ", "))
+		if n.Starts > 2 {
+			facts = append(facts, textutil.Count(n.Starts, "start", "starts"))
+		}
+		text := n.Name + ": " + strings.Join(facts, ", ")
+		if len(events[n.Name]) > 0 {
+			text += "; " + strings.Join(events[n.Name], ", ")
+		}
+		nodes = append(nodes, text)
 	}
 	return bullets(nodes)
 }
@@ -188,6 +203,16 @@ type briefRecordFormatter struct {
 	quoted   map[string]bool // by lineKey
 }
 
+// clues quotes the clues of the leading finding, which may be nil.
+func (f *briefRecordFormatter) clues(d *diagnosis.Diagnosis) (items []string) {
+	for _, e := range cmp.Or(d, &diagnosis.Diagnosis{}).Clues {
+		q := f.cite.Quote(summary.EvidenceLine{Evidence: e})
+		f.quoted[lineKey(q.Source, q.Line)] = true
+		items = append(items, fmt.Sprintf("%s %s (%s) %s\n", q.Location, q.At, q.Note, briefMessage(q.Text)))
+	}
+	return items
+}
+
 // findings formats each diagnosis with its evidence, the main findings first.
 func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) []string {
 	var items []string
@@ -209,7 +234,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			m.writeMembers(about.Members)
 			var lines strings.Builder
 			for _, q := range f.cite.KeyEvidence(about) {
-				if q.Source != "" {
+				if q.Source != "" && !f.quoted[lineKey(q.Source, q.Line)] {
 					f.quoted[lineKey(q.Source, q.Line)] = i == 0 // only the first is sure to fit
 					fmt.Fprintf(&lines, "%s %s%s %s\n", q.Location, q.At, q.Repeats, briefMessage(q.Text))
 				}
@@ -217,7 +242,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			if lines.Len() > 0 {
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
-			m.writeSections(f.cite.Reasoning(&diagnosis.Diagnosis{Changes: d.Changes, NewMessages: d.NewMessages}))
+			m.writeSections(f.cite.Reasoning(&diagnosis.Diagnosis{Changes: d.Changes}))
 		} else if d.Role != diagnosis.Consequence {
 			m.writeParagraphs(failingDial(r, d).String())
 		}

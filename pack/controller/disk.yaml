@@ -146,6 +146,8 @@ diagnoses:
     explains: [divergent-state, leadership-flapping, quorum-loss, member-down]
     suppresses: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]
     evidence: [raft-commit-logs-failed, raft-take-snapshot-failed, disk-full, raft-install-snapshot-failed, index-wait-timeout]
+    resolved-by: # a follower has stored the leader's entries again
+      - {see: raft-pipelining, where: {peer: $node.id}}
     when:
       - confidence: certain
         steps:

@@ -67,6 +67,8 @@ signatures:
       - connected router deleted, disconnecting router # controller/model/router_manager.go
       - deleted router in connected cache doesn't have a connected control channel # controller/model/router_manager.go
     capture: [routerId]
+    headline: '{subject} was deleted'
+    produces: [trust, control, link, edge, bind, dial]
     harmless-note: This is expected if the deletion was intentional.
     meaning: The controller disconnected the router, dropping its clients, links and hosted services.
     causes:
@@ -106,6 +108,8 @@ signatures:
     texts:
       - connected router disabled, disconnecting router # controller/model/router_manager.go
     capture: [routerId]
+    headline: '{subject} was disabled'
+    produces: [trust, control, link, edge, bind, dial]
     harmless-note: This is expected if the change was intentional.
     meaning: The router's `disabled` flag was set, so the controller disconnected it.
     causes:

@@ -43,6 +43,7 @@ signatures:
     when:
       - {msg: 'restored snapshot to initialized system, restart required'}
     effect: restart-due
+    produces: [process]
     meaning: >-
       The controller fell behind the leader's retained log and received a full snapshot. It exits with status 0 after
       5 seconds, and may log `database not open` until then. Version 1.1 does this without a message.
@@ -89,17 +90,25 @@ signatures:
         - '{"level":"info","msg":"new controller process started, exiting current process","time":"2026-11-22T19:48:55.814Z"}'
 
   - id: db-restore-restart
-    title: Controller is exiting to load a restored database
+    title: The database was restored from a snapshot
     category: process
     severity: info
     when:
       - {msg: database restore requires controller restart}
     effect: restart-due
-    meaning: After a database restore, every cluster member exits with status 0 in 5 seconds and must be restarted.
+    produces: [process, trust, control, api, edge, bind, dial]
+    meaning: >-
+      A restore undoes every enrollment, certificate renewal and edit since the snapshot was taken. Every cluster
+      member exits with status 0 to load it, and must be restarted.
     causes:
       - An administrator restored a database through the API or with `ziti agent cluster restore-from-db`.
       - The controller imported its `db:` file to bootstrap a cluster.
-    remedy: Make sure every controller comes back. Their systemd units need `Restart=always`.
+    steps:
+      - do: Check that every controller came back. Their systemd units need `Restart=always`.
+      - do: >-
+          Find out which snapshot was restored. If it is older than intended, restore a recent one; otherwise, repeat
+          the changes that were made after it.
+        warning: another restore discards the changes since this one.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/network/network.go:1364","func":"github.com/openziti/ziti/controller/network.(*Network).RestoreSnapshot.func2","level":"info","msg":"database restore requires controller restart. exiting...","time":"2026-11-22T19:48:55.814Z"}'

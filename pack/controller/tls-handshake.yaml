@@ -157,6 +157,7 @@ signatures:
       - {msg: not handler for requested protocols}
     harmless:
       - {when: {text: 'protocols [h2'}}
+      - {when: {text: {regex: 'requested protocols \[(?:[^z\]]|z[^i\]])*\]'}}} # none of OpenZiti's, so from a scanner
     retried: {limit: 10m}
     meaning: >-
       The client requested a protocol that this port does not serve. Routers and peer controllers request `ziti-ctrl`;

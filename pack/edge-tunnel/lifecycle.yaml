@@ -69,6 +69,25 @@ signatures:
       or has no intercept config. A `(removed)` and `(added)` pair is an update; an actual removal logs `service
       unavailable`.
 
+  - id: host-config-changed
+    title: A hosted service got a new host config
+    headline: '{subject} got a new host config'
+    category: clients
+    severity: info
+    program: edge-tunnel
+    when:
+      - {msg: '{quote:host-configured}', text: ' changing host '}
+    produces: [bind, backend]
+    harmless-note: This is expected when an administrator edits the config.
+    meaning: The line has the new config, which decides the addresses and ports that the tunneler connects to.
+    steps:
+      - do: Compare the config in that line with the intended one, and correct it or undo the edit.
+    samples:
+      match:
+        - '(77)[      900.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:483 new_ziti_host() changing host for service[billing] with host.v1 = {"address":"10.1.1.5","port":5432,"protocol":"tcp"}'
+      no-match:
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:483 new_ziti_host() creating host for service[billing] with host.v1 = {"address":"10.1.1.5","port":5432,"protocol":"tcp"}'
+
   - id: story-service-hosted
     aliases: [client-service-offered]
     title: Tunneler started hosting a service
@@ -78,7 +97,7 @@ signatures:
     operation: host a service
     texts:
       - {text: 'hosting server_address[%s] service[%s]', level: info, quote: hosting-started} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - '%s host for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.9.8
+      - {text: '%s host for service[%s] with %s = %s', quote: host-configured} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.9.8
     capture: {service: {field: msg, regex: 'service\[([^\]]+)\]'}}
     meaning: Successful binds are not logged at INFO, so confirm with `ziti edge list terminators`.
 

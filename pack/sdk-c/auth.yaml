@@ -167,7 +167,7 @@ signatures:
 
   - id: client-login-lost
     symptom: true
-    title: Client's API session expired or could not be used
+    title: Client's API session is no longer valid or could not be used
     category: clients
     severity: warning
     program: sdk-c
@@ -237,6 +237,29 @@ signatures:
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.18.5 fixed stuck
       OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
+  - id: client-sign-in-expired
+    title: The sign-in at the identity provider has expired
+    category: clients
+    severity: info
+    program: sdk-c
+    when:
+      - {msg: '{quote:token-refresh-refused}', text: invalid_grant}
+    produces: [api]
+    harmless-note: This is expected if the device was offline for longer than the provider's session lasts.
+    meaning: >-
+      The identity provider refused the refresh token, which has expired or was revoked. The client cannot
+      authenticate until its user signs in again in a browser.
+    steps:
+      - do: Sign in again.
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
+        run-on: the client (with sudo on Linux)
+      - do: If this happens too often, lengthen the session's idle timeout at the identity provider.
+    samples:
+      match:
+        - '(77)[      900.000]    WARN ziti-sdk:ext_oidc.c:1009 refresh_cb() oidc[staff] OIDC token refresh failed: 400 Bad Request [(null)] {"error": "invalid_grant"}'
+      no-match:
+        - '(77)[      900.000]    WARN ziti-sdk:ext_oidc.c:1009 refresh_cb() oidc[staff] OIDC token refresh failed: 503 Service Unavailable [(null)] {}'
+
   - id: client-login-renewal-failed
     title: Client could not get or refresh its API session or OIDC token
     category: clients
@@ -245,7 +268,7 @@ signatures:
     operation: refresh an API session
     texts:
       - OIDC token refresh failed (%s/%s), attempt %s # ziti-sdk-c/library/ext_oidc.c, from 1.15.0
-      - 'OIDC token refresh failed: %s %s [%s] %s' # ziti-sdk-c/library/ext_oidc.c, from 1.15.0
+      - {text: 'OIDC token refresh failed: %s %s [%s] %s', quote: token-refresh-refused} # ziti-sdk-c/library/ext_oidc.c, from 1.15.0
       - access token is expired and refresh token is missing, restarting auth flow # ziti-sdk-c/library/oidc.c, from 1.15.0
       - 'failed[%s] to refresh session: %s %s' # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
       - 'failed[%s] to acquire response: %s %s' # ziti-sdk-c/library/legacy_auth.c, from 1.11.2

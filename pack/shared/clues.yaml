@@ -1,5 +1,5 @@
 # Patterns from which zlog infers how far a request got and on which platform it ran. They decide the `stage` and
-# `if: {platform: …}` conditions of causes and steps.
+# `if: {platform: …}` conditions of causes and steps. Others say which lines are routine.
 version: 1
 
 clues:
@@ -14,6 +14,13 @@ clues:
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'
     response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
+  routine: # functions and messages that are no clue to an incident, although they are rare and have no rule
+    raft-housekeeping: 'raft already bootstrapped|acting as leader|\(\*Raft\)\.(?:takeSnapshot|compactLogs)|\(\*FileSnapshot(?:Store|Sink)\)|\(\*BoltDbFsm\)\.Snapshot'
+    connections: '(?i)\bdialing\b|\breconnect|\bconnecting\b| (?:dis)?connected$'
+    posture: first run or potential controller restart detected
+    terminators: '(?i)\bterminator (?:\w+ )?(?:succeeded|established|created)|[Tt]erminator\S* updated state$'
+    goroutines: ' (?:started|exited|exiting)$'
+    systemd: '^ (?:Starting|Started|Stopping|Stopped) .*(?:\.service|Ziti)|\.service: (?:Deactivated successfully|Succeeded|Consumed |Scheduled restart job)'
   platforms:
     linux: '/var/lib/|/opt/openziti/|/etc/(?:systemd|resolv\.conf)|systemd(?:\[\d+\]|-resolved)|/dev/net/tun|\biptables\b|\.so\.\d'
     windows: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\b(?:connectex|wsarecv|wsasend): |(?i:wintun)|ZitiDesktopEdge|ZitiUpdateService'

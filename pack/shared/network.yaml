@@ -49,6 +49,7 @@ network:
     - {kind: router, hint: 'disconnected', pattern: 'routerId=\[?(?P<id>[\w.-]+)'}
     - {kind: router, hint: '"msg":"disconnected"', pattern: '"routerId":"(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'unenrolled router', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'disconnecting router', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'link closed', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'closing control channel', pattern: '\bchannelId\W{1,3}(?P<id>\w[\w.-]*)[\]" ,]'}
     - {kind: router, hint: "can't route", pattern: 'route from \S+ -> (?P<id>[\w.-]+)'}
@@ -57,6 +58,7 @@ network:
     - {kind: router, hint: 'router=', pattern: '\brouter=["\[](?P<name>\w[^"\]]*)["\]]'}
     - {kind: router, hint: openziti/sdk-golang, pattern: '"router":"(?P<name>\w[^"]*)"'}
 
+    - {kind: service, hint: ' host for service[', pattern: ' host for service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: 'hosted_service[', pattern: 'hosted_service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: ' service[', pattern: '(?:[^r]|[^o]r) service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: ') failed to connect', pattern: '\]\((?P<name>[^)]+)\) failed to connect(?:, reason=service (?P<id>[\w.-]+) has no)?'}
@@ -275,9 +277,26 @@ network:
         - do: Confirm that the name resolves.
           command: '@resolve {host|the hostname}'
           run-on: '{others}'
+    - id: rejects-all
+      name: controller-rejects-all-routers
+      claim: '{place} lost the records of its routers'
+      symptoms: [router-unknown]
+      headline: '{subject} no longer recognizes any of its routers'
+      resolved-headline: '{subject} did not recognize any of its routers for {duration}'
+      summary: >-
+        {others} were all rejected as unknown or unenrolled. This points to an empty or outdated database, rather than
+        to the routers.
+      steps:
+        - do: Check whether the routers are still listed.
+          command: ziti fabric list routers 'limit none'
+        - do: >-
+            If they are not, check that the controller uses its former database or data directory, and that its volume
+            is mounted. If the data is lost, restore the latest backup.
+          warning: do not re-enroll the routers. Their certificates are valid again as soon as the data is back.
     - id: tls-inbound
       name: server-certificate-rejected
       claim: '{place} presented a bad certificate'
+      reasons: [name-mismatch] # these are about the server's certificate, even if only one client reports them
       headline: 'TLS connections to {subject} fail: {error}'
       resolved-headline: 'TLS connections to {subject} failed for {duration}: {error}'
       summary: >-
@@ -372,8 +391,8 @@ network:
       headline: 'The connections of {subject} keep timing out and recovering'
       resolved-headline: 'The connections of {subject} kept timing out and recovering for {duration}'
       summary: >-
-        {place} repeatedly lost contact with {others} and reconnected, so it was neither down nor blocked. The logs do
-        not show whether the network path or the host stalled.
+        {place} repeatedly lost contact with {others} on the {ports} and reconnected, so it was neither down nor
+        blocked. The logs do not show whether the network path or the host stalled.
       steps:
         - do: Check the uplink of {place} for packet loss and saturation while the failures occur.
         - do: If the uplink is fine, check the CPU load and memory pressure of {place} at those times.

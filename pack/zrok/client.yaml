@@ -410,6 +410,8 @@ signatures:
     texts:
       - {text: 'error proxying: %s', quote: proxy-failed} # zrok/endpoints/proxy/backend.go
       - 'error dialing ''%s'': %s' # zrok/endpoints/tcpTunnel/backend.go
+    unless:
+      - {text: unable to dial service} # the frontend's dial over the overlay
     capture:
       address: address
       error: error

@@ -19,6 +19,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/fileio"
+	"zlog/internal/input/survey"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/search/index"
 	"zlog/parser"
@@ -79,6 +80,7 @@ func Start(ctx context.Context, opt Options) *Loader {
 	l.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
 		l.read(context.Background(), "", chunk, parser.Options{}, emit)
 	})
+	l.index.Types = &survey.Types{}
 	l.wg.Go(func() {
 		defer close(l.updates)
 		if err := l.run(ctx); err != nil && ctx.Err() == nil {

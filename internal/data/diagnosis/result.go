@@ -313,6 +313,8 @@ type Diagnosis struct {
 	Reasoning []Argument `json:"reasoning,omitempty"`
 	// Changes are the restarts and edits shortly before the incident. Those that are related to it have Key set.
 	Changes []Evidence `json:"changes,omitempty"`
+	// Clues are the lines that may explain it, the best first. Each has a Note. One that is its cause has Key set.
+	Clues []Evidence `json:"clues,omitempty"`
 	// NewMessages are the types of message that were first logged as it began.
 	NewMessages []Evidence `json:"new_messages,omitempty"`
 	// Layer is the part of the network in which that incident began, such as "raft" or "link".
@@ -557,7 +559,7 @@ func (r *Result) VisitCitations(visit func(source *string, line *int)) {
 	for _, list := range [][]Diagnosis{r.Diagnoses, r.Inconclusive} {
 		for i := range list {
 			d := &list[i]
-			for _, lines := range [][]Evidence{d.Evidence, d.Changes, d.NewMessages} {
+			for _, lines := range [][]Evidence{d.Evidence, d.Changes, d.Clues, d.NewMessages} {
 				for j := range lines {
 					visit(&lines[j].Source, &lines[j].Line)
 				}

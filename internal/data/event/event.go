@@ -46,6 +46,9 @@ type Event struct {
 	Torn    bool // the record is incomplete: it is malformed and on the first or last line of its source
 	// Untimed reports that the line has no timestamp, so that Time is the previous record's and only a lower bound.
 	Untimed bool
+	// Novel is a hash of the record's call site and opening words if it is the first with those in its stream and
+	// hour, and otherwise 0. It is set only on request; see parser.Options.
+	Novel uint64
 	// Marks holds the ID of each Mark that the prefilter found in the raw line, in any order. It is meaningful only if
 	// Marked is set.
 	Marks    []int

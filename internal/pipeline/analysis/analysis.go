@@ -18,6 +18,7 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/fileio"
 	"zlog/internal/input/record"
+	"zlog/internal/input/survey"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
 	"zlog/internal/model/views"
@@ -69,6 +70,8 @@ type Outcome struct {
 
 	Evidence *evidence.Report // the checks on configurations, certificates and lists
 	Rules    *rules.Set       // the rules that produced Result
+	// Survey returns when each type of message appeared on a node.
+	Survey func(node string) *survey.Node
 
 	commands map[string][]parser.Command // by source
 	record   *record.Store
@@ -114,7 +117,6 @@ func (a *Analyzer) analyze(
 	}
 	all := slices.Concat(unusable, p.sources)
 	out := p.retryAsPastedText(&p.recorder, all, p.Diagnose(slices.Clone(all), false))
-	a.addNewMessages(ctx, sources, out)
 	return out, ctx.Err()
 }
 

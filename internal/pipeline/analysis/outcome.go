@@ -26,7 +26,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		}},
 	}
 	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
-	out.record = sess.History.Record
+	out.record, out.Survey = sess.History.Record, sess.survey.ByNode(history)
 	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	if a.Node != "" {
 		filter.selectClient(sess.network)

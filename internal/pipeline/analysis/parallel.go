@@ -142,6 +142,7 @@ func (sess *Session) merge(j *readJob) {
 	for _, f := range j.forks {
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
+		f.parent.survey.Merge(&f.survey)
 		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
 	maps.Copy(sess.commands, j.commands)

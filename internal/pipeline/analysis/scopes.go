@@ -58,7 +58,7 @@ func (sess *Session) newScope(
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
 		return s.Repeats != "" && h.Plan != nil && h.Plan.IsRepeat(s.Name)
 	})
-	return &finding.Scope{
+	s := &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.Coverage.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
@@ -67,4 +67,10 @@ func (sess *Session) newScope(
 		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted, Wakings: network.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
+	isCopy := func(s diagnosis.Source) bool { return s.Copy }
+	s.IsSelection = sess.analyzer.Store != nil || s.Excerpt != nil || slices.ContainsFunc(sources, isCopy)
+	if !s.IsSelection {
+		s.Survey = sess.survey.ByNode(h)
+	}
+	return s
 }

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
+	"zlog/internal/input/survey"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/model/intake"
@@ -34,6 +35,7 @@ type Session struct {
 	settled
 	edges   streams.Edges
 	unknown *rules.Unknowns
+	survey  survey.Survey
 	network *dial.Network           // set by buildHistory
 	spans   map[string]health.Spans // the connections of each node; set by buildHistory
 	quiet   map[string]bool         // see markQuietNodes
@@ -89,6 +91,7 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 	}
 	r.Options = parser.Options{
 		Limits:              a.Limits,
+		IncludeNovel:        true,
 		IncludeUnstructured: true,
 		ReuseBuffers:        true,
 		ReadAhead:           runtime.GOMAXPROCS(0) > 1,
@@ -138,6 +141,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 				e = parser.WithDump(e, text)
 			}
 		}
+		sess.survey.Add(e)
 		explained := false
 		traced = traced[:0]
 		others = others[:0]

@@ -47,12 +47,7 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	for i := range rows[:min(len(rows), 2)] { // the first lines show how it started
 		rows[i].Weight++
 	}
-	if added := newMessages(r, d); len(added) > 0 {
-		if i := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Key }); i >= 0 {
-			rows[i].Weight = max(rows[i].Weight, fileWeight) // a hint must not displace the proof
-		}
-		rows = append(rows, added...)
-	}
+	rows = addClues(rows, d)
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
 	for i := range rows { // like the times in the status line
@@ -67,25 +62,26 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	return rows
 }
 
-// newMessages returns the first messages that were new at the start of d and that no finding quotes, if its cause is
-// still open.
-func newMessages(r *diagnosis.Result, d *diagnosis.Diagnosis) (added []EvidenceLine) {
-	const maxNew = 3
-	isTrigger := func(e diagnosis.Evidence) bool { return e.Key }
-	if len(d.Place) > 0 || d.EstablishedCause() != "" || d.Defect != nil || slices.ContainsFunc(d.Changes, isTrigger) {
-		return nil
+// addClues adds the clues of d to its rows. When space is short, the best row and the best clue are the last to go.
+func addClues(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
+	const lastToGo = 1000
+	if len(d.Clues) > 0 && len(rows) > 0 {
+		best := slices.MaxFunc(rows, func(a, b EvidenceLine) int { return a.Weight - b.Weight })
+		rows[slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Weight == best.Weight })].Weight = lastToGo
 	}
-	for _, e := range d.NewMessages {
-		isSame := func(o diagnosis.Evidence) bool { return o.Source == e.Source && o.Line == e.Line }
-		quotes := func(o diagnosis.Diagnosis) bool {
-			return o.Severity != diagnosis.Info && slices.ContainsFunc(o.Evidence, isSame)
+	for i, e := range d.Clues {
+		row := EvidenceLine{Evidence: e, Weight: silentWeight}
+		if i == 0 {
+			row.Weight = lastToGo
 		}
-		if len(added) < maxNew && !slices.ContainsFunc(r.Diagnoses, quotes) {
-			e.Note = "first logged now"
-			added = append(added, EvidenceLine{Evidence: e, Weight: silentWeight - len(added)})
+		same := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Source == e.Source && l.Line == e.Line })
+		if same < 0 {
+			rows = append(rows, row)
+		} else {
+			rows[same].Weight = max(rows[same].Weight, row.Weight)
 		}
 	}
-	return added
+	return rows
 }
 
 // mergeRepeats returns one row for each message, node and error in the occurrence that d reports.

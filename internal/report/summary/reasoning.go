@@ -6,10 +6,7 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-// maxNewMessageBytes limits the quote of a message that was new at the start of an incident.
-const maxNewMessageBytes = 160
-
-// Reasoning returns how d was reached, and the changes and new messages that came with it.
+// Reasoning returns how d was reached, and the clues, changes and new messages that came with it.
 func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 	arguments := Section{Kind: KindQuotes, Title: "Reasoning"}
 	for _, a := range d.Reasoning {
@@ -23,20 +20,25 @@ func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 	for _, e := range d.Changes {
 		changes.add(Item{Text: c.DescribeChange(&e), Source: e.Source, Line: e.Line})
 	}
+	clues := Section{Kind: KindQuotes, Title: "Clues", Label: "Clue"}
+	for _, e := range d.Clues {
+		q := c.Quote(EvidenceLine{Evidence: e})
+		clues.add(Item{Text: q.At + " " + q.Location + ": " + q.String(), Source: e.Source, Line: e.Line})
+	}
 	messages := Section{Kind: KindQuotes, Title: "New messages at the start", Label: "New message"}
 	for _, e := range d.NewMessages {
 		q := c.Quote(EvidenceLine{Evidence: e})
-		text := q.Attribute(ElideMiddleBytes(q.Message.String(), maxNewMessageBytes))
+		text := q.Attribute(ElideMiddleBytes(q.Message.String(), MaxWholeQuote))
 		messages.add(Item{Text: q.At + " " + q.Location + ": " + text, Source: e.Source, Line: e.Line})
 	}
-	return nonEmpty(arguments, changes, messages)
+	return nonEmpty(arguments, clues, changes, messages)
 }
 
-// DescribeChange says what changed before an incident, and whether the two are related.
+// DescribeChange says what changed before an incident, and whether it is known to be related.
 func (c *Citer) DescribeChange(e *diagnosis.Evidence) string {
-	relation := "no link to the incident was found"
+	text := fmt.Sprintf("%s %s (%s)", c.Clock.At(e.Time), e.Label, c.Location(e.Source, e.Line))
 	if e.Key {
-		relation = "related"
+		text += "; related"
 	}
-	return fmt.Sprintf("%s %s (%s); %s.", c.Clock.At(e.Time), e.Label, c.Location(e.Source, e.Line), relation)
+	return text + "."
 }

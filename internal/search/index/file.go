@@ -183,6 +183,9 @@ func (f *File) Add(e *event.Event, before int) {
 		c.records = grown
 	}
 	c.records = append(c.records, r)
+	if x.Types != nil {
+		c.types = append(c.types, x.Types.Of(e))
+	}
 	f.count++
 	x.count++
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/input/survey"
 )
 
 // Parse parses a chunk of complete lines and emits events whose Line counts from 1 within the chunk. The caller
@@ -40,7 +41,8 @@ type chunk struct {
 	file    *File
 	first   int // ordinal of the chunk's first record within its file
 	records []record
-	latest  int64 // latest corrected time in the file's earlier chunks; see sortKey
+	types   []uint32 // of the records, if Index.Types is set
+	latest  int64    // latest corrected time in the file's earlier chunks; see sortKey
 }
 
 // streamClock identifies one stream of a source, which has its own clock.
@@ -51,6 +53,9 @@ type streamClock struct {
 
 // Index holds the records of many files.
 type Index struct {
+	// Types, if it is set before any record is added, numbers their types of message; see Type.
+	Types *survey.Types
+
 	mu        sync.RWMutex
 	mergeMu   sync.Mutex // serializes Merge, so that an older result cannot replace a newer one
 	parse     Parse
@@ -139,6 +144,13 @@ func (idx *Index) head(id uint32) event.Event {
 	}
 	e.Untimed = f.untimed[r.line]
 	return e
+}
+
+// Type returns the number of a record's type of message. Types must be set.
+func (idx *Index) Type(id uint32) uint32 {
+	idx.mu.RLock()
+	defer idx.mu.RUnlock()
+	return idx.chunks[id>>chunkBits].types[id&(chunkSize-1)]
 }
 
 // CorrectedTime returns a record's time on the common clock, or the zero time if it has none.

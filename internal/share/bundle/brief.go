@@ -43,12 +43,13 @@ const (
 var sectionLimits = [numSections]int{unexplained: 60, changes: 12, recognized: 60, routine: 5}
 
 // Brief returns the redacted content of the brief report format: the diagnosis and the most notable unexplained
-// messages, changes and recognized messages. Unlike a diagnosis, it looks at every record, because the line that
-// explains an unknown fault may have any level.
+// messages, changes and recognized messages. The warnings and errors are read again, to compare their rates with
+// and without the incident.
 func Brief(
 	ctx context.Context, in Input, o *analysis.Outcome, set *rules.Set, r *redact.Redactor,
 ) (*report.Brief, error) {
 	s := &messageSurvey{set: set, outcome: o, groups: map[event.Level]map[string]*messageGroup{}}
+	s.begin, s.end = o.History.Begin(), o.History.End()
 	if found := summary.Findings(o.Result); len(found) > 0 {
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
@@ -64,11 +65,13 @@ func Brief(
 	}
 	b := &report.Brief{}
 	sections := s.rank(b)
+	sections[changes] = s.newMessages()
 
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
 	unrecognized := s.unknown.sharedMessages(res.Unrecognized)
 	res.Unrecognized = slices.Concat(unrecognized, slices.Concat(sections[:]...))
+	res.Events = slices.Concat(res.Events, stopsAndStarts(o))
 	extended := *o
 	extended.Result = &res
 	shared, err := newReport(in, &extended, r, CitedLines, s.unknown).redact(ctx)
@@ -76,6 +79,7 @@ func Brief(
 		return nil, err
 	}
 	b.Page = shared.Page
+	b.Result.Events, b.Restarts = b.Result.Events[:len(o.Result.Events)], b.Result.Events[len(o.Result.Events):]
 	all := b.Result.Unrecognized
 	take := func(n int) (head []diagnosis.Unknown) {
 		head, all = all[:n:n], all[n:]
@@ -90,7 +94,7 @@ func Brief(
 	return b, nil
 }
 
-// messageSurvey groups all records by level and template.
+// messageSurvey groups the warnings, errors and plain text by level and template.
 type messageSurvey struct {
 	set        *rules.Set
 	outcome    *analysis.Outcome
@@ -173,6 +177,9 @@ func (s *messageSurvey) add(e *event.Event) {
 		s.source, s.now = strings.Clone(e.Source), time.Time{}
 	}
 	s.now = cmp.Or(s.commonTime(e), s.now)
+	if !isProblem(e.Level) || e.Loose && s.set.IsRoutine(e, nil) {
+		return
+	}
 	asked, at := &s.outcome.Result.Filters, s.now
 	if !at.IsZero() && (at.Before(asked.Since.Time) || !asked.Until.IsZero() && at.After(asked.Until.Time)) ||
 		asked.Node != "" && s.outcome.History.NodeOf(e.Source, e.Stream) != asked.Node {
@@ -199,7 +206,6 @@ func (s *messageSurvey) add(e *event.Event) {
 	}
 	if summary.HasDate(diagnosis.Time{Time: at}) {
 		extendTimeRange(&g.First.Time, &g.Last.Time, at)
-		extendTimeRange(&s.begin, &s.end, at)
 	}
 }
 
@@ -229,13 +235,9 @@ func (s *messageSurvey) rank(b *report.Brief) (sections [numSections][]diagnosis
 			all = append(all, g)
 		}
 	}
-	if s.sortByScore(all); s.incident.IsZero() && len(all) > 0 && all[0].isProblem() {
+	if s.sortByScore(all); s.incident.IsZero() && len(all) > 0 {
 		s.incident = all[0].at // without a finding, the most notable error marks the incident
 		s.sortByScore(all)
-	}
-	turned := map[string]int{}
-	for _, src := range s.outcome.Result.Sources {
-		turned[src.Name] = src.ReversedLines
 	}
 	families := s.groupFamilies(all)
 	for _, g := range all {
@@ -243,28 +245,22 @@ func (s *messageSurvey) rank(b *report.Brief) (sections [numSections][]diagnosis
 		family := families[g.family()]
 		family.listed++
 		switch {
-		case g.isProblem() && s.isRoutine(g, family):
+		case s.isRoutine(g, family):
 			if section = routine; family.routine {
 				continue
 			}
 			family.routine, g.Count, g.First, g.Last = true, family.Count, family.First, family.Last
 			b.RoutineTypes++
-		case g.isProblem() && len(g.signatures) == 0:
+		case len(g.signatures) == 0:
 			section = unexplained
 			b.UnexplainedTypes++
-		case g.isProblem():
+		default:
 			section = recognized
 			if b.RecognizedTypes++; family.listed > maxVariants {
 				continue
 			}
-		case g.First.After(s.incident.Add(-changeWindow)) && !g.First.After(s.incident.Add(time.Second)):
-			section = changes
-		default:
-			continue
 		}
-		if n := turned[g.Source]; n > 0 { // the log was read from its end
-			g.Line = n + 1 - g.Line
-		}
+		g.Line = s.lineInFile(g.Source, g.Line)
 		if len(sections[section]) < sectionLimits[section] {
 			sections[section] = append(sections[section], g.Unknown)
 		}
@@ -333,14 +329,13 @@ func (s *messageSurvey) sortByScore(all []*messageGroup) {
 	slices.SortFunc(all, byScore)
 }
 
-// isProblem reports whether g is a warning or worse, or text without a level, such as a crash or output from systemd.
-func (g *messageGroup) isProblem() bool {
-	return g.level >= event.LevelWarning || g.level == event.LevelUnknown
+// isProblem reports whether a level is a warning or worse, or that of plain text, such as a crash or systemd's output.
+func isProblem(level event.Level) bool {
+	return level >= event.LevelWarning || level == event.LevelUnknown
 }
 
 var levelScores = map[event.Level]float64{
 	event.LevelPanic: 5, event.LevelFatal: 5, event.LevelError: 3, event.LevelWarning: 2, event.LevelUnknown: 2,
-	event.LevelInfo: 1,
 }
 
 // score rates how likely g is to explain the incident. A severe message scores higher, as does one that is rare,

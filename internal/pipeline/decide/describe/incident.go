@@ -52,6 +52,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 	describeChanges(d, c)
 	describeReasoning(d, c)
 	narrowFault(d, c)
+	describeClues(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact
 		impact.Statement = impactStatement(c, &impact)
@@ -179,6 +180,16 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); lead.Layer == rules.APILayer &&
 		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client
 		place = clients.Names()
+	}
+	if id := c.Lines[0].Capture("identityId"); id != "" && slices.Equal(place, lead.Observers.Names()) &&
+		len(lead.Observers.OfKind(inventory.Controller)) == len(place) {
+		place = []string{"identity " + id}
+	}
+	witnesses := lead.Observers.OfKind(inventory.Controller).Names()
+	isWitness := func(name string) bool { return slices.Contains(witnesses, name) }
+	others := slices.DeleteFunc(slices.Clone(place), isWitness)
+	if c.Kind == finding.Rule && c.Rule.Program == "any" && len(others) > 0 {
+		place = others
 	}
 	if place = slices.DeleteFunc(place, c.Scope.Rules.IsGenericName); len(place) > 0 {
 		d.Headline = cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"

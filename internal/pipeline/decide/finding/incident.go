@@ -47,10 +47,15 @@ type Incident struct {
 
 	Fault     *Fault        // set if the cause follows from the failing connections
 	Changes   []Change      // shortly before it, in order
+	Cause     *event.Match  // a line just before it whose signature produces such failures; may be nil
+	CauseOn   inventory.Set // the entities that Cause names
+	Clues     []Clue        // other lines that may explain it, the best first
 	Schedule  *Schedule     // set if it is one of several at a steady interval
 	Arguments []Argument    // the explanations that were tested
 	Services  inventory.Set // the services whose dials or binds fail
 	Dialers   inventory.Set // the clients that are known to fail to dial them
+	// NewMessages has the first line of each type of message that was new as it began.
+	NewMessages []*event.Match
 	// Working means that dials succeeded during the incident, and none failed.
 	Working bool
 	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.
@@ -68,6 +73,7 @@ type Fault struct {
 	Place, Others inventory.Set // the nodes at fault, and their peers
 	Edges         []Edge        // the connections that show it, the most telling first
 	Trigger       *event.Match  // the node's own line about it, if any
+	IsShared      bool          // all its peers fail at once, so Place is at fault although it reports them
 	Observation   bool          // it says only what failed, and Place is not known to be at fault
 }
 
@@ -110,6 +116,25 @@ type Change struct {
 	Description string // a sentence without its period
 	Related     bool   // it is on the node at fault, or of a kind that can cause the failure
 }
+
+// A Clue is a line that stands out at the onset of an incident, whether or not a rule knows it.
+type Clue struct {
+	Kind   ClueKind
+	Line   *event.Match
+	Type   string       // of its message
+	Former *event.Match // the same message at the previous start, if it had other values
+}
+
+// A ClueKind says why a line stands out.
+type ClueKind int
+
+// The kinds of clue.
+const (
+	LastWords      ClueKind = iota // of a process that ended
+	DifferentStart                 // a startup line that is new, or has other values than before
+	FirstTime                      // its node has not logged this message before
+	MissingAtStart                 // a line of the previous start that the latest lacks
+)
 
 // A Schedule is the rhythm of an incident that returns.
 type Schedule struct {

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/input/survey"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/model/history"
@@ -29,12 +30,16 @@ type Scope struct {
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
 	Dials     *dial.Network // may be nil
-	Wakings   health.Wakings
-	Since     time.Time // the start of the requested time range
+	// Survey returns when each type of message appeared on a node. It may be nil.
+	Survey  func(node string) *survey.Node
+	Wakings health.Wakings
+	Since   time.Time // the start of the requested time range
 
 	// The quality of the input, which limits what can be concluded from it.
 	Excerpt *diagnosis.Excerpt // set if it is only a fragment of a log
-	Quiet   map[string]bool    // the nodes whose logs have only warnings and errors
+	// IsSelection is set if lines were left out, as by a search or a bundle, so that no message can be called new.
+	IsSelection bool
+	Quiet       map[string]bool // the nodes whose logs have only warnings and errors
 	// limitations that could hide a problem, such as the missing log of an unreachable member
 	Blind  []diagnosis.Unassessed
 	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages

@@ -19,7 +19,7 @@ func (n *network) blame(g *group) *finding.Fault {
 		return nil
 	}
 	fault := n.explain(g)
-	if !fromHistory(lead) {
+	if !fromHistory(lead) || fault != nil && fault.IsShared {
 		return fault
 	}
 	// A rule about one node's view stands, unless it misses that all nodes have that view.

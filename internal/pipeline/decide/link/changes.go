@@ -2,6 +2,7 @@ package link
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -33,7 +34,8 @@ func (n *network) findChanges(g *group) {
 	hasKnownCause := g.Fault != nil || lead.Class != "" || lead.Own
 	isOpen := !hasKnownCause && !fromHistory(lead)
 	for _, c := range n.Dials.Changes(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
-		isLate := c.Line.At.Sub(g.start) > event.Simultaneous && !c.IsLocal // a restart begins with the shutdown
+		isLate := c.Line.At.Sub(g.start) > event.Simultaneous &&
+			(!c.IsLocal || !n.stoppedAtOnset(c.Line.Node, c.Line.At, g))
 		if isLate || n.Node(c.Line.Node).Name == "" {
 			continue
 		}
@@ -51,6 +53,13 @@ func (n *network) findChanges(g *group) {
 		}
 		g.Changes = append(g.Changes, finding.Change{Line: c.Line, Description: c.Description, Related: related})
 	}
+}
+
+// stoppedAtOnset reports whether a node's start can complete a restart that began with the first failure of g. A
+// restart that followed the first failure is no change.
+func (n *network) stoppedAtOnset(node string, start time.Time, g *group) bool {
+	stop := n.History.LastShutdown(node, start)
+	return start.Sub(g.start) <= event.Nearby && (stop == nil || stop.At.Sub(g.start) <= event.Simultaneous)
 }
 
 // canFollowLocalChange reports whether a restart or a reload on one of some nodes can account for an incident. It

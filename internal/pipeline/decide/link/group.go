@@ -103,6 +103,9 @@ func (g *group) explains(effect *group) int {
 	if cause.Displaced || lead.Displaced {
 		return byEntity * btoi(shared)
 	}
+	if shared && isSameFailure(cause, lead) {
+		return byEntity
+	}
 	if effect.start.Sub(g.end()) > lag || g.start.Sub(effect.last) > together || outlasts(lead, cause) {
 		return 0
 	}
@@ -155,6 +158,16 @@ func (g *group) dependence(effect *group, shared bool) int {
 		return 0
 	}
 	return cmp.Or(byEntity*btoi(shared)+byOnset*btoi(onset), byFit*btoi(g.fits(lead)))
+}
+
+// isSameFailure reports whether two failures of requests have one error, and the earlier had not ended when the later
+// began. Hours can pass between two requests.
+func isSameFailure(a, b *finding.Failure) bool {
+	if b.Start.Before(a.Start) {
+		a, b = b, a
+	}
+	isAlike := a.Layer == b.Layer && a.Reason != nil && a.Reason == b.Reason && a.Targets.Meets(b.Targets)
+	return isAlike && a.OnDemand && b.OnDemand && final(a).Status == diagnosis.Ongoing
 }
 
 // outlasts reports whether the retries of a connection still fail long after the cluster recovered from cause. Quorum

@@ -34,6 +34,7 @@ func parseFailures(text string) []*finding.Failure {
 		return inventory.NewSet(inv.AddNode(kinds[name[0]], name))
 	}
 	var all []*finding.Failure
+	refusal := &rules.Reason{}
 	for spec := range strings.SplitSeq(text, ";") {
 		words := strings.Fields(spec)
 		from, to, _ := strings.Cut(words[2], "-")
@@ -52,6 +53,10 @@ func parseFailures(text string) []*finding.Failure {
 				f.Own = true
 			case "on-demand":
 				f.OnDemand = true
+			case "ongoing":
+				f.Occurrences[0].Status = diagnosis.Ongoing
+			case "same-error":
+				f.Reason = refusal
 			case "critical":
 				c.Severity = diagnosis.Critical
 			case "unconfirmed":
@@ -114,6 +119,8 @@ func TestGroupFailures(t *testing.T) {
 	for _, c := range []struct{ name, failures, want string }{
 		{"a shared entity", "a control 0-90 r1>c1; z link 30-90 r2>r1", "a+z"},
 		{"a common onset", "a control 0-90 r1>c1; z link 2-90 r2>r3", "a+z"},
+		{"requests that fail alike, hours apart", "z backend 0-60 t1>b1 same-error on-demand ongoing; a backend 200-260 t1>b1 same-error on-demand rule", "a+z"},
+		{"and after a recovery", "z backend 0-60 t1>b1 same-error on-demand; a backend 200-260 t1>b1 same-error on-demand rule", "a z"},
 		{"overlap alone", "a control 0-90 r1>c1; z link 30-90 r2>r3", "a z"},
 		{"an effect before its cause", "a control 30-90 r1>c1; z link 0-90 r2>r1", "a z"},
 		{"a cause that shows on demand", "a api 30-90 t1>c1 on-demand; z edge 0-90 t1>r1", "a+z"},

@@ -17,7 +17,9 @@ func (n *network) findImpact(g *group) {
 	failed := false
 	observers := inventory.Set{}
 	for _, f := range g.Members {
-		maps.Copy(g.Services, f.Targets.OfKind(inventory.Service))
+		if n.carriesTraffic(f) {
+			maps.Copy(g.Services, f.Targets.OfKind(inventory.Service))
+		}
 		failed = failed || f.OnDemand
 		maps.Copy(observers, f.Observers)
 	}
@@ -32,6 +34,12 @@ func (n *network) findImpact(g *group) {
 	canTell := n.Dials != nil && g.last.Sub(g.start) > event.Nearby
 	g.Working = !affectsServices && canTell && n.Dials.AllSucceeded(g.start, g.last)
 	n.findRemainingRouters(g)
+}
+
+// carriesTraffic reports whether the services that a failure names depend on its operation. A line about the process
+// itself may only quote their IDs, as that about a dropped event does.
+func (n *network) carriesTraffic(f *finding.Failure) bool {
+	return f.Of.Signature == nil || n.Rules.LayerOf(f.Of.Signature) != rules.ProcessLayer
 }
 
 // findRemainingRouters finds out whether the tunnelers that lost a controller or a router still had an edge router.

@@ -68,6 +68,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 			c.AlsoFollows = len(led) < len(in[c])
 			g := reported(led)
 			n.findChanges(g)
+			n.findClues(g)
 			c.Map, g.Dialers = n.mapOf(g)
 			c.Impact = n.impactOf(&g.Incident)
 		}
@@ -111,7 +112,7 @@ func (n *network) mergeByFault(groups []*group) []*group {
 	for _, g := range groups {
 		g.Fault = n.blame(g)
 		i := slices.IndexFunc(out, func(o *group) bool {
-			if g.Fault == nil || !g.Fault.Equal(o.Fault) {
+			if g.Fault == nil || !g.Fault.Equal(o.Fault) && !sharesResolver(g, o) {
 				return false
 			}
 			overlaps := g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag
@@ -125,6 +126,13 @@ func (n *network) mergeByFault(groups []*group) []*group {
 		out[i].Fault = cmp.Or(n.blame(out[i]), g.Fault)
 	}
 	return out
+}
+
+// sharesResolver reports whether the name lookups of two groups began to fail at about the same time. Names are looked
+// up only for new connections, so the nodes that share a resolver fail one after the other.
+func sharesResolver(a, b *group) bool {
+	isLookup := func(g *group) bool { return g.Fault != nil && g.Fault.ID == "dns-local" }
+	return isLookup(a) && isLookup(b) && a.start.Sub(b.start).Abs() <= lag
 }
 
 // isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade

@@ -141,6 +141,8 @@ func TestMergeByFault(t *testing.T) {
 		{"much earlier", "a api 35 t1> disk-full; z api 10 t1> disk-full", "a z"},
 		{"at a displaced time", "a api 10 t1> disk-full; z api 900 t1> disk-full" + threeLogs, "a+z"},
 		{"in another place", "a api 10 t1> disk-full; z api 10 t2> disk-full", "a z"},
+		{"lookups fail on two nodes in turn", "a edge 10-60 t1>r1,r2 dns; z link 25-60 r3>r1,r2 dns", "z+a"},
+		{"lookups fail hours apart", "a edge 10-300 t1>r1,r2 dns; z link 200-300 r3>r1,r2 dns", "a z"},
 		{"no fault", "a api 10 t1>; z api 10 t1>", "a z"},
 	})
 }

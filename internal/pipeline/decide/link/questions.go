@@ -7,8 +7,11 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -136,6 +139,28 @@ func rejectsAsUntimely(h *hypothesis) answer {
 // lostSeveral asks whether one node lost several peers. Those can take a quarter of an hour to notice.
 func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len(h.Others) >= 3) }
 
+// rejectsEveryRouter asks whether the controllers restarted, so that all routers had to connect again, and then
+// rejected several and accepted none.
+func rejectsEveryRouter(h *hypothesis) answer {
+	const minRouters = 3
+	if len(h.Others) < minRouters || h.g.Lead().Class != "" {
+		return no.because(nil, "only some routers were rejected")
+	}
+	return h.ofEach(func(node string) answer {
+		start := h.n.History.NextStart(node, h.g.start.Add(-event.Related))
+		if start.IsZero() || start.Sub(h.g.start) > event.Nearby {
+			return no.because(nil, "%s had not restarted", node)
+		}
+		if slices.ContainsFunc(h.n.History.Node(node).Connections, func(s *health.Span) bool {
+			isDuring := s.Time.After(start) && s.Time.Before(h.g.last)
+			return s.Kind == diagnosis.ControlChannel && s.State == connection.Up && isDuring
+		}) {
+			return no.because(nil, "%s accepted other routers", node)
+		}
+		return yes.because(h.g.Lead().Lines[0], "%s has accepted no router since it started", node)
+	})
+}
+
 func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }
 
 // dialsPeers asks whether the node opens the failing connections. By default, routers dial their controllers.
@@ -150,6 +175,16 @@ func beganLate(h *hypothesis) answer {
 		return answer{is: no}
 	}
 	return yes.because(h.Edges[0].Line, "the connections to %s failed only late in the incident", names(h.Place))
+}
+
+// endedEarly asks whether the connections to the place failed in this way only as a long incident began.
+func endedEarly(h *hypothesis) answer {
+	from, to := h.middle()
+	goesOn := func(e finding.Edge) bool { return e.Line.LastAt.After(from) }
+	if to.Sub(from) < together || slices.ContainsFunc(h.Edges, goesOn) {
+		return answer{is: no}
+	}
+	return yes.because(h.Edges[0].Line, "the connections to %s were refused only at first", names(h.Place))
 }
 
 // hasSymptom asks whether the incident is led by one of the rules that the pack lists for the fault.

@@ -116,7 +116,16 @@ func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
 // coincidesWithSymptom holds if each line of a symptom coincides with one of cause: on the same node, or on a
 // controller that logs its side of the same operation.
 func coincidesWithSymptom(cause, effect *finding.Linked) bool {
-	return isSymptomOf(cause, effect) && alwaysCoincide(cause, effect, cause.IsControllerSideOf(&effect.Candidate))
+	return isSymptomOf(cause, effect) && !areOtherRequests(cause, effect) &&
+		alwaysCoincide(cause, effect, cause.IsControllerSideOf(&effect.Candidate))
+}
+
+// areOtherRequests reports whether two signatures are about a controller's work for different kinds of peer. It serves
+// them all at once, so their lines coincide by chance.
+func areOtherRequests(a, b *finding.Linked) bool {
+	x, y := a.Scope.Rules.LayerOf(a.Signature), b.Scope.Rules.LayerOf(b.Signature)
+	onController := a.Signature.Program == "controller" && b.Signature.Program == "controller"
+	return onController && x.IsConnection() && y.IsConnection() && x != y && x != rules.RaftLayer
 }
 
 // coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.

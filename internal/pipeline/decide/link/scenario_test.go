@@ -61,6 +61,7 @@ reasons:
   - {id: handshake, summary: handshake, class: tls, owner: pki, texts: [error handshake]}
   - {id: trust, summary: trust, class: trust, owner: pki, texts: [error trust]}
   - {id: expired, summary: expired, class: trust, owner: pki, texts: [error expired]}
+  - {id: wrong-name, summary: wrong-name, class: trust, owner: pki, texts: [error wrong-name]}
   - {id: own-cert, summary: own-cert, class: trust, owner: self, texts: [error own-cert]}
   - {id: disk-full, summary: disk-full, class: resource, owner: self, texts: [error disk-full]}
   - {id: memory, summary: memory, class: resource, owner: self, texts: [error memory]}
@@ -76,7 +77,8 @@ network:
     - {kind: identity-provider, hint: to i, pattern: 'to (?P<name>i\d)'}
   faults: [
     {id: stopped, symptoms: [no-host]}, {id: host-silent, symptoms: [no-host]}, {id: clock, reasons: [expired]},
-    {id: tls-inbound-unexplained, reasons: [handshake]}, {id: tls-inbound}, {id: tls-outbound}, {id: dns-name},
+    {id: tls-inbound-unexplained, reasons: [handshake]}, {id: tls-inbound, reasons: [wrong-name]},
+    {id: tls-outbound}, {id: dns-name},
     {id: dns-local}, {id: refusing}, {id: not-listening}, {id: port-blocked}, {id: unreachable}, {id: down},
     {id: outbound-blocked}, {id: cut-off}, {id: lost-routers}, {id: unstable}, {id: cannot-connect}, {id: disk-full},
     {id: gateway}]

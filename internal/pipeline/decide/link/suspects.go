@@ -38,6 +38,14 @@ func dialers(h *hypothesis) *finding.Fault {
 	return &finding.Fault{Place: h.located.Others, Others: h.located.Place, Edges: h.located.Edges}
 }
 
+// listeners suspects the nodes that the failing connections lead to, whichever side they have in common.
+func listeners(h *hypothesis) *finding.Fault {
+	if !h.outbound || len(h.n.Nodes) < 2 {
+		return targets(h)
+	}
+	return &finding.Fault{Place: h.located.Others, Others: h.located.Place, Edges: h.located.Edges}
+}
+
 // host suspects the tunneler that hosts all failing services, if they have no other.
 func host(h *hypothesis) *finding.Fault {
 	found := inventory.Set{}
@@ -79,6 +87,15 @@ func reporters(h *hypothesis) *finding.Fault {
 		}
 	}
 	return nil
+}
+
+// rejecters suspects the controllers that report routers at fault.
+func rejecters(h *hypothesis) *finding.Fault {
+	lead := h.g.Lead()
+	return &finding.Fault{
+		Place: lead.Observers.OfKind(inventory.Controller), Others: lead.Targets.OfKind(inventory.Router),
+		IsShared: true,
+	}
 }
 
 // displaced suspects the nodes whose timestamps are far from those of the others.

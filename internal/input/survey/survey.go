@@ -1,0 +1,196 @@
+// Package survey notes when each type of message appears in each log, at any level and with or without a rule. It runs
+// in the first pass and sees only the first record of each kind in each hour; see event.Event.Novel.
+package survey
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+)
+
+const (
+	maxTypes       = 5_000   // in one stream; later ones are not noted
+	maxAppearances = 12      // of one type; the last one then lasts to the end of the log
+	maxRecordBytes = 4 << 10 // longer records are stack traces and dumps
+	period         = event.KindPeriod * time.Second
+)
+
+// A Survey collects the appearances of all types of message. The zero value is ready for use.
+type Survey struct {
+	types    Types
+	byKind   map[uint64]uint32 // numbers of types
+	warnings *event.RecentKinds
+	logs     []*log
+	byKey    map[streams.Key]*log
+}
+
+// A log is the survey of one stream.
+type log struct {
+	streams.Key
+	begin, fullAt time.Time
+	latest        map[uint32]*Appearance // by type
+	all           []*Appearance
+}
+
+// An Appearance is a run of consecutive hours in which a log has some type of message.
+type Appearance struct {
+	Line  *event.Match // its first line, without a signature
+	Type  string
+	Until time.Time // the first line in its last hour
+	// Previous is the node's appearance of the same type before this one, or nil. It is set by ByNode.
+	Previous *Appearance
+
+	ordinal int // among those of its type and stream
+}
+
+// Add notes an event. Nothing of the event is kept.
+func (s *Survey) Add(e *event.Event) {
+	isRecord := !e.Loose && !e.Time.IsZero() && len(e.Text) <= maxRecordBytes
+	if !isRecord || e.Novel == 0 && (e.Level < event.LevelWarning || !s.hasNovelError(e)) {
+		return
+	}
+	l := s.logOf(e)
+	number := s.typeOf(e)
+	last := l.latest[number]
+	switch {
+	case last == nil && len(l.latest) == maxTypes:
+		l.fullAt = cmp.Or(l.fullAt, e.Time)
+	case last != nil && last.includes(e.Time):
+		if e.Time.Truncate(period).After(last.Until) {
+			last.Until = e.Time
+		}
+	default:
+		a := &Appearance{Type: s.types.names[number], Until: e.Time, Line: &event.Match{
+			Source: l.Source, Stream: l.Stream, Line: e.Line, Time: e.Time, Last: e.Time, Level: e.Level, Count: 1,
+			Clock: e.Clock, Untimed: e.Untimed, Text: strings.Clone(e.Text),
+		}}
+		if last != nil {
+			a.ordinal = last.ordinal + 1
+		}
+		l.latest[number], l.all = a, append(l.all, a)
+	}
+}
+
+// typeOf returns the number of the type of e. Below warning level, the kind of a record decides it.
+func (s *Survey) typeOf(e *event.Event) uint32 {
+	if e.Level >= event.LevelWarning {
+		return s.types.Of(e)
+	}
+	number, known := s.byKind[e.Novel]
+	if !known {
+		if s.byKind == nil || len(s.byKind) == maxCachedTemplates {
+			s.byKind = map[uint64]uint32{}
+		}
+		number = s.types.Of(e)
+		s.byKind[e.Novel] = number
+	}
+	return number
+}
+
+// includes reports whether a line at some time belongs to a. That is never the case if the time has stepped back.
+func (a *Appearance) includes(at time.Time) bool {
+	follows := at.Truncate(period).Sub(a.Until) <= period && !at.Before(a.Line.Time.Truncate(period))
+	return follows || a.ordinal == maxAppearances
+}
+
+// hasNovelError reports whether a warning ends with an error that its call site has not had in this hour.
+func (s *Survey) hasNovelError(e *event.Event) bool {
+	const endBytes = 16
+	if s.warnings == nil {
+		s.warnings = new(event.RecentKinds)
+	}
+	text, found := e.Field("error")
+	if !found {
+		text = e.Msg
+	}
+	hash := event.HashText(event.HashText(event.HashText(1, e.Source), e.Stream), e.Func[max(0, len(e.Func)-endBytes):])
+	hash = event.HashLetters(hash, text[max(0, len(text)-endBytes):])
+	return s.warnings.Add(event.HashPeriod(hash, e.Time.Unix()))
+}
+
+func (s *Survey) logOf(e *event.Event) *log {
+	l := s.byKey[streams.Key{Source: e.Source, Stream: e.Stream}]
+	if l == nil {
+		key := streams.Key{Source: strings.Clone(e.Source), Stream: strings.Clone(e.Stream)}
+		l = &log{Key: key, begin: e.Time, latest: map[uint32]*Appearance{}}
+		if s.byKey == nil {
+			s.byKey = map[streams.Key]*log{}
+		}
+		s.byKey[key], s.logs = l, append(s.logs, l)
+	}
+	l.begin = event.Earlier(l.begin, e.Time)
+	return l
+}
+
+// Merge adds the logs of other, which must not be used afterwards.
+func (s *Survey) Merge(other *Survey) {
+	for _, l := range other.logs {
+		l.latest = nil
+		s.logs = append(s.logs, l)
+	}
+}
+
+// A Node is the survey of the logs of one node, on the common clock.
+type Node struct {
+	Begin       time.Time
+	FullAt      time.Time     // when it had too many types to note any more; zero if it never had
+	Appearances []*Appearance // in order
+}
+
+// A Resolver says which node wrote a stream, and how far its clock is ahead.
+type Resolver interface {
+	NodeOf(source, stream string) string
+	OffsetOf(source, stream string) time.Duration
+}
+
+// ByNode returns a function that returns the survey of a node, which is empty if the node has no log.
+func (s *Survey) ByNode(r Resolver) func(node string) *Node {
+	var logs map[string][]*log
+	done := map[string]*Node{}
+	return func(name string) *Node {
+		if logs == nil {
+			logs = map[string][]*log{}
+			for _, l := range s.logs {
+				node := r.NodeOf(l.Source, l.Stream)
+				logs[node] = append(logs[node], l)
+			}
+		}
+		if done[name] == nil {
+			done[name] = join(name, logs[name], r)
+		}
+		return done[name]
+	}
+}
+
+// join combines the streams of a node. An appearance that continues in the next file is one appearance.
+func join(name string, logs []*log, r Resolver) *Node {
+	n := &Node{}
+	var all []*Appearance
+	for _, l := range logs {
+		offset := r.OffsetOf(l.Source, l.Stream)
+		n.Begin = event.Earlier(cmp.Or(n.Begin, l.begin.Add(-offset)), l.begin.Add(-offset))
+		if !l.fullAt.IsZero() {
+			n.FullAt = cmp.Or(n.FullAt, l.fullAt.Add(-offset))
+		}
+		for _, a := range l.all {
+			line := *a.Line
+			line.Node, line.At, line.LastAt = name, line.Time.Add(-offset), line.Time.Add(-offset)
+			all = append(all, &Appearance{Line: &line, Type: a.Type, Until: a.Until.Add(-offset)})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *Appearance) int { return a.Line.At.Compare(b.Line.At) })
+	latest := map[string]*Appearance{}
+	for _, a := range all {
+		if last := latest[a.Type]; last != nil && a.Line.At.Truncate(period).Sub(last.Until) <= period {
+			last.Until = event.Later(last.Until, a.Until)
+			continue
+		}
+		a.Previous, latest[a.Type] = latest[a.Type], a
+		n.Appearances = append(n.Appearances, a)
+	}
+	return n
+}

@@ -1,0 +1,93 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// clueNotes say why a clue is quoted. They claim no cause.
+var clueNotes = map[finding.ClueKind]string{
+	finding.LastWords:      "just before it stopped",
+	finding.DifferentStart: "logged at this start",
+	finding.FirstTime:      "first logged just before",
+	finding.MissingAtStart: "missing from the latest start",
+}
+
+// describeClues quotes the clues to the incident of c, and lists the messages that were new as it began.
+func describeClues(d *diagnosis.Diagnosis, c *finding.Linked) {
+	inc := c.Incident
+	if inc.Cause != nil {
+		describeKnownCause(d, c)
+	}
+	for _, clue := range inc.Clues {
+		e := newEvidence(c.Scope, clue.Line)
+		if e.Note = clueNotes[clue.Kind]; clue.Former != nil {
+			e.Note = "differs from the previous start"
+			d.Reasoning = append(d.Reasoning, diagnosis.Argument{
+				Kind: diagnosis.Observed, Source: clue.Former.Source, Line: clue.Former.Line,
+				Text: "The previous start of " + e.Node + " logged other addresses or paths.",
+			})
+		}
+		d.Clues = append(d.Clues, e)
+	}
+	for _, m := range inc.NewMessages {
+		d.NewMessages = append(d.NewMessages, newEvidence(c.Scope, m))
+	}
+	if why := whyCluesAreUnchecked(c); why != "" {
+		text := "which messages were new as it began, because " + why + "."
+		d.Reasoning = append(d.Reasoning, diagnosis.Argument{Kind: diagnosis.Unchecked, Text: text})
+	}
+}
+
+func whyCluesAreUnchecked(c *finding.Linked) string {
+	if c.Scope.IsSelection {
+		return "the input is a selection of lines"
+	}
+	for i := 0; c.Scope.Survey != nil && i < len(c.Nodes); i++ {
+		node := c.Nodes[i]
+		if at := c.Scope.Survey(node).FullAt; !at.IsZero() && at.Before(c.Incident.From.Time) {
+			return "the log of " + node + " has too many kinds of message"
+		}
+	}
+	return ""
+}
+
+// describeKnownCause puts the line that produced the incident of c, with its meaning and steps, before the failure.
+func describeKnownCause(d *diagnosis.Diagnosis, c *finding.Linked) {
+	line := c.Incident.Cause
+	sig := c.Scope.Rules.Signature(line.Signature)
+	e := newEvidence(c.Scope, line)
+	e.Key, e.Note = true, "the cause"
+	d.Clues = append(d.Clues, e)
+
+	failure := strings.TrimPrefix(d.Headline, "Resolved: ")
+	cause := fillComplete(sig.Headline, func(string) string { return withKinds(c.Scope.Rules, c.Incident.CauseOn) })
+	d.Headline = cmp.Or(cause, sig.Title) + "; " + lowerFirstWord(cmp.Or(failure, d.Title))
+	when := "as the failures began"
+	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
+		when = textutil.Duration(delay) + " before the first failure"
+	}
+	d.Summary = appendSentence(line.Node+" logged this at "+event.TimeOfDay(line.At)+", "+when+".",
+		rules.Fill(sig.Meaning.Get(), line.Capture))
+	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
+	at := rules.LineContext{Text: line.Text}
+	d.Remediation = slices.Concat(c.Scope.Rules.Steps(sig.Steps.Get(), line.Capture, at), d.Remediation)
+}
+
+// lowerFirstWord starts a sentence in lower case, unless its first word is an abbreviation or a name with capitals.
+func lowerFirstWord(s string) string {
+	word, _, _ := strings.Cut(s, " ")
+	if word == "" || strings.ContainsFunc(word[1:], func(r rune) bool { return !unicode.IsLower(r) }) {
+		return s
+	}
+	return strings.ToLower(s[:1]) + s[1:]
+}

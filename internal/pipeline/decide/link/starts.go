@@ -1,0 +1,121 @@
+package link
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/survey"
+	"zlog/internal/model/process"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// startupWindow is how long a process logs the lines of its startup, or of its shutdown.
+const startupWindow = 10 * time.Second
+
+// startOf returns the process whose startup includes a line, or nil.
+func (s search) startOf(m *event.Match) *process.Lifetime {
+	for _, l := range s.node.Lifetimes {
+		if isStartLogged(l) && l.From.Sub(m.At) <= event.Simultaneous && m.At.Sub(l.From) <= startupWindow {
+			return l
+		}
+	}
+	return nil
+}
+
+func isStartLogged(l *process.Lifetime) bool { return l.FirstLine != nil || l.Start != nil }
+
+// starts returns the node's start at the onset of the incident, and the one before it. Either may be nil.
+func (s search) starts() (latest, previous *process.Lifetime) {
+	for _, l := range keep(s.node.Lifetimes, isStartLogged) {
+		switch {
+		case s.g.start.Sub(l.From) > event.Related:
+			previous = l
+		case l.From.Sub(s.g.start) <= event.Simultaneous || s.stoppedAtOnset(s.node.Name, l.From, s.g):
+			latest = l
+		}
+	}
+	return latest, previous
+}
+
+func (s search) startupOf(l *process.Lifetime) []*survey.Appearance {
+	return s.between(l.From, l.From.Add(startupWindow))
+}
+
+// differentStart returns the startup lines that earlier starts lacked, or had with other addresses or paths. If no
+// earlier start is logged, only the line with the failing port is a clue.
+func (s search) differentStart() (clues []finding.Clue) {
+	latest, previous := s.starts()
+	if latest == nil {
+		return nil
+	}
+	for _, a := range s.startupOf(latest) {
+		switch was := a.Previous; {
+		case was == nil && (s.namesFailingPort(a.Line) || previous != nil && !s.isAccountedFor(a.Line)):
+			clues = append(clues, finding.Clue{Line: a.Line, Type: a.Type})
+		case was != nil && s.startOf(was.Line) != nil && s.hasOtherSettings(a.Line, was.Line):
+			clues = append(clues, finding.Clue{Line: a.Line, Type: a.Type, Former: was.Line})
+		}
+	}
+	return clues
+}
+
+// hasOtherSettings reports whether two lines of one type differ in their addresses or paths. A routine line is about
+// whichever peer came first, unless it lists the members of the cluster.
+func (s search) hasOtherSettings(line, former *event.Match) bool {
+	e := finding.Parse(line.Text)
+	if slices.Equal(settingsIn(e), settingsIn(finding.Parse(former.Text))) {
+		return false
+	}
+	listsMembers := func(m *event.Match) bool { return m.Effect == effect.Configured }
+	return slices.ContainsFunc(s.Rules.Match(e), listsMembers) || s.namesFailingPort(line) || !s.isAccountedFor(line)
+}
+
+// namesFailingPort reports whether a line has an address with the port at which others fail to reach its node.
+func (s search) namesFailingPort(line *event.Match) bool {
+	if s.g.Fault == nil || line.Level >= event.LevelWarning {
+		return false
+	}
+	leadsHere := func(e finding.Edge) bool { return e.Class != "" && e.Target.Name == line.Node }
+	i := slices.IndexFunc(s.g.Fault.Edges, leadsHere)
+	if i < 0 {
+		return false
+	}
+	_, port := s.Rules.AddressIn(s.g.Fault.Edges[i].Line.Text)
+	return port != "" && slices.ContainsFunc(settingsIn(finding.Parse(line.Text)),
+		func(address string) bool { return strings.HasSuffix(address, ":"+port) })
+}
+
+// setting matches an address with a port that is not ephemeral, or an absolute path.
+var setting = regexp.MustCompile(`[a-z\d][\w.-]*[a-z.][\w.-]*:(?:\d{2,4}|[12]\d{4})\b|(?:^|[\s"'\[=])(?:/[\w.-]+){2,}`)
+
+func settingsIn(e *event.Event) []string {
+	found := setting.FindAllString(e.Msg, -1)
+	for _, f := range e.Fields {
+		found = append(found, setting.FindAllString(f.Value, -1)...)
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
+}
+
+// missingAtStart returns the first line of the previous start that the node has not logged since the latest, if no
+// error says what is wrong.
+func (s search) missingAtStart() []finding.Clue {
+	latest, previous := s.starts()
+	if latest == nil || previous == nil || s.g.Lead().Reason != nil || s.g.Lead().Own {
+		return nil
+	}
+	logged := map[string]bool{}
+	for _, a := range s.log.Appearances {
+		logged[a.Type] = logged[a.Type] || latest.From.Sub(a.Until) < event.KindPeriod*time.Second
+	}
+	for _, a := range s.startupOf(previous) {
+		if !logged[a.Type] && a.Line.Level < event.LevelWarning && !s.isAccountedFor(a.Line) {
+			return []finding.Clue{{Line: a.Line, Type: a.Type}}
+		}
+	}
+	return nil
+}

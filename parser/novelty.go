@@ -1,0 +1,93 @@
+package parser
+
+import (
+	"strings"
+
+	"zlog/internal/data/event"
+)
+
+// The kind of a record is its call site and the first letters of its message. It is found without parsing, so that the
+// first record of each kind can bypass the filter at little cost; see Options.IncludeNovel.
+
+const (
+	kindBytes       = 32  // of the function, and of the message
+	kindSearchBytes = 240 // in which a text record must have its call site
+)
+
+// novelKind returns the kind of a record if it is the first of that kind that a stream has logged in this hour, and
+// otherwise 0.
+func (a *recordAssembler) novelKind(st *stream, at timestamp, record []byte) uint64 {
+	if a.recentKinds == nil || at.clock == event.ClockNone {
+		return 0
+	}
+	if kind := kindOf(unsafeString(record)); kind != 0 && a.recentKinds.Add(inStreamAndHour(kind, st, at)) {
+		return kind
+	}
+	return 0
+}
+
+// hasNovel reports whether one of some unwrapped lines that were logged within one second would be novel.
+func (a *recordAssembler) hasNovel(at timestamp, lines []byte) bool {
+	for rest := unsafeString(lines); a.recentKinds != nil && rest != ""; {
+		var line string
+		line, rest, _ = strings.Cut(rest, "\n")
+		if kind := kindOf(line); kind != 0 && !a.recentKinds.Has(inStreamAndHour(kind, a.root, at)) {
+			return true
+		}
+	}
+	return false
+}
+
+func inStreamAndHour(kind uint64, st *stream, at timestamp) uint64 {
+	return event.HashPeriod(event.HashText(kind, st.id), at.sec)
+}
+
+// kindOf returns a hash of the kind of a record, or 0 for JSON without a message.
+func kindOf(record string) uint64 {
+	const seed = 1
+	if !strings.HasPrefix(record, "{") {
+		return hashTextKind(seed, record)
+	}
+	// The keys are searched for by their rarer letters.
+	hash := uint64(seed)
+	if _, rest, found := strings.Cut(record, `unc":"`); found {
+		site, _, _ := strings.Cut(rest, `"`)
+		hash = event.HashLetters(hash, lastBytes(site))
+		if _, message, found := strings.Cut(rest[len(site):], `msg":"`); found {
+			return hashMessage(hash, message)
+		}
+	}
+	if _, message, found := strings.Cut(record, `msg":"`); found {
+		return hashMessage(hash, message)
+	}
+	return 0
+}
+
+func hashTextKind(hash uint64, line string) uint64 {
+	head := line[:min(len(line), kindSearchBytes)]
+	// The C SDK: "… INFO module:file.c:12 function() …". One call site has one message, which may start with a verb.
+	if before, message, found := strings.Cut(head, "() "); found {
+		const siteBytes = 48
+		site := before[max(strings.IndexByte(before, ']')+1, len(before)-siteBytes):]
+		return event.HashLetters(event.HashText(hash, site), message[:min(len(message), 3)])
+	}
+	if _, message, found := strings.Cut(line, `msg="`); found {
+		return hashMessage(hash, message)
+	}
+	site, message, found := strings.Cut(line, ": ") // pfxlog: "… INFO package.Function: {fields} …"
+	if !found {
+		return event.HashLetters(hash, head)
+	}
+	if _, afterFields, found := strings.Cut(message, "} "); found && message[0] == '{' {
+		message = afterFields
+	}
+	function, _, _ := strings.Cut(site[strings.IndexByte(site, ']')+1:], " [") // without the context
+	return hashMessage(event.HashLetters(hash, lastBytes(function)), message)
+}
+
+func lastBytes(site string) string { return site[max(0, len(site)-kindBytes):] }
+
+func hashMessage(hash uint64, message string) uint64 {
+	start, _, _ := strings.Cut(message[:min(len(message), kindBytes)], `"`)
+	return event.HashLetters(hash, start)
+}

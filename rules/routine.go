@@ -1,0 +1,25 @@
+package rules
+
+import (
+	"slices"
+
+	"zlog/internal/data/event"
+)
+
+// IsRoutine reports whether a record, which has some matches, is part of normal operation and so no clue to an
+// incident. That holds for every line from which the history or the dials are reconstructed, unless its signature
+// produces failures.
+func (s *Set) IsRoutine(e *event.Event, matches []*event.Match) bool {
+	if slices.ContainsFunc(matches, func(m *event.Match) bool { return len(s.Signature(m.Signature).Produces) > 0 }) {
+		return false
+	}
+	isTracked := func(m *event.Match) bool { return m.Effect != "" || s.IsSuccess(m.Signature) }
+	text := e.Func + " " + e.Msg
+	return slices.ContainsFunc(matches, isTracked) ||
+		slices.ContainsFunc(s.clues.Routine, func(t Term) bool { return cachedExpr(t.Value).matches(text) })
+}
+
+// Producers returns the signatures whose lines can be the cause of later failures.
+func (s *Set) Producers() []*Signature {
+	return slices.DeleteFunc(slices.Clone(s.Signatures), func(sig *Signature) bool { return len(sig.Produces) == 0 })
+}
