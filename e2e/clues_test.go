@@ -156,3 +156,40 @@ func TestClues_ExcerptSaysThatTheyWereNotChecked(t *testing.T) {
 		t.Errorf("%+v", d.Reasoning)
 	}
 }
+
+func TestClues_LineMissingFromTheLatestStart(t *testing.T) {
+	for _, isMissing := range []bool{true, false} {
+		logs := workingNetwork()
+		logs["router-b.log"] = goLine("04:00:00", "info", "starting ziti router", "routerId", "rb")
+		logs.say("router-b.log", "04:00:01", "loaded the hosting profile")
+		logs["router-b.log"] += goLine("07:59:50", "info", "starting ziti router", "routerId", "rb")
+		if !isMissing {
+			logs.say("router-b.log", "07:59:51", "loaded the hosting profile")
+		}
+		for second := 0; second < 1200; second += 30 {
+			logs["router-b.log"] += goLine(secondsAfterEight(second), "error", "failure accepting edge channel",
+				"error", "no api session found for token [x], fingerprint: [y], subjects [z]")
+		}
+		logs.continueWorking()
+		d := firstFinding(t, logs)
+		if got := describeClues(d); (got == "loaded the hosting profile: missing from the latest start") != isMissing {
+			t.Errorf("missing: %v, but the clues of %q are %q", isMissing, d.Headline, got)
+		}
+	}
+}
+
+func TestReasoning_ControllerDoesNotJoinWhatItWitnesses(t *testing.T) {
+	logs := workingNetwork()
+	for second := 0; second < 3600; second += 2 {
+		logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "router disabled", "routerId", "rb")
+		if second >= 1800 && second%60 == 0 {
+			logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "failed to validate candidate JWT at index 0",
+				"error", "jwt failed to parse: token is unverifiable")
+		}
+	}
+	r := diagnoseFiles(t, logs)
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "idp-login-refused" })
+	if i < 0 || r.Diagnoses[i].Role == diagnosis.Consequence {
+		t.Error(describeDecision(r))
+	}
+}

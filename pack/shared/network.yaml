@@ -50,6 +50,7 @@ network:
     - {kind: router, hint: '"msg":"disconnected"', pattern: '"routerId":"(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'unenrolled router', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'disconnecting router', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
+    - {kind: router, hint: 'router disabled', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'link closed', pattern: '\brouterId\W{1,3}(?P<id>[\w.-]+)'}
     - {kind: router, hint: 'closing control channel', pattern: '\bchannelId\W{1,3}(?P<id>\w[\w.-]*)[\]" ,]'}
     - {kind: router, hint: "can't route", pattern: 'route from \S+ -> (?P<id>[\w.-]+)'}

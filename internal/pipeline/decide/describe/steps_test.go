@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/history/historytest"
 	"zlog/rules"
 )
 
@@ -174,4 +175,19 @@ func TestDetectInstallations_Wrappers(t *testing.T) {
 		{"a stream of unknown kind does not override the first", detected(docker, diagnosis.Stream{}), "docker"},
 		{"the program's own does", detected(docker, diagnosis.Stream{Kind: diagnosis.Controller}), ""},
 	})
+}
+
+func TestSteps_SpareHealthyMembers(t *testing.T) {
+	now := historytest.Build(threeVoters("c2 4 became-follower leader=c1", "c2 900 working", "c3 500 stopping", "c3 500 stopped")...).Now()
+	for _, c := range []struct {
+		member, blamed string
+		want           int
+	}{{"c2", "c1", 1}, {"c2", "c2", 3}, {"c3", "c1", 3}} {
+		d := &diagnosis.Diagnosis{Nodes: list(c.blamed), Remediation: []step{
+			{Do: "Look."}, {Do: "Remove it.", Impact: diagnosis.ImpactRemove, Member: c.member}, {Do: "Add it again."},
+		}}
+		if dropStepsAgainstHealthyMembers(d, now); len(d.Remediation) != c.want {
+			t.Errorf("%+v: %d steps remain", c, len(d.Remediation))
+		}
+	}
 }
