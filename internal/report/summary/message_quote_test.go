@@ -1,12 +1,17 @@
 package summary
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestQuote_ShowsErrorOfMultilineAndNestedRecords(t *testing.T) {
 	for record, want := range map[string]string{
 		"2026/01/02 03:04:05 FATA failed\n  err=\n  │ not found\n  │ main.main": "failed: not found",
 
-		`{"level":"error","msg":"start","error":"no such host\nTo fix\nthis,\nedit\nit"}`: "start: no such host …",
+		`{"level":"error","msg":"start","error":"no such host\nTo fix\nthis,\nedit\nit"}`: `start: no such host\nTo fix\nthis,\nedit\nit`,
+
+		`{"level":"error","msg":"start","error":"no such host` + strings.Repeat(`\nTo fix this, edit it.`, 20) + `"}`: "start: no such host …",
 
 		`{"error":{"cause":{"field":"name","reason":"is required"},"code":"INVALID"}}`: "INVALID: name: is required",
 
