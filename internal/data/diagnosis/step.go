@@ -113,7 +113,7 @@ func (s Step) Instruction() string {
 	out := strings.TrimSpace(s.Do)
 	if on := s.Location(); on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
 		r, n := utf8.DecodeRuneInString(on)
-		out = string(unicode.ToUpper(r)) + on[n:] + ", " + lowerFirstWord(out)
+		out = string(unicode.ToUpper(r)) + on[n:] + ", " + LowerFirstWord(out)
 	}
 	if versions := s.Releases(); versions != "" {
 		out = strings.TrimSuffix(out, ".") + " (" + versions + ")."
@@ -121,8 +121,8 @@ func (s Step) Instruction() string {
 	return out
 }
 
-// lowerFirstWord removes the initial capital of a sentence, unless its first word is a name such as OpenZiti or DNS.
-func lowerFirstWord(s string) string {
+// LowerFirstWord removes the initial capital of a sentence, unless its first word is a name such as OpenZiti or DNS.
+func LowerFirstWord(s string) string {
 	word, _, _ := strings.Cut(s, " ")
 	r, n := utf8.DecodeRuneInString(word)
 	if word == "" || strings.ContainsFunc(word[n:], unicode.IsUpper) {

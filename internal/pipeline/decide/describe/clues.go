@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -71,7 +70,7 @@ func describeKnownCause(d *diagnosis.Diagnosis, c *finding.Linked) {
 
 	failure := strings.TrimPrefix(d.Headline, "Resolved: ")
 	cause := fillComplete(sig.Headline, func(string) string { return withKinds(c.Scope.Rules, c.Incident.CauseOn) })
-	d.Headline = cmp.Or(cause, sig.Title) + "; " + lowerFirstWord(cmp.Or(failure, d.Title))
+	d.Headline = cmp.Or(cause, sig.Title) + "; " + diagnosis.LowerFirstWord(cmp.Or(failure, d.Title))
 	when := "as the failures began"
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
@@ -81,13 +80,4 @@ func describeKnownCause(d *diagnosis.Diagnosis, c *finding.Linked) {
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text}
 	d.Remediation = slices.Concat(c.Scope.Rules.Steps(sig.Steps.Get(), line.Capture, at), d.Remediation)
-}
-
-// lowerFirstWord starts a sentence in lower case, unless its first word is an abbreviation or a name with capitals.
-func lowerFirstWord(s string) string {
-	word, _, _ := strings.Cut(s, " ")
-	if word == "" || strings.ContainsFunc(word[1:], func(r rune) bool { return !unicode.IsLower(r) }) {
-		return s
-	}
-	return strings.ToLower(s[:1]) + s[1:]
 }
