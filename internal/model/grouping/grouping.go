@@ -8,7 +8,8 @@
 //     group. A cluster ID is weak evidence, because a copy of a cluster has the same one.
 //  2. Split each group that shows several clusters (two cluster IDs, two bootstraps, or concurrent processes with one
 //     ID), since clusters reuse IDs and addresses. Logs stay together if their controllers interacted or nothing
-//     distinguishes them. Two bootstrapped clusters that were later joined therefore remain one group.
+//     distinguishes them. Two bootstrapped clusters that were later joined therefore remain one group. A standalone
+//     controller with routers of its own counts as a cluster.
 //  3. Assign the logs that show no cluster, such as a router's, to the cluster in their directory or archive, or to
 //     the only cluster. Among several clusters, a controller with its own directory and any log with its own archive
 //     count as another cluster, because tickets are often about a controller that fails to start.
@@ -55,6 +56,7 @@ func partitionByCluster(parts []*intake.Stream) (clusters [][]*intake.Stream, un
 			groups = append(groups, g)
 		}
 	}
+	markSeparateNetworks(groups)
 	return assignStreams(groups, parts)
 }
 

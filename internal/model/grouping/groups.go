@@ -2,6 +2,7 @@ package grouping
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -121,14 +122,14 @@ func (g *logGroup) hasConcurrentID() bool {
 	return false
 }
 
-// hasReusedID reports whether two logs have the same controller ID but must be from different controllers.
+// hasReusedID reports whether two logs mention the same controller ID but must be from different clusters.
 func (g *logGroup) hasReusedID() bool {
-	by := map[string]*logSummary{}
+	first := map[string]*logSummary{}
 	for _, l := range g.logs {
-		for _, id := range l.ids {
-			if o := by[id]; o == nil {
-				by[id] = l
-			} else if o.isDifferentController(l) {
+		for _, key := range l.keys {
+			if o := first[key]; o == nil {
+				first[key] = l
+			} else if strings.HasPrefix(key, "controller ") && o.isUnrelatedTo(l) {
 				return true
 			}
 		}
@@ -174,6 +175,30 @@ func (g *logGroup) ids() []string { return g.collect(func(l *logSummary) []strin
 
 func (g *logGroup) keys() []string { return g.collect(func(l *logSummary) []string { return l.keys }) }
 
+func (g *logGroup) routers() []string {
+	return g.collect(func(l *logSummary) []string { return l.routers })
+}
+
+// markSeparateNetworks makes a cluster of each standalone controller whose routers are not those of the other groups.
+// The only standalone controller is left alone, so that all other logs stay with it.
+func markSeparateNetworks(groups []*logGroup) {
+	serving := slices.DeleteFunc(slices.Clone(groups), func(g *logGroup) bool {
+		return !slices.ContainsFunc(g.logs, (*logSummary).showsAllPeers)
+	})
+	groupsOfRouter := map[string]int{}
+	for _, g := range serving {
+		for _, id := range g.routers() {
+			groupsOfRouter[id]++
+		}
+	}
+	isShared := func(router string) bool { return groupsOfRouter[router] > 1 }
+	for _, g := range serving {
+		if routers := g.routers(); len(serving) > 1 && len(routers) > 0 && !slices.ContainsFunc(routers, isShared) {
+			g.hasMembers = true
+		}
+	}
+}
+
 // timeGapTo returns the time between the two groups' logs, or 0 if they overlap.
 func (g *logGroup) timeGapTo(o *logGroup) time.Duration {
 	from, to := g.span()
@@ -203,7 +228,7 @@ func (g *logGroup) isDistinctFrom(o *logGroup) bool {
 	bothClustered := g.clusterCount() > 0 && o.clusterCount() > 0
 	for _, a := range g.logs {
 		for _, b := range o.logs {
-			if a.isDifferentController(b) {
+			if a.isUnrelatedTo(b) {
 				return true
 			}
 			if !bothClustered || !textutil.Intersect(a.ids, b.ids) {

@@ -3,6 +3,7 @@ package grouping
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/clock"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/intake"
 	"zlog/internal/model/raftlog"
 )
@@ -29,6 +31,7 @@ type logSummary struct {
 	keys          []string        // the controllers, addresses and clusters that it mentions, prefixed by type
 	keySet        map[string]bool // the set of keys
 	members       []string        // "id at address" of other controllers
+	routers       []string        // IDs of the routers that connected to it
 	hasMemberList bool            // it has a member list
 	hasStartup    bool            // it shows a controller starting
 	isMainLog     bool            // it is a controller's main log, not a separate Raft log
@@ -97,6 +100,7 @@ func (l *logSummary) addStream(st *intake.Stream, known map[string][]raftlog.Ser
 		l.hadLeader = l.hadLeader || raftlog.FollowsLeader(m)
 		l.addSelf("", m.Capture("self"))
 		l.addPeers(m)
+		l.addRouter(m)
 		l.addKey("address ", m.Capture("endpoint")) // the controller that a router dials
 		l.addMemberLists(m, known)
 	}
@@ -146,6 +150,16 @@ func (l *logSummary) addPeers(m *event.Match) {
 	}
 }
 
+// maxRouters is how many routers of a controller are enough to recognize its network.
+const maxRouters = 256
+
+// addRouter records the router whose control channel m reports.
+func (l *logSummary) addRouter(m *event.Match) {
+	if m.Capture("connection-type") == string(connection.FromRouter) && len(l.routers) < maxRouters {
+		textutil.AppendUnique(&l.routers, m.Capture("remote"))
+	}
+}
+
 // addMemberLists records the members that m lists. known caches parsed lists.
 func (l *logSummary) addMemberLists(m *event.Match, known map[string][]raftlog.Server) {
 	for _, k := range []string{"servers", "list"} {
@@ -182,16 +196,24 @@ func (l *logSummary) addKey(kind, what string) {
 	}
 }
 
-// isDifferentController reports whether two logs from different directories have the same ID but different writers.
-// That is so if they share neither an address nor a peer (with a common peer, the controller may have moved), or if the
-// later one started empty and was never contacted.
-func (l *logSummary) isDifferentController(o *logSummary) bool {
-	if l.dir == o.dir || !textutil.Intersect(l.ids, o.ids) {
+// isUnrelatedTo reports whether two logs from different directories are from different clusters, although these use the
+// same controller IDs. That is so if the logs have the same writer ID or are a day apart, and share no address and no
+// router. It is also so if the later writer with one ID started empty and was never contacted.
+func (l *logSummary) isUnrelatedTo(o *logSummary) bool {
+	sameID := textutil.Intersect(l.ids, o.ids)
+	if l.dir == o.dir || !sameID && max(l.first.Sub(o.last), o.first.Sub(l.last)) < 24*time.Hour {
 		return false
 	}
-	otherAddress := len(l.addresses) > 0 && len(o.addresses) > 0 && !textutil.Intersect(l.addresses, o.addresses)
-	unrelated := otherAddress && !textutil.Intersect(l.members, o.members)
-	return unrelated || l.startsEmptyAfter(o) || o.startsEmptyAfter(l)
+	canCompare := sameID && len(l.addresses) > 0 && len(o.addresses) > 0 || l.showsAllPeers() && o.showsAllPeers()
+	related := textutil.Intersect(l.routers, o.routers) ||
+		slices.ContainsFunc(l.keys, func(key string) bool { return o.keySet[key] && strings.HasPrefix(key, "address ") })
+	return canCompare && !related || sameID && (l.startsEmptyAfter(o) || o.startsEmptyAfter(l))
+}
+
+// showsAllPeers reports whether the log can be expected to share a peer with any other log of its cluster: it names the
+// routers that connected after a start, or several members.
+func (l *logSummary) showsAllPeers() bool {
+	return l.hasStartup && len(l.routers) > 0 || len(l.members) > 1
 }
 
 // showsMembership reports whether the writer was in a cluster. A connection alone is not enough for a controller that
