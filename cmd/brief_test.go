@@ -73,3 +73,35 @@ func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
 		}
 	}
 }
+
+// Three controllers log the same rejection, and the kernel of one a line that no rule knows.
+func TestBrief_SaysEachMessageOnce(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{"ctrl1", "ctrl2", "ctrl3"} {
+		var log strings.Builder
+		for minute := range 30 {
+			at := fmt.Sprintf("2026-03-04T09:%02d:00", minute)
+			fmt.Fprintf(&log, `%s+0000 %s ziti[7]: {"level":"error","msg":"responded with error",`+
+				`"error":"service aB3dE9fGh1 has no terminators","time":"%[1]s.000Z"}`+"\n", at, name)
+		}
+		fmt.Fprintf(&log, "2026-03-04T09:30:00+0000 %s ziti[7]: the table of sessions is sealed\n", name)
+		fmt.Fprintf(&log, "2026-03-04T09:30:01+0000 %s systemd[1]: Started ziti-controller.service.\n", name)
+		must(t, os.WriteFile(filepath.Join(dir, name+".log"), []byte(log.String()), 0o600))
+	}
+	out, _, _ := zlog(t, "", "report", dir, "-o", "brief", "--level", "off")
+	for text, want := range map[string]int{"responded with error": 1, "is sealed": 1, "Started ziti-controller": 0} {
+		if got := strings.Count(out, text) - inContext(out, text); got != want {
+			t.Errorf("%q is listed %d times, want %d:\n%s", text, got, want, out)
+		}
+	}
+}
+
+// inContext counts the lines of a brief that have some text and only surround a listed message.
+func inContext(brief, text string) (n int) {
+	for line := range strings.Lines(brief) {
+		if strings.HasPrefix(line, "    line ") && strings.Contains(line, text) {
+			n++
+		}
+	}
+	return n
+}

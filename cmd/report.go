@@ -84,11 +84,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 			}
 		}
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format == briefFormat }) {
-			set, err := e.loadRules(in.rules)
-			if err != nil {
-				return err
-			}
-			brief, err := bundle.Brief(ctx, rep.bundleInput(), o, set, r)
+			brief, err := bundle.Brief(ctx, rep.bundleInput(), o, r)
 			if err != nil {
 				return err
 			}

@@ -233,7 +233,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
 			m.writeMembers(about.Members)
 			var lines strings.Builder
-			for _, q := range f.cite.KeyEvidence(about) {
+			for _, q := range withoutEchoes(f.cite.KeyEvidence(about)) {
 				if q.Source != "" && !f.quoted[lineKey(q.Source, q.Line)] {
 					f.quoted[lineKey(q.Source, q.Line)] = i == 0 // only the first is sure to fit
 					fmt.Fprintf(&lines, "%s %s%s %s\n", q.Location, q.At, q.Repeats, briefMessage(q.Text))
@@ -249,6 +249,20 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 		items = append(items, m.b.String())
 	}
 	return items
+}
+
+// withoutEchoes keeps one of the quotes that several nodes logged alike, and counts the others with it.
+func withoutEchoes(quotes []summary.Quote) (kept []summary.Quote) {
+	for _, q := range quotes {
+		i := slices.IndexFunc(kept, func(o summary.Quote) bool { return o.Message.String() == q.Message.String() })
+		if i < 0 {
+			kept = append(kept, q)
+			continue
+		}
+		kept[i].Count += q.Count
+		kept[i].Repeats = summary.CountSuffix(kept[i].Count) + " on several nodes"
+	}
+	return kept
 }
 
 // briefImpact lists the clients and operations that a finding affects. Its explanation already names the services.

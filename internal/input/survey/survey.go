@@ -41,6 +41,8 @@ type Appearance struct {
 	Line  *event.Match // its first line, without a signature
 	Type  string
 	Until time.Time // the first line in its last hour
+	// IsText is set for a line that is no log record, such as one from the kernel.
+	IsText bool
 	// Previous is the node's appearance of the same type before this one, or nil. It is set by ByNode.
 	Previous *Appearance
 
@@ -49,8 +51,8 @@ type Appearance struct {
 
 // Add notes an event. Nothing of the event is kept.
 func (s *Survey) Add(e *event.Event) {
-	isRecord := !e.Loose && !e.Time.IsZero() && len(e.Text) <= maxRecordBytes
-	if !isRecord || e.Novel == 0 && (e.Level < event.LevelWarning || !s.hasNovelError(e)) {
+	mayBeProblem := e.Level >= event.LevelWarning || e.Loose
+	if e.Time.IsZero() || len(e.Text) > maxRecordBytes || e.Novel == 0 && (!mayBeProblem || !s.hasNovelError(e)) {
 		return
 	}
 	l := s.logOf(e)
@@ -64,7 +66,7 @@ func (s *Survey) Add(e *event.Event) {
 			last.Until = e.Time
 		}
 	default:
-		a := &Appearance{Type: s.types.names[number], Until: e.Time, Line: &event.Match{
+		a := &Appearance{Type: s.types.names[number], Until: e.Time, IsText: e.Loose, Line: &event.Match{
 			Source: l.Source, Stream: l.Stream, Line: e.Line, Time: e.Time, Last: e.Time, Level: e.Level, Count: 1,
 			Clock: e.Clock, Untimed: e.Untimed, Text: strings.Clone(e.Text),
 		}}
@@ -77,7 +79,7 @@ func (s *Survey) Add(e *event.Event) {
 
 // typeOf returns the number of the type of e. Below warning level, the kind of a record decides it.
 func (s *Survey) typeOf(e *event.Event) uint32 {
-	if e.Level >= event.LevelWarning {
+	if e.Level >= event.LevelWarning || e.Loose {
 		return s.types.Of(e)
 	}
 	number, known := s.byKind[e.Novel]
@@ -97,7 +99,7 @@ func (a *Appearance) includes(at time.Time) bool {
 	return follows || a.ordinal == maxAppearances
 }
 
-// hasNovelError reports whether a warning ends with an error that its call site has not had in this hour.
+// hasNovelError reports whether a warning or a line of text ends with an error that its call site has not had in this hour.
 func (s *Survey) hasNovelError(e *event.Event) bool {
 	const endBytes = 16
 	if s.warnings == nil {
@@ -138,7 +140,8 @@ func (s *Survey) Merge(other *Survey) {
 type Node struct {
 	Begin       time.Time
 	FullAt      time.Time     // when it had too many types to note any more; zero if it never had
-	Appearances []*Appearance // in order
+	Appearances []*Appearance // of log records, in order
+	Texts       []*Appearance // of other lines, in order
 }
 
 // A Resolver says which node wrote a stream, and how far its clock is ahead.
@@ -179,7 +182,7 @@ func join(name string, logs []*log, r Resolver) *Node {
 		for _, a := range l.all {
 			line := *a.Line
 			line.Node, line.At, line.LastAt = name, line.Time.Add(-offset), line.Time.Add(-offset)
-			all = append(all, &Appearance{Line: &line, Type: a.Type, Until: a.Until.Add(-offset)})
+			all = append(all, &Appearance{Line: &line, Type: a.Type, Until: a.Until.Add(-offset), IsText: a.IsText})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *Appearance) int { return a.Line.At.Compare(b.Line.At) })
@@ -189,8 +192,11 @@ func join(name string, logs []*log, r Resolver) *Node {
 			last.Until = event.Later(last.Until, a.Until)
 			continue
 		}
-		a.Previous, latest[a.Type] = latest[a.Type], a
-		n.Appearances = append(n.Appearances, a)
+		if a.Previous, latest[a.Type] = latest[a.Type], a; a.IsText {
+			n.Texts = append(n.Texts, a)
+		} else {
+			n.Appearances = append(n.Appearances, a)
+		}
 	}
 	return n
 }

@@ -377,6 +377,9 @@ func (w *writer) syncEvidenceWithCopies(ctx context.Context, logs []file) error 
 	return nil
 }
 
+// maxSampleBytes limits the example of a message.
+const maxSampleBytes = 4 << 10
+
 // clipRecord shortens a record to maxSampleBytes, with the mark that tells the redactor and Verify so.
 func clipRecord(text string) string {
 	if len(text) <= maxSampleBytes {

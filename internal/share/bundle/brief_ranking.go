@@ -1,0 +1,204 @@
+package bundle
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/analysis"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
+	"zlog/rules"
+)
+
+const (
+	leadTime    = 5 * time.Minute // how long before a finding a message counts as part of it
+	rareCount   = 3               // a message that is logged more often is not rare
+	surgeFactor = 4               // a message stands out at this multiple of its usual rate
+)
+
+// A ranking orders the warnings and errors that the analysis kept by how much they say about its findings.
+type ranking struct {
+	outcome  *analysis.Outcome
+	unknown  unknownFiles
+	incident time.Time      // start of the main finding; zero if there is none
+	periods  [][2]time.Time // in which there was a problem, in order and without overlap
+	span     time.Duration  // of the logs
+}
+
+// A messageGroup is a type of message on all nodes. Its example is the first line that does not precede the incident,
+// if a rule matches it and there is one.
+type messageGroup struct {
+	diagnosis.Unknown
+	at     time.Time // of the example
+	during int       // lines within ranking.periods
+}
+
+func newRanking(o *analysis.Outcome, unknown unknownFiles) *ranking {
+	s := &ranking{outcome: o, unknown: unknown, span: o.History.End().Sub(o.History.Begin())}
+	if found := summary.Findings(o.Result); len(found) > 0 {
+		s.incident = cmp.Or(found[0].From, found[0].First).Time
+	}
+	s.findPeriods()
+	return s
+}
+
+// findPeriods sets s.periods from the findings.
+func (s *ranking) findPeriods() {
+	var all [][2]time.Time
+	for _, d := range s.outcome.Result.Diagnoses {
+		if from := cmp.Or(d.From, d.First); d.Alarming() && summary.HasDate(from) {
+			to := event.Later(d.Last.Time, d.Until.Time)
+			if d.Status == diagnosis.Ongoing {
+				to = event.Later(to, s.outcome.History.End())
+			}
+			all = append(all, [2]time.Time{from.Add(-leadTime), to.Add(time.Minute)})
+		}
+	}
+	slices.SortFunc(all, func(a, b [2]time.Time) int { return a[0].Compare(b[0]) })
+	for _, p := range all {
+		if last := len(s.periods) - 1; last >= 0 && !p[0].After(s.periods[last][1]) {
+			s.periods[last][1] = event.Later(s.periods[last][1], p[1])
+		} else {
+			s.periods = append(s.periods, p)
+		}
+	}
+}
+
+// rank returns the lists of messages, each with the most notable first. It records the totals in b.
+func (s *ranking) rank(b *report.Brief) (sections [numSections][]diagnosis.Unknown) {
+	var groups [numSections][]*messageGroup
+	groups[unexplained] = s.unexplainedGroups()
+	for _, g := range s.recognizedGroups() {
+		section := recognized
+		if s.isRoutine(g) {
+			section = routine
+		}
+		groups[section] = append(groups[section], g)
+	}
+	if all := slices.Concat(groups[:]...); s.incident.IsZero() && len(all) > 0 {
+		s.incident = slices.MinFunc(all, s.byScore).at // without a finding, the most notable error marks the incident
+	}
+	for section, list := range groups {
+		slices.SortFunc(list, s.byScore)
+		for _, g := range list[:min(len(list), sectionLimits[section])] {
+			sections[section] = append(sections[section], g.Unknown)
+		}
+	}
+	b.UnexplainedTypes, b.RecognizedTypes = len(groups[unexplained]), len(groups[recognized])
+	b.RoutineTypes = len(groups[routine])
+	return sections
+}
+
+// unexplainedGroups returns the warnings and errors that no rule matches, and the plain text that is not routine.
+func (s *ranking) unexplainedGroups() (all []*messageGroup) {
+	asked := s.outcome.Result.Filters.Node
+	listed := map[event.Position]bool{}
+	for _, u := range s.unknown.sharedMessages(s.outcome.Result.Unrecognized) {
+		if u.Text != "" && (asked == "" || slices.Contains(u.Nodes, asked)) {
+			listed[event.Position{Source: u.Source, Line: u.Line}] = true
+			all = append(all, &messageGroup{Unknown: u, at: u.First.Time})
+		}
+	}
+	for _, a := range s.firstAppearances(true) {
+		e := asText(a.Line)
+		if set := s.outcome.Rules; !listed[a.Line.Position()] && len(set.Match(e)) == 0 && !set.IsRoutine(e, nil) {
+			g := &messageGroup{Unknown: s.lineOf(a.Line), at: a.Line.At}
+			g.Last.Time = a.Until
+			all = append(all, g)
+		}
+	}
+	return all
+}
+
+// recognizedGroups returns the warnings and errors that a rule matches, one group for each signature and known error.
+func (s *ranking) recognizedGroups() (all []*messageGroup) {
+	groups := map[[2]string]*messageGroup{}
+	reasons := map[*event.Match]string{} // repeats share their text
+	seen := map[event.Position]bool{}
+	for _, m := range s.outcome.History.Matches {
+		line := m.Quotable()
+		if seen[m.Position()] || !s.isNotable(m) || !s.isAsked(m) || s.unknown.omitsLine(line.Source, line.Line) {
+			continue
+		}
+		seen[m.Position()] = true
+		if _, known := reasons[line]; !known {
+			reasons[line] = cmp.Or(s.outcome.Rules.InnermostReason(line.Text), &rules.Reason{}).ID
+		}
+		key := [2]string{m.Signature, reasons[line]}
+		g := groups[key]
+		if g == nil {
+			g = &messageGroup{Unknown: s.lineOf(line), at: m.At}
+			g.Count, g.First.Time = 0, m.At
+			groups[key], all = g, append(all, g)
+		} else if lead := s.incident.Add(-time.Minute); g.at.Before(lead) && !m.At.Before(lead) {
+			example := s.lineOf(line)
+			g.Source, g.Line, g.Text, g.at = example.Source, example.Line, example.Text, m.At
+		}
+		g.Count += m.Count
+		g.Last.Time = event.Later(g.Last.Time, m.LastAt)
+		g.during += s.countDuring(m)
+	}
+	return all
+}
+
+// isNotable reports whether a line is a warning or worse, or plain text that is not routine.
+func (s *ranking) isNotable(m *event.Match) bool {
+	return m.Level >= event.LevelWarning || m.Level == event.LevelUnknown && !s.outcome.Rules.IsRoutine(asText(m), nil)
+}
+
+func asText(m *event.Match) *event.Event { return &event.Event{Loose: true, Text: m.Text, Msg: m.Text} }
+
+// isAsked reports whether a line passes --node and --since.
+func (s *ranking) isAsked(m *event.Match) bool {
+	asked := &s.outcome.Result.Filters
+	return (asked.Node == "" || m.Node == asked.Node) && (m.At.IsZero() || !m.LastAt.Before(asked.Since.Time))
+}
+
+// countDuring returns how many of the lines that m stands for were logged during a problem.
+func (s *ranking) countDuring(m *event.Match) (n int) {
+	for _, p := range s.periods {
+		overlap := event.Earlier(m.LastAt, p[1]).Sub(event.Later(m.At, p[0]))
+		if overlap >= 0 {
+			n += int(float64(m.Count) * float64(overlap+1) / float64(m.LastAt.Sub(m.At)+1))
+		}
+	}
+	return n
+}
+
+// isRoutine reports whether a message is unrelated to the findings, because it is about as frequent without them. It
+// does not depend on whether a rule calls the message harmless: one that starts with an outage is a clue.
+func (s *ranking) isRoutine(g *messageGroup) bool {
+	outside := g.Count - g.during
+	if len(s.periods) == 0 || g.First.IsZero() || outside <= rareCount {
+		return false
+	}
+	var problem time.Duration
+	for _, p := range s.periods {
+		problem += p[1].Sub(p[0])
+	}
+	usual := float64(outside) * float64(problem) / float64(max(s.span-problem, time.Minute))
+	return float64(g.during) <= surgeFactor*usual+1
+}
+
+func (s *ranking) byScore(a, b *messageGroup) int {
+	return cmp.Or(cmp.Compare(s.score(b), s.score(a)), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
+}
+
+var levelScores = map[string]float64{"panic": 5, "fatal": 5, "error": 3, "warning": 2, "": 2}
+
+// score rates how likely g is to explain the incident. A severe message scores higher, as does one that is rare,
+// confined to a short time rather than spread over the logs, or first seen close to the incident.
+func (s *ranking) score(g *messageGroup) float64 {
+	score := levelScores[g.Level] + 1.5/(1+math.Log10(float64(g.Count)))
+	if s.span > 0 {
+		score += 2 * (1 - math.Sqrt(float64(g.Last.Sub(g.First.Time))/float64(s.span)))
+	}
+	if !s.incident.IsZero() && !g.First.IsZero() {
+		score += 3 / (1 + g.First.Sub(s.incident).Abs().Minutes()/5)
+	}
+	return score
+}
