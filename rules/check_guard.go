@@ -51,6 +51,9 @@ func (c *checker) checkStepConditions(p position, id string, step RemediationSte
 	if step.Finds != "" && !slices.Contains(questions, step.Finds) {
 		c.fail(p, id, "invalid finds %q; use reason, peer-reason or recovery", step.Finds)
 	}
+	if step.Assumes != "" && !slices.Contains(premises, step.Assumes) {
+		c.fail(p, id, "invalid assumes %q; use server-down", step.Assumes)
+	}
 	c.checkGuard(p, id, step.If, step.Stage)
 }
 

@@ -41,6 +41,14 @@ const (
 
 var questions = []Question{AsksReason, AsksPeerReason, AsksRecovery}
 
+// A Premise is what a step takes for granted. The step is dropped if the logs contradict it.
+type Premise string
+
+// ServerDown is the premise of a step that starts a backend server, or looks for it at another address.
+const ServerDown Premise = "server-down"
+
+var premises = []Premise{ServerDown}
+
 // clues holds the patterns that reveal which program logged a line, on which platform, and which stages of a network
 // request succeeded.
 type clues struct {
@@ -102,6 +110,7 @@ type LineContext struct {
 	Version      string
 	Resolved     bool       // the problem is over
 	Answered     []Question // by other lines
+	Refuted      []Premise  // by other lines
 	Change       string     // the signature of the related change before the failure
 	Installation string     // the ID of its type
 	readOnly     bool       // offer no risky step, and only commands that change nothing
@@ -158,7 +167,10 @@ func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage S
 	return a
 }
 
-func (l *LineContext) isAnswered(q Question) bool { return slices.Contains(l.Answered, q) }
+// isPointless reports whether the logs have answered the question of a step, or contradict its premise.
+func (l *LineContext) isPointless(step *RemediationStep) bool {
+	return slices.Contains(l.Answered, step.Finds) || slices.Contains(l.Refuted, step.Assumes)
+}
 
 func (l *LineContext) hasValue(name string) bool { return l.value != nil && l.value.First(name) != "" }
 
@@ -345,7 +357,7 @@ func (l *LineContext) filterAndPromoteSteps(list []RemediationStep) (steps []Rem
 		} else if conditional && l.Text != "" && !l.partial {
 			continue
 		}
-		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) || l.isAnswered(t.Finds) {
+		if r, _ := ParseVersionRange(t.Versions); a.ruledOut || !r.Contains(l.Version) || l.isPointless(&t) {
 			continue
 		}
 		if l.readOnly && (t.Warning != "" || t.Recipe != "" || t.Command != "" && !l.set.isReadOnly(t.Command)) {

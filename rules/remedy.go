@@ -23,6 +23,7 @@ type RemediationStep struct {
 	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
 	ConfirmedBy []string `yaml:"confirmed-by" json:",omitempty"` // texts that move the step to the front
 	Finds       Question `yaml:"finds" json:",omitempty"`        // dropped if the logs have answered this
+	Assumes     Premise  `yaml:"assumes" json:",omitempty"`      // dropped if the logs contradict this
 	Always      bool     `yaml:"always" json:",omitempty"`       // kept when a confirmed cause brings its own fix
 	Stage       Stage    `yaml:"stage" json:",omitempty"`        // dropped if this stage succeeded
 }
@@ -206,7 +207,7 @@ func (s *Set) Steps(list []RemediationStep, value ValueFunc, at LineContext) []d
 func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
 	var out []RemediationStep
 	for _, t := range list {
-		if a := l.checkApplicability(t.If, nil, t.Stage); !a.ruledOut && !l.isAnswered(t.Finds) {
+		if a := l.checkApplicability(t.If, nil, t.Stage); !a.ruledOut && !l.isPointless(&t) {
 			t.If = &a.open
 			out = append(out, t)
 		}

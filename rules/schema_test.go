@@ -55,6 +55,8 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 			"additionalProperties": b.define("condition", b.condition)}
 	case reflect.TypeFor[Question]():
 		return object{"enum": questions}
+	case reflect.TypeFor[Premise]():
+		return object{"enum": premises}
 	case reflect.TypeFor[Stage]():
 		return object{"enum": stages}
 	case reflect.TypeFor[OptionalBool]():

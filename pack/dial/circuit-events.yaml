@@ -341,6 +341,7 @@ signatures:
       - do: Find the backend address in the host config.
         command: ziti edge list service configs {service-id|the service} -j
       - do: Start the server, or correct the address and port in the host config.
+        assumes: server-down
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_CONN_REFUSED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -364,6 +365,7 @@ signatures:
         command: '@log-last ziti-edge-tunnel 200'
         run-on: the hosting tunneler
       - do: If it cannot connect, start the backend server, or correct its address in the host config.
+        assumes: server-down
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_REJECTED_BY_APPLICATION"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

@@ -192,6 +192,7 @@ diagnoses:
     cause: The server's host is down or hung, or a firewall is dropping packets.
     remedy:
       - do: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
+        assumes: server-down
       - do: If it is up, allow connections from {dial.host|the hosting tunneler} in the firewalls in front of it.
       - do: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
@@ -361,6 +362,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
         finds: peer-reason
       - do: If the host cannot connect, start the backend server, or correct its address in the service's host config.
+        assumes: server-down
       - do: If the destination is not allowed but should be, add it to the host config.
         warning: every identity that can dial the service gains access to it.
     confirm:

@@ -162,6 +162,7 @@ signatures:
         run-on: '{server.host|the server''s host}'
         if: {text: [connection refused]}
       - do: Start the server's host, or allow the port through the firewalls between it and the tunneler.
+        assumes: server-down
         if: {text: [connection timed out, no route to host, host is unreachable]}
       - do: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
         if: {text: [unknown node or service]}
@@ -171,11 +172,13 @@ signatures:
         stage: connect
         if: {not-text: [unknown node or service]}
       - do: If that fails, start the server or open the firewall.
+        assumes: server-down
         if:
           not-text: [connection refused, connection timed out, no route to host, host is unreachable,
             unknown node or service]
       - do: If the server has a different address or port, correct the host config, which all hosting tunnelers share.
         command: ziti edge list service configs {service} -j
+        assumes: server-down
     see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
       dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.

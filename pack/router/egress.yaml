@@ -102,6 +102,7 @@ signatures:
         run-on: the hosting tunneler's host
         if: {text: [dial tcp …]}
       - do: Start the backend server, or correct its address in host.v1.
+        assumes: server-down
         if: {text: [dial tcp …]}
       - do: Upgrade the client or the hosting application, whichever is older.
         warning: upgrading restarts the application and drops its connections.
@@ -140,6 +141,7 @@ signatures:
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
       - do: Start the backend server, or correct its address in host.v1.
+        assumes: server-down
     see-also: >-
       The circuit event's failure cause is `ROUTER_ERR_REJECTED_BY_APPLICATION` in 2.0 and later, and
       `ROUTER_ERR_GENERIC` in earlier versions.
@@ -214,6 +216,7 @@ signatures:
         stage: connect
         if: {not-text: too many open files}
       - do: Start the backend server, or open its port in the firewall.
+        assumes: server-down
         always: true
         stage: connect
         if: {not-text: too many open files}

@@ -181,6 +181,7 @@ signatures:
         command: ziti edge list service configs {service} -j
         if: {not-text: [timeout creating routes]}
       - do: Start the backend server, or correct its address in the host config.
+        assumes: server-down
         warning: the host config applies to every host of the service, so a mistake breaks all of them.
         if: {not-text: [timeout creating routes]}
       - do: Test that address and port.

@@ -189,6 +189,7 @@ signatures:
         if: {text: [Failed to establish connection]}
     steps:
       - do: Start the backend server, or make the address in the error reachable from the hosting application.
+        assumes: server-down
         if: {text: [Failed to establish connection]}
       - do: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}

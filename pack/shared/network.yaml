@@ -59,6 +59,9 @@ network:
     - {kind: router, hint: 'router=', pattern: '\brouter=["\[](?P<name>\w[^"\]]*)["\]]'}
     - {kind: router, hint: openziti/sdk-golang, pattern: '"router":"(?P<name>\w[^"]*)"'}
 
+    # A controller that rejects an authentication names the identity.
+    - {kind: tunneler, hint: authMethod, pattern: '\bidentityId\W{1,3}(?P<id>\w[\w.-]*)'}
+
     - {kind: service, hint: ' host for service[', pattern: ' host for service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: 'hosted_service[', pattern: 'hosted_service\[(?P<name>[^\]]+)\]'}
     - {kind: service, hint: ' service[', pattern: '(?:[^r]|[^o]r) service\[(?P<name>[^\]]+)\]'}

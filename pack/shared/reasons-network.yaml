@@ -499,24 +499,24 @@ reasons:
       - can't assign requested address
       - address not available
       - The requested address is not valid in its context.
-    meaning: The host has no usable local address for this socket.
+    meaning: The host has no usable local address or port for this socket.
     see-also: >-
       On `listen`, the address does not belong to this host. On `dial`, the host has lost its address, run out of
       ephemeral ports or has no IPv6 address for an IPv6 target.
     causes:
+      - cause: Thousands of connections to one target have exhausted the host's ephemeral ports.
+        check: run `ss -s`.
+        if: {not-text: [listen]}
       - cause: A laptop or phone was asleep or switching networks or VPNs.
         check: later connections succeed.
-        if: {not-text: [listen]}
+        if: {not-text: [listen, hosted_service]}
       - cause: The listener is bound to a public NAT or cloud address that is not on any local interface.
         check: run `ip addr`.
-        if: {not-text: [dial]}
+        if: {not-text: [dial, connect to]}
       - cause: The process started at boot before the address was assigned.
         check: restarting the process fixes it.
       - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled, as in many containers.
         check: run `ip -6 addr`.
-      - cause: Thousands of connections to one target have exhausted the ephemeral ports.
-        check: run `ss -s`.
-        if: {text: [dial]}
     steps:
       - do: Check the host's addresses and connection counts.
         command: ip -br addr; ss -s

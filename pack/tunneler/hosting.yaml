@@ -250,6 +250,7 @@ signatures:
         run-on: the tunneler's host
         stage: connect
       - do: Start the backend server, or restore connectivity to it.
+        assumes: server-down
         stage: connect
       - do: If the backend is healthy, correct the health check in the service's host config.
         command: ziti edge list service configs {.service} -j
@@ -344,6 +345,7 @@ signatures:
         stage: connect
         if: {not-text: [is not in allowed, required but not provided, cannot assign requested address]}
       - do: If the test fails, start the server, or fix the firewall or DNS.
+        assumes: server-down
         stage: connect
         if: {not-text: [is not in allowed, required but not provided, cannot assign requested address]}
       - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.

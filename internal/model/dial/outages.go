@@ -117,7 +117,7 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 	sameServer, sameNetwork := false, false
 	for x := range a.servers {
 		for y := range b.servers {
-			sameServer = sameServer || x.isAt(y) && x.address == y.address
+			sameServer = sameServer || x.is(y)
 			sameNetwork = sameNetwork || x.from == y.from || x.isAt(y)
 		}
 	}
@@ -140,6 +140,9 @@ func (n *Network) workedDuring(o, other *serviceOutage) bool {
 		return at.After(from) && at.Before(to) && (at.Before(o.From) || at.After(o.Last))
 	})
 }
+
+// is reports whether two servers are the same.
+func (s server) is(other server) bool { return s.address == other.address && s.isAt(other) }
 
 // isAt reports whether two servers are on one host.
 func (s server) isAt(other server) bool {

@@ -200,3 +200,21 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 	}
 	return services
 }
+
+// ServerAccepted reports whether a backend server at which the dials of some services failed in a period accepted
+// connections in the last quarter of that period, from any host and for any service.
+func (n *Network) ServerAccepted(services []string, from, to time.Time) bool {
+	failing := map[server]bool{}
+	for _, service := range services {
+		for _, o := range selectDials(n.outcomes(service), false, from, to) {
+			failing[server{o.log, o.server}] = o.server != ""
+		}
+	}
+	accepted := selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait))
+	for s, isNamed := range failing {
+		if isNamed && slices.ContainsFunc(accepted, func(o *observation) bool { return s.is(server{o.log, o.server}) }) {
+			return true
+		}
+	}
+	return false
+}

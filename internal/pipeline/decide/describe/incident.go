@@ -168,35 +168,38 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if len(c.Scope.Nodes) < 2 {
 		return
 	}
-	place := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend)).Names()
-	isAboutObservers := lead.Own || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth()
-	if isAboutObservers || len(place) == 0 {
-		place = lead.Observers.Names()
+	if place := slices.DeleteFunc(placeOf(c), c.Scope.Rules.IsGenericName); len(place) > 0 {
+		d.Headline = pick(c, "", "Resolved: ") + cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"
 	}
-	if routers := lead.Targets.OfKind(inventory.Router); !lead.Own && len(routers) > 0 &&
-		len(lead.Observers.OfKind(inventory.Controller)) > 0 {
-		place = routers.Names()
+}
+
+// placeOf names what the incident of c is about, rather than the node that witnessed it. A controller witnesses
+// everything, so it is named only for its own failures, or if nothing else is known.
+func placeOf(c *finding.Linked) []string {
+	lead := c.Incident.Lead()
+	if lead.Own || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
+		return lead.Observers.Names()
 	}
-	if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); lead.Layer == rules.APILayer &&
-		len(lead.Targets) == 0 && len(clients) > 0 { // a controller's rejection is about the client
-		place = clients.Names()
+	witnesses := lead.Observers.OfKind(inventory.Controller)
+	identities := lead.Targets.OfKind(inventory.Tunneler)
+	targets := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend))
+	if routers := targets.OfKind(inventory.Router); len(witnesses) > 0 && len(routers) > 0 {
+		return routers.Names()
 	}
-	if id := c.Lines[0].Capture("identityId"); id != "" && slices.Equal(place, lead.Observers.Names()) &&
-		len(lead.Observers.OfKind(inventory.Controller)) == len(place) {
-		place = []string{"identity " + id}
-	}
-	witnesses := lead.Observers.OfKind(inventory.Controller).Names()
-	isWitness := func(name string) bool { return slices.Contains(witnesses, name) }
-	others := slices.DeleteFunc(slices.Clone(place), isWitness)
-	if c.Kind == finding.Rule && c.Rule.Program == "any" && len(others) > 0 {
-		place = others
-	}
-	if place = slices.DeleteFunc(place, c.Scope.Rules.IsGenericName); len(place) > 0 {
-		d.Headline = cmp.Or(d.Headline, d.Title) + " (" + listNames(place) + ")"
-		if c.Status == diagnosis.Resolved {
-			d.Headline = "Resolved: " + d.Headline
+	if lead.Layer == rules.APILayer && len(lead.Targets) == len(identities) { // a rejection is about the client
+		if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); len(clients) > 0 {
+			return clients.Names()
+		} else if len(identities) > 0 {
+			return []string{textutil.Plural(len(identities), "identity ", "identities ") + listNames(identities.Names())}
 		}
 	}
+	if len(targets.Names()) == 0 {
+		targets = lead.Observers
+	}
+	if others := targets.Without(witnesses); c.Kind == finding.Rule && c.Rule.Program == "any" && len(others) > 0 {
+		return others.Names()
+	}
+	return targets.Names()
 }
 
 // pick returns the text that suits the status of c.

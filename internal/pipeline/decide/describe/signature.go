@@ -26,7 +26,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	node := c.Scope.Node(last.Node)
 	at := rules.LineContext{Text: last.Text, Kind: node.Kind, Version: node.Version, Inferred: inferredValues(c),
 		Installation: commonInstallation(nodes, last.Node), Resolved: c.Status == diagnosis.Resolved,
-		Answered: answeredQuestions(c)}
+		Answered: answeredQuestions(c), Refuted: refutedPremises(c)}
 	if trigger := relatedChange(c); trigger != nil {
 		at.Change = trigger.Line.Signature
 	}

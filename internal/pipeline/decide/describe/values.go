@@ -55,7 +55,7 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	}
 	return rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
-		Answered: answeredQuestions(c),
+		Answered: answeredQuestions(c), Refuted: refutedPremises(c),
 	}
 }
 
@@ -77,4 +77,18 @@ func answeredQuestions(c *finding.Linked) (answered []rules.Question) {
 		answered = append(answered, rules.AsksPeerReason)
 	}
 	return answered
+}
+
+// refutedPremises returns what no step for c may take for granted. A server that refuses connections is down at times,
+// whatever else it accepts.
+func refutedPremises(c *finding.Linked) []rules.Premise {
+	inc := c.Incident
+	if inc == nil || inc.Lead().Class == rules.Refused {
+		return nil
+	}
+	dials := c.Scope.Dials
+	if inc.Lead().Own || dials != nil && dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time) {
+		return []rules.Premise{rules.ServerDown}
+	}
+	return nil
 }

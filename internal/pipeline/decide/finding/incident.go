@@ -4,6 +4,7 @@ import (
 	"maps"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -38,6 +39,8 @@ type Failure struct {
 	Vague     bool // it names neither an error nor a target
 	OnDemand  bool // it shows only when a client makes a request, so it may start late and pause
 	Displaced bool // its timestamps are far outside the period of the other logs
+
+	JoinedBy table.Rule // why it is part of its incident; zero for the failure that the others joined
 }
 
 // An Incident is a set of failures with one cause.
@@ -74,6 +77,7 @@ type Fault struct {
 	Edges         []Edge        // the connections that show it, the most telling first
 	Trigger       *event.Match  // the node's own line about it, if any
 	IsShared      bool          // all its peers fail at once, so Place is at fault although it reports them
+	Outbound      bool          // the failing connections start at Place
 	Observation   bool          // it says only what failed, and Place is not known to be at fault
 }
 

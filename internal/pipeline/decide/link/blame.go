@@ -34,10 +34,10 @@ func (n *network) blame(g *group) *finding.Fault {
 func (n *network) explain(g *group) (found *finding.Fault) {
 	base := hypothesis{n: n, g: g}
 	base.edges, base.class = edgesOf(g)
-	located, outbound := n.locate(base.edges, base.class)
-	if lead := g.Lead(); lead.Layer.IsConnection() && (!lead.Own || outbound) {
+	located := n.locate(base.edges, base.class)
+	if lead := g.Lead(); lead.Layer.IsConnection() && (!lead.Own || located.Outbound) {
 		base.located = located
-		base.outbound = outbound
+		base.outbound = located.Outbound
 	}
 	g.Arguments = nil
 	for _, x := range explanations {
@@ -112,16 +112,16 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 	return kept
 }
 
-// locate returns the place of a fault, and whether the failing connections start there. Many observers failing
-// toward one target blame the target. One node failing toward everything blames that node.
-func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *finding.Fault, outbound bool) {
+// locate returns the place of a fault. Many observers failing toward one target blame the target. One
+// node failing toward everything blames that node.
+func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault {
 	shows := func(e finding.Edge) bool { return e.Class == class || class == rules.Trust && e.Class == rules.TLS }
 	// A controller that loses a router logs no error, but it is a witness all the same.
 	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == rules.ControlLayer && e.Class == "" }
 	place := n.culprits(keep(edges, witnessed))
-	fault = &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
+	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
 	fault.Edges = keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Observer] && !place[e.Target] })
-	outbound = len(fault.Edges) > 0 && class != "" && class != rules.Refused
+	outbound := len(fault.Edges) > 0 && class != "" && class != rules.Refused
 	if !outbound {
 		fault.Edges = slices.Concat(
 			keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Target] }),
@@ -137,7 +137,8 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) (fault *findin
 		fault.Place.Add(at)
 		fault.Others.Add(other)
 	}
-	return fault, outbound
+	fault.Outbound = outbound
+	return fault
 }
 
 // layersAt returns the layers at which connections to or from some nodes fail.

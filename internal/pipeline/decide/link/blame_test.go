@@ -136,7 +136,8 @@ func TestEdgesOf(t *testing.T) {
 
 func TestLocate(t *testing.T) {
 	check(t, func(s *scenario) any {
-		fault, outbound := s.net.locate(edgesOf(newGroup(s.failures()...)))
+		fault := s.net.locate(edgesOf(newGroup(s.failures()...)))
+		outbound := fault.Outbound
 		return words(joined(fault.Place), when(outbound, "to"), when(!outbound, "from"), joined(fault.Others))
 	}, []row{
 		{"many observers blame the target", "a link 10 r1,r2>r3 silence", "r3 from r1,r2"},

@@ -125,7 +125,6 @@ func TestGroupFailures(t *testing.T) {
 		{"an effect before its cause", "a control 30-90 r1>c1; z link 0-90 r2>r1", "a z"},
 		{"a cause that shows on demand", "a api 30-90 t1>c1 on-demand; z edge 0-90 t1>r1", "a+z"},
 		{"the API and links", "a api 0-90 r1>c1; z link 30-90 r2>r1", "a z"},
-		{"sessions expire without the API", "a api 0-90 t1>c1; z edge 30-90 t2>r1", "a+z"},
 		{"an edge failure outlasts that of the API", "a api 0-90 t1>c1; z edge 30-120 t2>r1", "a z"},
 		{"a dial's timeout and what preceded it", "z dial 0-90 r1>s1; a dial 1-90 t1>s1 silence", "z+a"},
 		{"dials and the channel that they need", "z control 1-90 r1>c1 rule; a control 0-90 r1>s1 rule on-demand", "z+a"},
@@ -213,13 +212,14 @@ func TestNewGroup_Core(t *testing.T) {
 }
 
 func TestGroup_Explains(t *testing.T) {
-	reasons := map[int]string{
+	reasons := map[strength]string{
 		0: "no", byFit: "fit", byOnset: "onset", byEntity: "entity", byEntity + byOnset: "entity and onset", byOrigin: "origin",
 	}
 	check(t, func(s *scenario) any { // whether the last failure is an effect of the others
 		related(s)
 		f := s.failures()
-		return reasons[newGroup(f[:len(f)-1]...).explains(newGroup(f[len(f)-1]))]
+		why, _ := newGroup(f[:len(f)-1]...).explains(newGroup(f[len(f)-1]))
+		return reasons[why]
 	}, []row{
 		{"both reasons add up", "a control 10 r1>; z link 11 r1>", "entity and onset"},
 		{"a relation", "a control 10 r1> rule explains=z; z link 15 r2> rule", "origin"},
@@ -252,7 +252,6 @@ func TestGroup_Explains(t *testing.T) {
 		{"the onset of an effect counts", "a control 10 r1>; y api 30 r1>; z link 30 r2>", "onset"},
 		{"the onset of a dial does not", "a control 10 r1>; y dial 30 r1>; z link 30 r2>", "no"},
 		{"unless the dial leads", "a dial 10 t1>s1; z dial 11 t2>s2", "onset"},
-		{"a common end", "a control 10-40 r1> resolved; z bind 20-40 t1>", "onset"},
 		{"the end of the logs is no common end", "a control 10-40 r1>; z bind 20-40 t1>", "no"},
 		{"a brief failure at the end", "a control 10-40 r1> resolved; z bind 39-40 t1>", "no"},
 		{"a vague dial fits any outage", "a control 10 r1>; z dial 30 t1> symptom", "fit"},

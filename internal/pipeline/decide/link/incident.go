@@ -112,7 +112,7 @@ func (n *network) mergeByFault(groups []*group) []*group {
 	for _, g := range groups {
 		g.Fault = n.blame(g)
 		i := slices.IndexFunc(out, func(o *group) bool {
-			if g.Fault == nil || !g.Fault.Equal(o.Fault) && !sharesResolver(g, o) {
+			if g.Fault == nil || !g.Fault.Equal(o.Fault) && !shareUpstream(g, o) {
 				return false
 			}
 			overlaps := g.start.Sub(o.last) <= lag && o.start.Sub(g.last) <= lag
@@ -128,11 +128,10 @@ func (n *network) mergeByFault(groups []*group) []*group {
 	return out
 }
 
-// sharesResolver reports whether the name lookups of two groups began to fail at about the same time. Names are looked
-// up only for new connections, so the nodes that share a resolver fail one after the other.
-func sharesResolver(a, b *group) bool {
-	isLookup := func(g *group) bool { return g.Fault != nil && g.Fault.ID == "dns-local" }
-	return isLookup(a) && isLookup(b) && a.start.Sub(b.start).Abs() <= lag
+// shareUpstream reports whether the nodes of two groups began to fail in one way toward everything, at about the same
+// time. The fault is then in what they share, such as a resolver or an uplink. Each notices it on its next connection.
+func shareUpstream(a, b *group) bool {
+	return b.Fault != nil && a.Fault.Outbound && a.Fault.ID == b.Fault.ID && a.start.Sub(b.start).Abs() <= lag
 }
 
 // isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade

@@ -7,7 +7,8 @@ const linksFail = "a link 10-30 r1,r2>r3 silence resolved"
 func (s *scenario) hypothesis() *hypothesis {
 	h := &hypothesis{n: s.net, g: newGroup(s.failures()...)}
 	h.edges, h.class = edgesOf(h.g)
-	h.Fault, h.outbound = s.net.locate(h.edges, h.class)
+	h.Fault = s.net.locate(h.edges, h.class)
+	h.outbound = h.Fault.Outbound
 	return h
 }
 

@@ -1,0 +1,190 @@
+package link
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/table"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A strength says how surely one group of failures explains another. Stronger bonds are merged first.
+type strength int
+
+const (
+	unrelated strength = 0
+	byFit     strength = 1 // the effect names no cause of its own, and the cause is of a kind that produces it
+	byOnset   strength = 2
+	byEntity  strength = 3
+	byOrigin  strength = 6 // a relation links their candidates
+)
+
+// onlyIf returns s if a condition holds, and otherwise unrelated.
+func (s strength) onlyIf(holds bool) strength { return s * strength(btoi(holds)) }
+
+// A bond is the question whether one group of failures explains another, whose lead is less fundamental.
+type bond struct {
+	causes, effects *group
+	cause, effect   *finding.Failure // their leads
+	shared          bool             // the effect depends on a node or service that the cause is about
+}
+
+// bonds decides for every pair of failures, whatever their rules, whether they are one incident.
+var bonds = table.New([]table.Row[bond, strength]{
+	// A tunneler whose clock is a year ahead rejects ctrl1's certificate, and ctrl1 logs its failed handshakes today.
+	{Name: "wrong-clock", Says: "The times of one log cannot be trusted, so only a shared node or service links them.",
+		Try: func(b bond) (strength, bool) {
+			return byEntity.onlyIf(b.shared), b.cause.Displaced || b.effect.Displaced
+		}},
+	// A backend refuses a dial at 09:00 and the next one at 13:00, and none succeeded in between.
+	{Name: "same-request", Says: "The same request failed again with the same error, and had not worked in between.",
+		Try: func(b bond) (strength, bool) { return byEntity, b.shared && isSameFailure(b.cause, b.effect) }},
+	// A router is down from 09:00 to 09:10, and dials fail from 10:00.
+	{Name: "apart-in-time", Says: "One had ended before the other began.",
+		Try: func(b bond) (strength, bool) {
+			return unrelated, b.effects.start.Sub(b.causes.end()) > lag || b.causes.start.Sub(b.effects.last) > together
+		}},
+	// Quorum returns at 09:10, and routers still fail to reach the third controller at 09:30.
+	{Name: "outlasts-cluster", Says: "A connection kept failing after the cluster had recovered.",
+		Try: func(b bond) (strength, bool) { return unrelated, outlasts(b.effect, b.cause) }},
+	{Name: "declared", Says: "A rule lists one as a consequence of the other.",
+		Try: func(b bond) (strength, bool) { return byOrigin, b.causes.hasOriginOf(b.effects) }},
+	// ctrl2 rejects a certificate at 09:00, and ctrl3 is stopped at 09:05.
+	{Name: "cluster-history", Says: "The cluster's history has already weighed the lines of all controllers.",
+		Try: func(b bond) (strength, bool) {
+			isSameEvent := !b.effect.Own && b.cause.Observers.Meets(b.effect.Observers) &&
+				b.cause.Start.Sub(b.effect.Start).Abs() <= event.Simultaneous
+			return byEntity.onlyIf(isSameEvent), fromHistory(b.effect) && fromHistory(b.cause)
+		}},
+	// A router's disk is full at 09:00, and the cluster loses quorum at 09:01.
+	{Name: "names-own-cause", Says: "The later failure has a known cause of its own.",
+		Try: func(b bond) (strength, bool) {
+			return unrelated, b.effect.Of.IsConclusiveBug() || fromHistory(b.effect) && !(b.cause.Own && b.shared)
+		}},
+	// Logins fail from 08:00, and a router is stopped at 09:00.
+	{Name: "earlier-explains-later", Says: "A cause does not begin long after its effect.",
+		Try: func(b bond) (strength, bool) {
+			showsLate := b.cause.OnDemand || b.effect.Vague || b.shared && b.effect.Own
+			return unrelated, b.causes.start.Sub(b.effects.start) > lag && !showsLate
+		}},
+	// A backend has been down since Monday, and other dials fail for an hour on Wednesday.
+	{Name: "came-and-went", Says: "One began more than a day into the other, and ended while the other went on.",
+		Try: func(b bond) (strength, bool) {
+			isWellInside := b.effects.start.Sub(b.causes.start) > 24*time.Hour && b.causes.last.Sub(b.effects.end()) > lag
+			return unrelated, isWellInside && len(b.effect.Targets) == 0 && !b.effect.Vague
+		}},
+	// A site's resolver fails at 09:00: its tunneler loses the controller, and cannot resolve its backend either.
+	{Name: "only-host-reaches-backend", Says: "Only the network of its host stands between a service and its backend.",
+		Try: func(b bond) (strength, bool) {
+			return byEntity.onlyIf(b.hasOneNetworkError() && b.causes.core.Meets(b.effect.Observers)),
+				b.effect.Layer == rules.BackendLayer && isIndependent(b.cause.Layer, b.effect.Layer)
+		}},
+	// Links fail from 09:00, and a client loses its edge router at 09:30.
+	{Name: "no-dependency", Says: "The operation that fails later does not use the one that failed first.",
+		Try: func(b bond) (strength, bool) { return unrelated, b.lacksDependency() && !b.hasOneNetworkError() }},
+	// er1 loses its control channel at 09:00, and dials to the services that it hosts fail from 09:01.
+	{Name: "entity-or-onset", Says: "They share a node or service, or began together in operations that are linked.",
+		Try: func(b bond) (strength, bool) {
+			s := byEntity.onlyIf(b.shared) + byOnset.onlyIf(b.causes.startsWith(b.effects))
+			return s, s > unrelated
+		}},
+	// The only controller is down from 09:00, and a client logs "dial failed" at 09:40.
+	{Name: "fits", Says: "The later failure names no cause, and the earlier one is of a kind that produces it.",
+		Try: func(b bond) (strength, bool) { return byFit, b.causes.fits(b.effect) }},
+})
+
+// explains returns how strongly g explains a group with a less fundamental lead, and the row that says so.
+func (g *group) explains(effects *group) (strength, table.Rule) {
+	return bonds.Decide(bond{g, effects, g.Lead(), effects.Lead(), g.core.Meets(effects.reach)})
+}
+
+// hasOneNetworkError reports whether both failures are timeouts, or both are failed DNS lookups.
+func (b bond) hasOneNetworkError() bool {
+	return b.effect.Class == b.cause.Class && (b.effect.Class == rules.DNS || b.effect.Class == rules.Silence)
+}
+
+// lacksDependency reports whether the effect's operation would work without that of the cause. No node connects to a
+// tunneler, so the failure of one cannot break the connections of another. Nor does one command break the next.
+func (b bond) lacksDependency() bool {
+	core := b.causes.core
+	onlyTunnelers := len(core) > 0 && len(core.OfKind(inventory.Tunneler, inventory.Service)) == len(core)
+	isCommand := b.cause.Of.Signature != nil && b.cause.Of.Signature.Category == "commands"
+	return isCommand && !b.effect.Vague || onlyTunnelers && !b.shared && b.effect.Layer.IsConnection() ||
+		isIndependent(b.cause.Layer, b.effect.Layer) && !b.causes.startsWith(b.effects)
+}
+
+// isSameFailure reports whether two failures of requests have one error, and the earlier had not ended when the later
+// began.
+func isSameFailure(a, b *finding.Failure) bool {
+	if b.Start.Before(a.Start) {
+		a, b = b, a
+	}
+	isAlike := a.Layer == b.Layer && a.Reason != nil && a.Reason == b.Reason && a.Targets.Meets(b.Targets)
+	return isAlike && a.OnDemand && b.OnDemand && final(a).Status == diagnosis.Ongoing
+}
+
+// outlasts reports whether the retries of a connection still fail long after the cluster recovered from cause. Quorum
+// returns without every member.
+func outlasts(effect, cause *finding.Failure) bool {
+	recovered := fromHistory(cause) && final(cause).Status == diagnosis.Resolved
+	stillRetries := effect.Of.Retried && len(effect.Edges) > 0 && final(effect).Status == diagnosis.Ongoing
+	return recovered && stillRetries && effect.Last.Sub(final(cause).Until.Time) > together
+}
+
+func (g *group) hasOriginOf(effect *group) bool {
+	return slices.ContainsFunc(effect.Members, func(e *finding.Failure) bool {
+		return slices.ContainsFunc(g.Members, func(c *finding.Failure) bool {
+			return c.Of.Origin == e.Of || slices.Contains(c.Of.Explains, e.Of.ID)
+		})
+	})
+}
+
+// startsWith reports whether an early failure of effect began together with one of g.
+func (g *group) startsWith(effect *group) bool {
+	return slices.ContainsFunc(g.Members, func(a *finding.Failure) bool {
+		return (a.Layer != rules.DialLayer || a == g.Lead()) &&
+			slices.ContainsFunc(effect.Members, func(b *finding.Failure) bool {
+				return b.Start.Sub(effect.start) <= lag && a.Start.Sub(b.Start).Abs() <= together
+			})
+	})
+}
+
+// isIndependent reports whether a layer works regardless of an earlier one. The API does not carry links, links do not
+// carry edge connections or binds, and only its host stands between a service and its backend.
+func isIndependent(earlier, later rules.Layer) bool {
+	switch later {
+	case rules.LinkLayer:
+		return earlier == rules.APILayer
+	case rules.EdgeLayer, rules.BindLayer:
+		return earlier == rules.LinkLayer
+	case rules.BackendLayer:
+		return earlier.Depth() >= rules.TrustLayer.Depth() && earlier != later
+	}
+	return false
+}
+
+// fits reports whether g is of a kind that produces a failure which names no cause, although no entity connects them.
+func (g *group) fits(effect *finding.Failure) bool {
+	cause := g.Lead()
+	switch effect.Layer {
+	case rules.DialLayer: // a server outside the network fails only its own service, which would have been shared
+		return (effect.OnDemand || effect.Vague) &&
+			len(cause.Targets.OfKind(inventory.Backend, inventory.IdentityProvider)) == 0
+	case rules.TrustLayer: // one more node rejects a certificate, and does not say whose
+		return cause.Layer == rules.TrustLayer && !effect.Own && len(effect.Targets) == 0
+	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer: // these need a working controller
+		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
+		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
+		// Sessions expire while the controller cannot be reached, and routers then reject their clients.
+		unreachable := slices.ContainsFunc(g.Members,
+			func(f *finding.Failure) bool { return f.Class != "" && f.Layer.Depth() <= rules.APILayer.Depth() })
+		expired := unexplained && unreachable && len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
+		unserved := isDown && (effect.OnDemand || unexplained)
+		return (unserved || expired) && len(g.core.OfKind(inventory.Controller)) > 0
+	}
+	return false
+}
