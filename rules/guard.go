@@ -57,6 +57,8 @@ type clues struct {
 	Versions  Terms `yaml:"versions"`  // per version range, a pattern that occurs only in logs of those versions
 	Routine   Terms `yaml:"routine"`   // per activity, a pattern for the function and message of lines that are no clue
 
+	Errnos Terms `yaml:"errnos"` // per number, the name and meaning of a Linux error code
+
 	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line
 
 	Trackers     Terms  `yaml:"trackers"`      // per program, its issue tracker: the value of {tracker} in UnknownError

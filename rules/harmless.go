@@ -33,7 +33,7 @@ func (c *HarmlessCondition) DependsOnEpisode() bool {
 
 // HarmlessConditions returns the conditions under which the lines of sig are harmless.
 func (s *Set) HarmlessConditions(sig *Signature) []HarmlessCondition {
-	if s.usesRetryDefaults(sig) {
+	if s.usesRetryDefaults(sig) && !s.needsRecovery(sig) {
 		return s.retryDefaults.Harmless
 	}
 	return sig.Harmless

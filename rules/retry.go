@@ -1,6 +1,10 @@
 package rules
 
-import "slices"
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+)
 
 // Retry describes a failure that is retried, so that a brief episode of it is not a problem.
 type Retry struct {
@@ -29,10 +33,23 @@ func (s *Set) usesRetryDefaults(sig *Signature) bool {
 // RetrySettings returns the settings that say when sig's failure counts as a brief, retried episode. They come from sig
 // or its operation, and are nil if neither has any.
 func (s *Set) RetrySettings(sig *Signature) *Retry {
-	if sig.Retried == nil && s.usesRetryDefaults(sig) {
-		return s.retryDefaults.Retried
+	switch {
+	case !s.usesRetryDefaults(sig):
+		return sig.Retried
+	case s.needsRecovery(sig):
+		return &untilRecovery
 	}
-	return sig.Retried
+	return s.retryDefaults.Retried
+}
+
+// untilRecovery is how an error is retried that only a success or a restart ends.
+var untilRecovery = Retry{Once: true}
+
+// needsRecovery reports whether sig names a fault that its rule never calls harmless. Such a fault lasts although it may
+// be logged only once, as an exhausted address pool is. A request is different, because the next one tries again.
+func (s *Set) needsRecovery(sig *Signature) bool {
+	isFault := sig.Severity.Rank() >= diagnosis.Error.Rank() && !sig.Symptom && sig.HarmlessNote == ""
+	return isFault && !s.IsOnDemand(sig.Operation)
 }
 
 // IsOnDemand reports whether an operation runs only at a client's or user's request.

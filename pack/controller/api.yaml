@@ -445,6 +445,24 @@ signatures:
       console, and lower-case names in `allowedHostnames`.
 
 diagnoses:
+  - id: port-scan
+    title: One address probed several nodes
+    program: any
+    kind: client
+    severity: info
+    summary: '{source} probed the TLS ports of {nodes}, as a scanner or a health check does.'
+    cause: Its connections are not TLS, so they are rejected and do no harm.
+    remedy:
+      - do: If {source} is not a scanner or a monitor of yours, block it in the firewall.
+    confirm:
+      - command: getent hosts {source}
+        expect: the name of a scanner or a load balancer
+    alternatives:
+      - cause: A load balancer sends the PROXY protocol.
+        check: every connection through it would fail.
+    when:
+      - {confidence: likely, steps: [{see: tls-not-tls, bind: {source: source}, times: 50, in: 1h, nodes: 2}]}
+
   - id: client-auth-noise
     title: Clients are failing authentication or TLS handshakes
     layer: api

@@ -133,6 +133,7 @@ signatures:
       - {underlayType: {exists: true}} # here and below, a router dialed a port that does not speak TLS
       - {msg: '{quote:connect-failed}'}
       - {msg: '{quote:reconnect-failed}'}
+    capture: {source: {field: remote, regex: '^(?:tls:)?(.+):\d+$'}}
     harmless-note: This is harmless when it comes from a stray client or health check, which is simply rejected.
     meaning: >-
       The connection began with something other than a TLS handshake, usually HTTP or a load balancer's PROXY header.

@@ -8,6 +8,7 @@ captures:
     - {field: text, regex: 'no apiSession|authentication attempt failed|not authenticated', text: client-login not-logged-in}
     - {field: text, regex: 'failure creating \w+ session|unable to (get|create) .{0,20}session', text: client-session no-session}
     - {field: text, regex: 'no edge routers (available|connected)|no suitable edge router', text: ingress-router no-router}
+    - {field: text, regex: 'has no terminators for instanceId', text: host no-instance}
     - {field: text, regex: 'has no terminators', text: host nobody-hosts}
     - {field: text, regex: 'has no online terminators|on terminator with id=\S+ for service name=.+ is not online', text: egress-router router-gone}
     - {field: text, regex: 'is not in allowed (addresses|port ranges|protocols)|failed to compute destination|source IP \S+ is not allowed', text: host not-allowed}
@@ -33,6 +34,7 @@ captures:
     - {field: text, regex: 'no controller available', text: controller no-controller}
     - {field: text, regex: 'timeout waiting for message', text: controller no-answer}
     - {text: unsure unknown}
+  dial-instance: [{field: text, regex: 'has no terminators for instanceId ([^\s"\])]+)'}]
   dial-circuit: [circuitId, {field: text, regex: '\[[cs]/([^\]\s]+)\]'}]
   # The ID has the form INSTANCE@SERVICE if the client dialed a specific instance.
   dial-service-id: [{field: serviceId, regex: '@([^@]+)$'}, serviceId, {field: text, regex: '\bservice (\S+) has no '}]

@@ -674,19 +674,19 @@ signatures:
     severity: info
     effect: dial-change
     when:
-      - {msg: '{quote:service-removed}'}
+      - {msg: '{quote:service-unavailable}'}
       - {msg: '{quote:tunnel-service-withdrawn}'}
       - {msg: {regex: '^service changed for .* was access\.removed'}, hint: "service changed for "}
     capture:
       touches: {text: intercept no-policy nobody-hosts host-barred host-may-not host-left}
       kind: {text: The service}
       did: {text: removed from}
-      service: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
+      service: [{field: msg, regex: '^service unavailable: (.+)$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
     harmless-note: This is expected after a policy or service change.
-    meaning: The identity can no longer dial or bind the service, unless it is added again, as after an update.
+    meaning: The identity can no longer dial or bind the service.
     samples:
       match:
-        - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:611 ziti_sdk_c_on_service() service unavailable: billing'
         - '{"level":"info","msg":"stopping tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"service changed for er-a. service billing was access.removed","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"level":"info","msg":"service changed for er-a. service billing was access.gained","time":"2026-04-02T08:00:00.000Z"}']

@@ -476,6 +476,67 @@ diagnoses:
     evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in}}]}]
 
+  - id: dial-instance-not-hosted
+    title: No host of the service has the instance ID that clients dial
+    layer: dial
+    headline: "Service {dial.service} is hosted, but not under the instance ID that clients dial"
+    resolved-headline: "Service {dial.service} was hosted, but not under the instance ID that clients dialed"
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      {dial.service} has terminators, but none with the requested instance ID ({dial.instance-id|none was given}).
+      {dial.whom}
+    cause: >-
+      Either the host with that ID is offline, or `dialOptions.identity` in the intercept config does not match
+      `listenOptions` in the host config.
+    remedy:
+      - do: List the instance IDs of the service, shown in the Identity column.
+        command: ziti edge list terminators 'service.name="{dial.service}"'
+      - do: If the host that clients need is missing, start it.
+      - do: >-
+          Otherwise, make `dialOptions.identity` match `listenOptions.identity` or `bindUsingEdgeIdentity`, or remove
+          both.
+        warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+    confirm:
+      - command: ziti edge list terminators 'true limit none'
+        expect: terminators for the service, with other identities
+    alternatives:
+      - cause: The host with that ID is restarting.
+        check: its terminator would be back within a minute.
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-terminator-for-instance, client-dial-no-terminators]
+    when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-instance}}]}]
+
+  - id: dial-host-config-missing
+    title: Hosting tunneler has no host config for the service
+    layer: bind
+    headline: "Service {dial.service} has no terminators: {dial.host} has no host config for it"
+    resolved-headline: "Service {dial.service} had no terminators: {dial.host} had no host config for it"
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      {dial.host|The hosting tunneler} received {dial.services} and hosts its other services, but neither hosts nor
+      intercepts this one.
+    cause: A tunneler hosts a service only if it has a valid `host.v1` config.
+    labels:
+      dial-service-seen: "{by} has access"
+    remedy:
+      - do: Check that the service has a `host.v1` config.
+        command: ziti edge list service configs {dial.service} -j
+      - do: If it has none, create one and add it to the service, together with the service's other configs.
+        warning: an update replaces the list of configs, so clients lose any that you leave out.
+      - do: 'If it has one, check that the identity has `Bind: Y`.'
+        command: ziti edge policy-advisor services {dial.service} -q
+    confirm:
+      - command: ziti edge list service configs {dial.service}
+        expect: no config of type host.v1
+    alternatives:
+      - cause: Another identity is meant to host the service, and its log is missing.
+        check: 'the policy advisor would show `Bind: N` for this one.'
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-host-config}}]}]
+
   - id: dial-host-barred
     title: Hosting identity is not authorized to bind the service
     layer: bind

@@ -22,6 +22,7 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       check: {shared: dial-check}
       server: {shared: dial-server}
       given: {shared: dial-given}
@@ -58,6 +59,19 @@ signatures:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:382 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) failed to establish connection to service[billing] in 10s on ch[0]'
         - '[      120.250]    WARN ziti-sdk:connect.c:334 connect_timeout() conn[0.4/Connecting] failed to establish connection in 10000ms on ch[0]'
       no-match: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: operation did not complete in time']
+
+  - id: dial-given-up
+    title: Client gave up a connection whose dial had no answer
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: '{quote:connection-given-up}'}]
+    capture: {at: {text: client}, went: {text: failed}, why: {text: unsure unanswered}}
+    harmless-note: One is expected after sleep or a network change.
+    meaning: The line does not name the service.
+    samples:
+      match: ['(7)[      161.686]   ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:58420 err=-13, terminating connection']
+      no-match: ['(7)[      161.686]   ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:58420 err=-14, terminating connection']
 
   - id: dial-without-router
     title: Client has no edge router for the dial
@@ -149,6 +163,7 @@ signatures:
       at: {text: client}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       check: {shared: dial-check}
       server: {shared: dial-server}
       given: {shared: dial-given}
@@ -212,6 +227,7 @@ signatures:
       at: {text: ingress-router}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       check: {shared: dial-check}
       server: {shared: dial-server}
       given: {shared: dial-given}
@@ -248,6 +264,7 @@ signatures:
       at: {text: controller}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       check: {shared: dial-check}
       server: {shared: dial-server}
       given: {shared: dial-given}
@@ -278,6 +295,7 @@ signatures:
       at: {text: controller}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       circuit: {shared: dial-circuit}
       service-id: {shared: dial-service-id}
       egress: {field: msg, regex: 'from \[r/([^\]]+)\]'}
@@ -311,6 +329,7 @@ signatures:
       at: {text: egress-router}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       server: {shared: dial-server}
       circuit: {shared: dial-circuit}
       service-id: {shared: dial-service-id}
@@ -355,6 +374,7 @@ signatures:
       at: {text: host}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
       client: {field: msg, regex: ' client\[(.*?)\]'}
       socket: {field: msg, regex: 'client_src_addr\[tcp:(.*?)\]'} # the same in each attempt of one dial
@@ -399,6 +419,7 @@ signatures:
       at: {text: host}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       server: {field: msg, regex: 'dial tcp (\S+): '}
     harmless-note: One failure is expected while the target restarts.
     meaning: The request crossed the overlay and failed on the last hop.
@@ -416,6 +437,7 @@ signatures:
       at: {text: host}
       went: {text: failed}
       why: {shared: dial-why}
+      instance-id: {shared: dial-instance}
       service: service
       server: [{field: error, regex: 'lookup (\S+)'}, {field: error, regex: 'dial (?:tcp|udp) (\S+): '}]
       error: error

@@ -152,6 +152,64 @@ signatures:
       One end closed while the other was still sending. This is routine when an application closes or resets a
       connection, or after losing a router or API session.
 
+  - id: client-dial-unanswered
+    title: Intercepted connections time out without an answer to their dials
+    headline: 'Dials from {subject} get no answer'
+    resolved-headline: 'Dials from {subject} got no answer for {duration}'
+    category: clients
+    severity: error
+    symptom: true
+    program: edge-tunnel
+    operation: dial a service
+    texts:
+      - {text: 'client=%s err=-13, terminating connection', quote: connection-given-up} # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
+    harmless-note: A few are expected after sleep or a network change.
+    retried: {noise: 30}
+    meaning: >-
+      The tunneler gave up intercepted connections (ERR_ABRT). It sets no dial timeout by default, so this is all that it
+      logs when a dial stays unanswered for about 40 seconds.
+    causes:
+      - cause: The client is not connected to an edge router, or loses packets on the way to it.
+        check: look for `{quote:edge-lost}` in this log.
+      - cause: The edge router is hung. A busy client does not notice that.
+        check: read the router's log, and that of an idle client.
+    steps:
+      - do: Check that the client's edge routers are online.
+        command: ziti edge list edge-routers 'true limit none'
+      - do: If they are, read the router's log for that time.
+        command: '@log-recent ziti-router 1h'
+        run-on: that router's host
+    samples:
+      match: ['(7)[      161.686]   ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:58420 err=-13, terminating connection']
+      no-match: ['(7)[      161.686]   ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:58420 err=-14, terminating connection']
+
+  - id: host-server-breaks-connections
+    title: Backend server breaks connections that it has accepted
+    headline: 'A backend server of {subject} breaks the connections that it accepts: {error}'
+    resolved-headline: 'A backend server of {subject} broke the connections that it accepted for {duration}: {error}'
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: connect to a backend server
+    when: [{msg: {regex: '^br\[[\d.]+\] err = -\d+$'}, hint: '] err = -'}] # ziti-sdk-c/library/conn_bridge.c
+    finding: true
+    harmless-note: A few are expected, because some servers end a connection with a reset.
+    retried: {noise: 30}
+    meaning: >-
+      The hosting tunneler connected to the server, but reading from it failed. The line does not name the service, and
+      the client logs nothing.
+    causes:
+      - cause: The server crashes or rejects the request, or a proxy in front of it has no working backend.
+        check: read the server's log.
+      - cause: The service uses UDP, and nothing listens on the server's port.
+        if: {text: [err = -111]}
+    steps:
+      - do: Find the service in the `incoming connection` line just before each failure.
+      - do: Read the log of that service's backend server.
+    samples:
+      match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
+      no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] closing']
+
   - id: connection-sequence-gap
     title: Message arrived with an unexpected sequence number
     category: clients

@@ -2,6 +2,55 @@
 version: 1
 
 signatures:
+  - id: story-service-replaced
+    title: Tunneler dropped its copy of a service
+    category: clients
+    severity: info
+    program: edge-tunnel
+    texts:
+      - {text: service event (removed) - %s:%s, quote: service-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
+    meaning: >-
+      Every edit of a service is logged as `(removed)` and then `(added)`. An actual removal also logs
+      `{quote:service-unavailable}`.
+    samples:
+      match: ['(7)[      121.539]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
+
+  - id: identity-awaited
+    title: Tunneler is about to load an identity
+    category: clients
+    severity: info
+    when: [{msg: '{quote:identity-not-loaded-yet}'}]
+    capture: {file: {field: msg, regex: 'ztx\[(.*)\] is not'}}
+    harmless-note: Every start logs this just before the identity loads.
+    harmless: [{then: [identity-loaded, client-reached-controller], within: 1m}]
+    meaning: The tunneler found an identity file that it has not loaded yet.
+    samples:
+      match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
+      no-match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
+
+  - id: identity-loaded
+    title: Tunneler loaded an identity
+    category: clients
+    severity: info
+    when: [{msg: '{quote:identity-loaded}'}]
+    harmless-note: This is a routine message.
+    meaning: The identity file is valid. Authentication follows.
+    samples:
+      match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
+      no-match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
+
+  - id: client-uses-proxy
+    title: Tunneler connects through an HTTP proxy
+    category: clients
+    severity: info
+    program: edge-tunnel
+    texts:
+      - {text: "connecting to OpenZiti controller and edge routers through proxy '%s'", level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+    capture: {proxy: {field: msg, regex: "through proxy '(?:.*@)?(.*)'"}}
+    meaning: The errors of all later connections may be those of the proxy, although they name the controller or a router.
+    samples:
+      match: ["(7)[        0.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:1271 init_proxy_connector() connecting to OpenZiti controller and edge routers through proxy 'proxy.example:3128'"]
+
   - id: service-withdrawn
     title: Service is no longer available to the identity
     headline: '{subject} has lost access to {services}, probably through a policy change'
@@ -12,7 +61,7 @@ signatures:
     program: edge-tunnel
     operation: refresh the service list
     texts:
-      - {text: 'service unavailable: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
+      - {text: 'service unavailable: %s', level: info, quote: service-unavailable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [service]
     harmless-note: This is expected when the identity is disabled or the tunneler stops.
     harmless:
@@ -47,7 +96,7 @@ signatures:
     texts:
       - {text: Ziti C SDK version %s @%s(%s) starting at (%s.%s), quote: tunneler-starting} # ziti-sdk-c/library/utils.c
       - 'loading identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.19.2
-      - identity[%s] loaded # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
+      - {text: 'identity[%s] loaded', quote: identity-loaded} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
     capture: [version, identity]
     meaning: The tunneler is loading an identity. In the middle of a log, this indicates a restart.
 
@@ -62,12 +111,10 @@ signatures:
       - {text: 'starting intercepting for service[%s]', level: info, quote: intercept-started} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - '%s intercept for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 0.17.15
       - {text: service event (added) - %s:%s, quote: service-added} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
-      - {text: service event (removed) - %s:%s, quote: service-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
-    capture: {service: {field: msg, regex: 'service\[([^\]]+)\]'}}
+    capture: {service: [{field: msg, regex: 'service\[([^\]]+)\]'}, {field: msg, regex: '\(added\) - (.*):[^: ]+ =*$'}]}
     meaning: >-
       Local applications can now reach the service. A lone `service event (added)` means that the service is Bind-only
-      or has no intercept config. A `(removed)` and `(added)` pair is an update; an actual removal logs `service
-      unavailable`.
+      or has no intercept config.
 
   - id: host-config-changed
     title: A hosted service got a new host config
@@ -210,3 +257,40 @@ signatures:
     capture: [controller, ctx]
     meaning: DNS, connectivity and the server certificate are working. Authentication comes next and can still fail.
     see-also: If the tunneler crashes right after `using OIDC authentication method`, see `defect-ziti-sdk-c-961`.
+
+diagnoses:
+  - id: identity-never-loads
+    title: Tunneler starts, but never loads its identity
+    layer: process
+    headline: 'Tunneler {node} starts, but never loads its identity'
+    resolved-headline: 'Tunneler {node} started without loading its identity for {duration}'
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
+      identity, it cannot dial or host services.
+    cause: The file is probably unreadable, truncated or not valid JSON.
+    remedy:
+      - do: Check that the identity file is complete, and that the tunneler's user can read it.
+        command: sudo ls -l {wait.file|the identity file}
+        run-on: '{node}'
+      - do: If it is damaged, restore it from a backup, or enroll the identity again.
+      - do: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: '{node}'
+    confirm:
+      - command: sudo ls -l {wait.file|the identity file}
+        expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user
+    alternatives:
+      - cause: The log was cut off during startup.
+        check: the full log would show `{quote:identity-loaded}`.
+    resolved-by:
+      - {see: [identity-loaded, client-reached-controller], at: node}
+    when:
+      - confidence: likely
+        blame: [node]
+        steps:
+          - {see: identity-awaited, at: node, as: wait}
+          - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: -1s, to: 10s}}

@@ -205,7 +205,7 @@ signatures:
     texts:
       - The config file %s cannot be opened due to %s. This is normal if this is a new install or if the config file was removed manually # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance-config.c, from 0.18.0
       - 'Config files could not be loaded: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance-config.c, from 1.3.2
-      - Identity ztx[%s] is not loaded yet or already removed. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 0.18.0
+      - {text: 'Identity ztx[%s] is not loaded yet or already removed.', quote: identity-not-loaded-yet} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 0.18.0
       - 'NOTICE: no new JWT files in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
       - 'NOTICE: no identity files in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
       - 'INFO: skipping ''%s'' because ''%s'' already exists' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in

@@ -366,6 +366,38 @@ diagnoses:
     when:
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}
 
+  - id: exited-for-snapshot
+    title: Controller exited to load a Raft snapshot and has not restarted
+    layer: process
+    headline: '{node} exited to load a Raft snapshot and has not restarted'
+    kind: fault
+    severity: error
+    summary: '{node} received a snapshot and exited, as it must in order to load one. Its log ends there.'
+    cause: The exit status is 0, so a unit with `Restart=on-failure` does not start it again.
+    remedy:
+      - do: Start the controller.
+        command: '@start ziti-controller'
+        run-on: '{node}'
+      - do: >-
+          Set `Restart=always` in its unit. Without a service manager, 2.0 and later can restart themselves with
+          `cluster.restartSelfOnSnapshot: true`.
+    confirm:
+      - command: systemctl show ziti-controller -p ActiveState -p Restart
+        expect: '`inactive`, and a policy other than `always`'
+    alternatives:
+      - cause: The log was collected before the restart, or the new process writes another file.
+        check: the controller would be running.
+    retried: {limit: 1m, once: true} # a service manager restarts it within seconds
+    resolved-by:
+      - {see: fact:came-up, at: node}
+    when:
+      - confidence: likely
+        blame: [node]
+        steps:
+          - {see: fact:stayed-down, at: node, as: exit, where: {how: snapshot}}
+          - absent: [fact:member-away, fact:quorum-lost, fact:quorum-unreachable] # those findings count it
+            within: {of: exit, from: -10m, to: 1m}
+
   - id: killed-without-trace
     title: Controller exited without logging a shutdown
     layer: process

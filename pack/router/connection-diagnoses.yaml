@@ -2,6 +2,24 @@
 version: 1
 
 diagnoses:
+  - id: edge-router-removed
+    title: Edge router was removed
+    program: any
+    kind: transient
+    severity: info
+    summary: 'Edge router {gone.router} was deleted, or is no longer allowed for {nodes}.'
+    cause: Clients drop their connections to it, and use their other routers.
+    remedy:
+      - do: Confirm that the removal was planned.
+    confirm:
+      - command: ziti edge list edge-routers 'true limit none'
+        expect: the remaining routers are online
+    alternatives:
+      - cause: An edge router policy was changed by mistake.
+        check: the router would still be listed.
+    when:
+      - {confidence: certain, steps: [{see: client-edge-router-removed, at: node, as: gone, where: {router: "!"}}]}
+
   - id: router-restarted
     title: Router or client restarted cleanly
     program: any

@@ -133,7 +133,7 @@ signatures:
       - connection to edge router terminated # ziti-sdk-c/library/errors.c, from 0.33.0
       - Connection to edge router terminated # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     harmless-note: This is expected after sleep or a planned restart.
-    retried: {limit: 10m, success: [client-reached-router]}
+    retried: {limit: 10m, success: [client-reached-router, client-edge-router-given-up]}
     meaning: The connection to the edge router closed unexpectedly (error -21).
     causes:
       - cause: The router restarted, the network changed or the TLS handshake failed.

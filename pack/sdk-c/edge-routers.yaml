@@ -29,7 +29,7 @@ signatures:
       - failed to connect [%s/%s] # ziti-sdk-c/library/channel.c, older releases
     capture: {router: router, channel: channel, er: {field: msg, regex: '\bER\[([^\]]+)\]'}}
     harmless-note: This is expected for routers that serve other sites. Retries back off to 160 seconds.
-    retried: {limit: 10m, subject: [channel], once: true}
+    retried: {limit: 10m, subject: [channel], once: true, success: [client-edge-router-given-up]}
     meaning: The client cannot use {er|this edge router}, and keeps retrying.
     resolved-meaning: The client could not use {er|this edge router}.
     causes:
@@ -107,7 +107,7 @@ signatures:
       - 'failed to update token: -%s[%s]' # ziti-sdk-c/library/channel.c; a connection error, not a rejection
     capture: [router, channel, identity]
     harmless-note: This is expected after sleep, a network change or a planned restart.
-    retried: {limit: 10m, subject: [channel], once: true}
+    retried: {limit: 10m, subject: [channel], once: true, success: [client-edge-router-given-up]}
     meaning: All service connections that used this router were dropped.
     resolved-meaning: All service connections that used this router were dropped.
     causes:
@@ -141,7 +141,7 @@ signatures:
       - unexpected Hello response ct[%s] # ziti-sdk-c/library/channel.c
     capture: [router, channel]
     harmless-note: This is expected after sleep, a network change or a router restart.
-    retried: {limit: 10m, once: true}
+    retried: {limit: 10m, once: true, success: [client-edge-router-given-up]}
     meaning: The client reached the router, but the connection closed before the router accepted its API session.
     causes:
       - cause: The router was restarting, or the client's network changed.
@@ -200,7 +200,7 @@ signatures:
       - no read/write traffic on channel since before latency probe was sent, closing channel # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
     harmless-note: One occurrence is expected after sleep.
-    retried: {limit: 10m, once: true}
+    retried: {limit: 10m, once: true, success: [client-edge-router-given-up]}
     meaning: A latency probe went unanswered, so the client closed the connection and is reconnecting.
     causes:
       - cause: A firewall or NAT device dropped the idle connection.
@@ -262,6 +262,18 @@ signatures:
     harmless-note: This is expected at startup and whenever the API session expires.
     meaning: Older clients log this as a warning. The following lines show the result.
 
+  - id: client-edge-router-given-up
+    title: Client closed its channel to an edge router for good
+    category: clients
+    severity: info
+    program: sdk-c
+    when: [{msg: {regex: '^ch\[\d+\] closing\[.*\]$'}, hint: '] closing['}] # ziti-sdk-c/library/channel.c
+    capture: {channel: {field: msg, regex: '\bch\[(\d+)\]'}}
+    meaning: The router is no longer on the identity's list, so the client stops reconnecting to it.
+    samples:
+      match: ['(9)[      130.702]    INFO ziti-sdk:channel.c:297 ziti_channel_close() ch[1] closing[er-b]']
+      no-match: ['(9)[      130.702]    INFO ziti-sdk:channel.c:768 reconnect_channel() ch[1] reconnecting NOW']
+
   - id: client-edge-router-removed
     title: Edge router was removed from the client's list
     category: clients
@@ -272,6 +284,6 @@ signatures:
       - 'removing channel[%s]: no longer available' # ziti-sdk-c/library/ziti.c, from 0.26.0
       - {text: 'ztx[%s] router %s removed', quote: edge-removed} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - no edge routers found # ziti-sdk-c/library/ziti.c
-    capture: [router, identity]
+    capture: {router: [router, {field: msg, regex: 'removing channel\[(.*)\]:'}, {field: msg, regex: '\] router (.+) removed$'}], identity: identity}
     meaning: The router was deleted, or policies no longer allow the identity to use it.
     see-also: If no routers remain, dials fail with `no suitable edge router`.

@@ -14,6 +14,17 @@ clues:
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'
     response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
+  errnos: # lower numbers are left out, because lwIP and the C SDK have codes of their own there
+    "98": EADDRINUSE (address already in use)
+    "99": EADDRNOTAVAIL (address not available)
+    "101": ENETUNREACH (network is unreachable)
+    "103": ECONNABORTED (connection aborted)
+    "104": ECONNRESET (connection reset by peer)
+    "105": ENOBUFS (no buffer space available)
+    "107": ENOTCONN (socket is not connected)
+    "110": ETIMEDOUT (connection timed out)
+    "111": ECONNREFUSED (connection refused)
+    "113": EHOSTUNREACH (no route to host)
   routine: # functions and messages that are no clue to an incident, although they are rare and have no rule
     raft-housekeeping: 'raft already bootstrapped|acting as leader|\(\*Raft\)\.(?:takeSnapshot|compactLogs)|\(\*FileSnapshot(?:Store|Sink)\)|\(\*BoltDbFsm\)\.Snapshot'
     connections: '(?i)\bdialing\b|\breconnect|\bconnecting\b| (?:dis)?connected$'

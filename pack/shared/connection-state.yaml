@@ -73,16 +73,16 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: '{quote:service-removed}'}
+      - {msg: '{quote:service-unavailable}'}
       - {msg: '{quote:tunnel-service-withdrawn}'}
     capture:
       connection-type: {text: hosting}
       state: {text: removed}
-      remote: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}]
+      remote: [{field: msg, regex: '^service unavailable: (.+)$'}, {field: msg, regex: 'unavailable service: (.+)$'}]
     harmless-note: This is expected after a change to the service or its policies.
-    meaning: The tunneler no longer hosts or intercepts the service, unless it is added again, as after an update.
+    meaning: The tunneler no longer hosts or intercepts the service.
     samples:
       match:
-        - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:611 ziti_sdk_c_on_service() service unavailable: billing'
         - '{"level":"info","msg":"stopping tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']

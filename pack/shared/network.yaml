@@ -408,11 +408,43 @@ network:
     - id: disk-full
       headline: 'The disk of {subject} is full'
       resolved-headline: 'The disk of {subject} was full for {duration}'
-    - id: gateway-error
-      headline: 'A proxy or load balancer cannot reach {subject}: 502 Bad Gateway or 504 Gateway Timeout'
-      resolved-headline: 'A proxy or load balancer could not reach {subject} for {duration}: 502 or 504'
+    - id: no-hello
+      name: router-not-responding
+      headline: '{subject} accepts connections, but does not respond'
+      resolved-headline: '{subject} accepted connections, but did not respond for {duration}'
       summary: >-
-        The requests of {others} were answered with a gateway error. A controller never sends one, so a proxy or load
+        {others} completed the TLS handshake with {place}, and then timed out waiting for its hello message. The port is
+        open, so this points to a hung or overloaded process.
+      steps:
+        - do: Read the router's log, and check the load on its host.
+          command: '@log-recent ziti-router 1h'
+          run-on: '{place}'
+        - do: If it logs nothing, save a stack dump for a bug report.
+          command: ziti agent stack > stack.txt
+          run-on: '{place}'
+        - do: Restart the router.
+          command: '@restart ziti-router'
+          run-on: '{place}'
+          warning: restarting drops all connections through the router.
+    - id: via-proxy
+      name: proxy-failing
+      claim: 'the proxy of {place} failed its connections'
+      symptoms: [client-uses-proxy]
+      headline: '{subject} cannot connect through the proxy {proxy}: {error}'
+      resolved-headline: '{subject} could not connect through the proxy {proxy} for {duration}: {error}'
+      summary: >-
+        {place} connects to {others} through that proxy. The error may be the proxy's own: the tunneler logs a rejected
+        password or destination as `connection refused` too.
+      steps:
+        - do: Test the proxy. Status 407 means that it needs a password, and 403 that it blocks the destination.
+          command: curl -sv -o /dev/null -k -x {proxy} https://{host}:{port}/
+          run-on: '{place}'
+        - do: Correct the address or the credentials in the tunneler's `--proxy` option, or have the destination allowed.
+    - id: gateway-error
+      headline: 'A proxy or load balancer cannot reach {subject}: bad gateway or gateway timeout'
+      resolved-headline: 'A proxy or load balancer could not reach {subject} for {duration}'
+      summary: >-
+        The requests of {others} were answered with status 502 or 504. A controller never sends one, so a proxy or load
         balancer in front of it responded, and could not reach it.
       steps:
         - do: Check that the controller is running.

@@ -175,12 +175,46 @@ reasons:
     steps:
       - do: Find the root cause in the first of the preceding errors.
 
+  - id: no-hello
+    summary: connected, but no response to the hello message
+    class: silence
+    owner: target
+    texts:
+      - failed to receive Hello response due to -20(operation did not complete in time) # ziti-sdk-c/library/channel.c
+    meaning: The TCP and TLS handshakes succeeded, but the router did not answer.
+    causes:
+      - cause: The router is hung or overloaded.
+        check: read its log.
+      - cause: The path to the router loses most packets.
+        check: other clients stay connected.
+    steps:
+      - do: Read the router's log.
+        command: '@log-recent ziti-router 1h'
+        run-on: that router's host
+
+  - id: closed-abruptly
+    summary: connection closed abruptly
+    passing: true
+    owner: target
+    texts: # on an established connection, this is any TLS read error
+      - channel disconnected [-103/software caused connection abort] # ziti-sdk-c/library/channel.c
+      - '] -103(software caused connection abort)' # ziti-sdk-c/library/channel.c, after the name of the router
+    meaning: An established connection ended without a TLS shutdown.
+    causes:
+      - cause: The router exited or restarted, or a device on the path dropped the connection.
+        check: read the router's log at that time.
+    steps:
+      - do: Check whether the router exited or restarted at that time.
+        command: '@status ziti-router'
+        run-on: "{.peer|the router's host}"
+
   - id: reset
     summary: connection reset by peer
     passing: true
     owner: target
     texts:
       - connection reset by peer
+      - '] err = -104' # ziti-sdk-c/library/conn_bridge.c
       - An existing connection was forcibly closed by the remote host.
       - The specified network name is no longer available.
     meaning: The peer or a device on the path sent a TCP reset.

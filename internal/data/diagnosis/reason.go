@@ -49,3 +49,35 @@ func (r Reason) Inconclusive() bool { return r == TooShort || r == UnknownErrors
 func (r *Result) HasLimitation(id string) bool {
 	return slices.ContainsFunc(r.NotAssessable, func(u Unassessed) bool { return u.ID == id })
 }
+
+// A Disposition says why a type of warning or error is no finding.
+type Disposition string
+
+// The dispositions. Only the last keeps the verdict from being healthy.
+const (
+	Harmless    Disposition = "harmless"    // its rule says so, for the circumstances in which it was logged
+	Recovered   Disposition = "recovered"   // a success or a restart ended each of its brief runs
+	Isolated    Disposition = "isolated"    // it was logged only briefly, but nothing shows a recovery
+	Unexplained Disposition = "unexplained" // it may be a problem, and no rule says whether it is
+)
+
+// CountUnexplained returns how many types of warning or error may be a problem.
+func (r *Result) CountUnexplained() (n int) {
+	for i := range r.Signatures {
+		if r.Signatures[i].Disposition == Unexplained {
+			n++
+		}
+	}
+	for i := range r.Unrecognized {
+		if r.Unrecognized[i].Disposition == Unexplained {
+			n++
+		}
+	}
+	return n
+}
+
+// A Stop is an orderly shutdown after which a node's log shows no start.
+type Stop struct {
+	Node string `json:"node"`
+	At   Time   `json:"at"`
+}

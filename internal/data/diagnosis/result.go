@@ -51,7 +51,9 @@ type Result struct {
 	Unrecovered []DialTally `json:"unrecovered,omitempty"`
 	// Disconnected lists the connections that were lost, in logs that show neither a reconnect nor a problem.
 	Disconnected []Disconnection `json:"disconnected,omitempty"`
-	Redaction    *Redaction      `json:"redaction,omitempty"` // nil if the report is not redacted
+	// Stopped lists the nodes whose logs end with an orderly shutdown, if there is no problem to report.
+	Stopped   []Stop     `json:"stopped,omitempty"`
+	Redaction *Redaction `json:"redaction,omitempty"` // nil if the report is not redacted
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
 	CheckedAt Time `json:"checked_at,omitzero"`
@@ -427,6 +429,8 @@ type Signature struct {
 	// bug that is not reported, any warning or error that is no bug.
 	Covered    bool `json:"covered,omitempty"`
 	InIncident bool `json:"in_incident,omitempty"` // most of its lines were logged during an incident
+	// Disposition is set for a warning or an error that is no finding and no part of one.
+	Disposition Disposition `json:"disposition,omitempty"`
 }
 
 // Unassessed is either a diagnosis that could be neither confirmed nor ruled out, or a limitation of the input, such as
@@ -478,21 +482,8 @@ type Unknown struct {
 	Line     int      `json:"line"`
 	Text     string   `json:"text"`
 	Because  string   `json:"because,omitempty"` // the underlying reason, if the end of the message is recognized
-}
 
-// CountUnexplained returns the number of unrecognized error groups that prevent a healthy verdict. A group does not
-// count if its underlying reason is recognized and it did not recur in the last quietPeriod of the logs.
-func (r *Result) CountUnexplained() int {
-	end, n := r.End(), 0
-	for _, u := range r.Unrecognized {
-		switch u.Level {
-		case "error", "fatal", "panic":
-			if u.Because == "" || end.Sub(u.Last.Time) < quietPeriod {
-				n++
-			}
-		}
-	}
-	return n
+	Disposition Disposition `json:"disposition,omitempty"` // isolated or unexplained
 }
 
 // End returns the latest timestamp in the logs.
@@ -505,9 +496,6 @@ func (r *Result) End() time.Time {
 	}
 	return end
 }
-
-// quietPeriod is how long the logs must continue without an error for that error to count as having stopped.
-const quietPeriod = 10 * time.Minute
 
 // Time is a time.Time whose JSON form is RFC 3339 in UTC with milliseconds, or "" for the zero time.
 type Time struct{ time.Time }

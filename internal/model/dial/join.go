@@ -64,6 +64,7 @@ func (l *processLog) continueWith(next *processLog) {
 	maps.Copy(l.hasAccess, next.hasAccess)
 	maps.Copy(l.hosts, next.hosts)
 	maps.Copy(l.intercepted, next.intercepted)
+	maps.Copy(l.offered, next.offered)
 	maps.Copy(l.removed, next.removed)
 	for service := range next.hosts {
 		delete(l.bindRejected, service)

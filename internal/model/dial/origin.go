@@ -180,6 +180,11 @@ func (n *Network) blameBind(d *Dial) bool {
 			d.captures["host"] = n.nameOf(l)
 			return true
 		}
+		if hostsOthers && len(hosts) == 0 && l.hasAccess[d.Service] && l.started && !l.intercepts {
+			d.blame("host", "no-host-config", l.offered[d.Service])
+			d.captures["host"] = n.nameOf(l)
+			return true
+		}
 	}
 	return false
 }

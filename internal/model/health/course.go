@@ -30,22 +30,20 @@ const maxBriefPerDay = 4
 // Undated returns the course of a finding whose lines show neither a time nor a recovery.
 func Undated() Course { return Course{Status: diagnosis.UnknownStatus} }
 
-// Counted returns the course of a message whose lines were only counted, in a log from begin to end. An error is
-// ongoing if it began well after the start of the log and was still recurring at its end.
-func Counted(e Outage, count int, isError bool, begin, end time.Time) Course {
-	const minCount, minSpan = 10, 5 * time.Minute
-	// An error that has always occurred at this rate leaves gaps of a few intervals at either end of the log.
-	const startIntervals, endIntervals = 10, 3
-	if e.From.IsZero() {
+// Counted returns the course of a message whose lines were only counted, in a log that ends at end. lines is a period
+// in which it repeated. If that is a new problem, it is ongoing until three lines are overdue, and over after ten.
+func Counted(lines event.Run, isProblem bool, end time.Time) Course {
+	const overdueLines = 3
+	if lines.From.IsZero() {
 		return Undated()
 	}
-	e.End = Unobserved
-	if span := e.Last.Sub(e.From); isError && !begin.IsZero() && count >= minCount && span >= minSpan {
-		interval := span / time.Duration(count-1)
-		isNew := e.From.Sub(begin) >= max(event.Related, startIntervals*interval)
-		if isNew && end.Sub(e.Last) <= max(event.Nearby, endIntervals*interval) {
-			e.End = Open
-		}
+	e := Outage{From: lines.From, Last: lines.Last, End: Unobserved}
+	switch quiet := end.Sub(e.Last); {
+	case !isProblem:
+	case quiet <= max(event.Nearby, overdueLines*lines.Interval()):
+		e.End = Open
+	case quiet > max(RetryGap, missedTurns*lines.Interval()):
+		e.End, e.Until = Silence, e.Last
 	}
 	var c Course
 	c.SetOccurrences([]diagnosis.Occurrence{e.Occurrence()})

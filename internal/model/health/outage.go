@@ -33,6 +33,9 @@ const (
 	Unobserved // the failures stopped, but only a success line could show a recovery
 )
 
+// IsRecovery reports whether a line shows that the operation works again, or that its process started afresh.
+func (e Ending) IsRecovery() bool { return e == Success || e == PeerSuccess || e == Restart }
+
 const (
 	// RetryGap is the longest pause between two retries of the same failure.
 	RetryGap = 2 * time.Minute

@@ -30,6 +30,7 @@ func AddFacts(set *nodes.Set, raft *cluster.Raft, growing bool) {
 	for _, n := range set.Nodes {
 		f.addRestartFacts(n)
 		f.addKilledAtEndFact(n)
+		f.addStayedDownFact(n)
 		f.addRouterRestartFacts(n)
 		f.addStartupFacts(n)
 		f.addStuckStartFacts(n)
@@ -94,6 +95,21 @@ func (f *finder) addKilledAtEndFact(n *nodes.Node) {
 	if len(refused) > 0 && refused[len(refused)-1].LastAt.Sub(last.To) > 3*time.Second {
 		f.set.AddFact("killed", n.Name, last.To, nodes.Fields("how", "none", "away", "to the end", "id", n.ID),
 			refused[0], n.Matches[len(n.Matches)-1])
+	}
+}
+
+// addStayedDownFact adds the fact stayed-down if the node's log ends with an exit, and no peer reached it afterwards.
+func (f *finder) addStayedDownFact(n *nodes.Node) {
+	last := n.LastLifetime()
+	if last == nil || last.End == nil {
+		return
+	}
+	showsReturn := func(m *event.Match) bool {
+		return m.At.After(last.To.Add(time.Second)) && raftlog.ShowsPeerContact(m) && f.set.PeerOf(m) == n
+	}
+	restarting := n.Matches[len(n.Matches)-1].Effect == effect.ServiceStarted
+	if !restarting && n.Last.Sub(last.End.At) <= event.Nearby && !slices.ContainsFunc(f.set.MentionsOf(n), showsReturn) {
+		f.set.AddFact("stayed-down", n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID), last.End)
 	}
 }
 

@@ -6,6 +6,7 @@
 package decide
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -52,23 +53,35 @@ func Run(in Input, r *diagnosis.Result) {
 
 	brief := make([]link.BriefFailures, len(in.Clusters))
 	judged := make([][]*finding.Judged, len(in.Clusters))
+	ledger := judge.Ledger{}
 	for i, s := range in.Clusters {
-		judged[i], brief[i] = judge.Run(s, listed[i])
+		result := judge.Run(s, listed[i])
+		judged[i], brief[i] = result.Found, result.Brief
+		for id, disposition := range result.Ledger {
+			ledger.Note(id, disposition)
+		}
 		doubts = append(doubts, finding.OfKind(judged[i], finding.Doubt)...)
 		judged[i] = slices.DeleteFunc(judged[i], func(c *finding.Judged) bool { return c.Kind == finding.Doubt })
 	}
 
 	linked := linkBySubject(in.Clusters, judged, judge.Checks(checks))
 	found := linked.Found
+	for i, s := range in.Clusters {
+		brief[i] = append(brief[i], linked.Brief[s]...)
+		ledger.NoteBrief(brief[i])
+	}
 	var interruptions *diagnosis.Interruptions
 	var summary panics.Group // weeks of logs have thousands
 	summary.Go(func() {
-		for i, s := range in.Clusters {
-			interruptions = interruptions.Merge(append(brief[i], linked.Brief[s]...).Summarize(found))
+		for _, failures := range brief {
+			interruptions = interruptions.Merge(failures.Summarize(found))
 		}
 	})
 	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
 	r.Signatures = describe.Signatures(r, in.Clusters, found)
+	for _, s := range r.OtherMessages() {
+		s.Disposition = cmp.Or(ledger[s.ID], diagnosis.Harmless) // a signature that says more took its lines
+	}
 	summary.Wait()
 	r.Interruptions = interruptions
 	r.NotAssessable = mergeUndecided(undecided)

@@ -54,6 +54,5 @@ func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judge
 
 func judgeScope(s *finding.Scope) []*finding.Judged {
 	listed, _ := candidates.FromLogs(s)
-	judged, _ := judge.Run(s, listed)
-	return judged
+	return judge.Run(s, listed).Found
 }

@@ -18,7 +18,9 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	if _, _, clipped := requestedSpan(r); clipped {
 		a.Headline += " in the requested time range"
 	}
-	if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
+	if len(r.Stopped) > 0 {
+		a.Headline += ", but " + a.describeStops(r.Stopped)
+	} else if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
 		a.Headline += ", but the logs are incomplete"
 	}
 	if countErrors(r.Unrecognized) > 0 {
@@ -34,7 +36,23 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 		a.Members = a.Clock.Members(&r.Memberships[0].Table, false)
 	}
 	a.Explanation = cmp.Or(a.Explanation, strings.Join(append(a.openFailureNotes(r), changes...), " "))
-	a.Notes = slices.Concat(a.eventNotes(r), harmlessNotes(r, a.Unrecognized == nil))
+	a.Notes = slices.Concat(a.eventNotes(r), dispositionNotes(r))
+}
+
+// describeStops returns a clause about the nodes whose logs end with a shutdown.
+func (a *Answer) describeStops(all []diagnosis.Stop) string {
+	var names []string
+	var last diagnosis.Time
+	for _, stop := range all {
+		names = append(names, stop.Node)
+		last.Time = event.Later(last.Time, stop.At.Time)
+	}
+	when := ""
+	if at := a.Clock.At(last); at != "" {
+		when = textutil.Plural(len(all), " at ", " by ") + at
+	}
+	return textutil.AndAtMost(names, 3, "others") + " shut down" + when +
+		textutil.Plural(len(all), " and has", " and have") + " not restarted"
 }
 
 // openFailureNotes mentions what is no finding, and yet is not known to be over or harmless.
@@ -168,7 +186,7 @@ func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 	if i == nil {
 		return nil
 	}
-	if i.Count == 1 || i.Longest() < 10*time.Minute {
+	if i.Longest() < event.MinRunLength {
 		kind = "brief " + kind
 	}
 	subject := textutil.Count(i.Count, kind, kind+"s") + " of errors"
@@ -191,31 +209,28 @@ func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 	}
 }
 
-// harmlessNotes counts the types of warning that point to no problem. It cannot count lines, because one line may
-// match several signatures.
-func harmlessNotes(r *diagnosis.Result, includeUnknown bool) []string {
-	harmless, other := 0, 0
-	for i := range r.Signatures {
-		switch s := &r.Signatures[i]; {
-		case s.AliasOf != "" || s.ExplainedBy != "" || s.Severity.Rank() < diagnosis.Warning.Rank():
-		case s.Normal != "":
-			harmless++
-		default:
-			other++
+// dispositionNotes counts the types of warning and error that are no problem, by the reason for that. It cannot count
+// lines, because one line may match several signatures.
+func dispositionNotes(r *diagnosis.Result) []string {
+	counts := map[diagnosis.Disposition]int{}
+	for _, s := range r.OtherMessages() {
+		counts[s.Disposition]++
+	}
+	for _, u := range r.Unrecognized {
+		counts[u.Disposition]++
+	}
+	var parts []string
+	total := 0
+	for _, d := range []diagnosis.Disposition{diagnosis.Harmless, diagnosis.Recovered, diagnosis.Isolated} {
+		if total += counts[d]; counts[d] > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", counts[d], d))
 		}
 	}
-	if includeUnknown {
-		other += len(r.Unrecognized)
+	if total == 0 {
+		return nil
 	}
-	var out []string
-	if harmless > 0 {
-		out = append(out, "Ignored "+textutil.Count(harmless, "type", "types")+" of harmless message.")
-	}
-	if other > 0 {
-		out = append(out, textutil.Count(other, "type of warning was logged that does",
-			"types of warning were logged that do")+" not indicate a known problem.")
-	}
-	return out
+	return []string{"Ignored " + textutil.Count(total, "type", "types") + " of warning or error: " +
+		textutil.And(parts) + "."}
 }
 
 // maxNamedClusters is how many clusters with the same verdict are named instead of counted.

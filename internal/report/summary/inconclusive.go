@@ -134,8 +134,20 @@ func excerptHeadline(r *diagnosis.Result) string {
 // describeUnknownErrors is the answer when errors that match no rule are all that prevents a healthy verdict.
 func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
 	a.Unrecognized = r.Unrecognized
+	for _, s := range r.Signatures {
+		if s.Disposition == diagnosis.Unexplained {
+			a.Headline = "Unexplained errors: " + s.Title
+			a.Explanation = fmt.Sprintf("This message was logged %s times, last at %s, and nothing in the logs shows why. "+
+				"Run `zlog rules show %s` for its possible causes.", textutil.Thousands(s.Count), a.Clock.At(s.Last), s.ID)
+			return
+		}
+	}
 	a.Headline = "Unrecognized errors in the logs"
 	a.Explanation = "No rule explains the errors below, so a problem cannot be ruled out."
+	if countErrors(r.Unrecognized) == 0 {
+		a.Headline = "Unrecognized warnings keep repeating"
+		a.Explanation = "No rule explains the warnings below, so a problem cannot be ruled out."
+	}
 	for _, u := range r.Unrecognized {
 		if u.Because != "" && u.Level != "warning" {
 			a.Headline = "Unrecognized error: " + u.Because

@@ -57,13 +57,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 			}
 		}
 	}
-	if quoted := a.countQuotedUnknown(r); r.CountUnexplained() > quoted && r.Verdict == diagnosis.Problem {
-		n := -quoted
-		for _, u := range r.Unrecognized {
-			if u.Level != "warning" {
-				n++
-			}
-		}
+	if n := a.countUnquotedUnknown(r); n > 0 && r.Verdict == diagnosis.Problem {
 		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
 	}
 	return out
@@ -100,13 +94,13 @@ func countEvents(r *diagnosis.Result) (n int) {
 	return n
 }
 
-// countQuotedUnknown returns how many of the unrecognized errors are, or are next to, lines that the answer quotes.
-func (a *Answer) countQuotedUnknown(r *diagnosis.Result) (n int) {
+// countUnquotedUnknown counts the unexplained errors that no rule matches and that the answer does not quote.
+func (a *Answer) countUnquotedUnknown(r *diagnosis.Result) (n int) {
 	for _, u := range r.Unrecognized {
-		if u.Level != "warning" && slices.ContainsFunc(a.Evidence,
-			func(l EvidenceLine) bool {
-				return l.Source == u.Source && max(l.Line-u.Line, u.Line-l.Line) <= event.Adjacent
-			}) {
+		isQuoted := slices.ContainsFunc(a.Evidence, func(l EvidenceLine) bool {
+			return l.Source == u.Source && max(l.Line-u.Line, u.Line-l.Line) <= event.Adjacent
+		})
+		if u.Disposition == diagnosis.Unexplained && u.Level != "warning" && !isQuoted {
 			n++
 		}
 	}

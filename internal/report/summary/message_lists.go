@@ -91,9 +91,18 @@ func (c *Citer) AccountedMessages() MessageList {
 	return list
 }
 
+// dispositionReasons say why a type of message is no finding. The note of a harmless one follows.
+var dispositionReasons = map[diagnosis.Disposition]string{
+	diagnosis.Harmless:    "Harmless here.",
+	diagnosis.Recovered:   "Recovered: a success or a restart followed soon after each failure.",
+	diagnosis.Isolated:    "Isolated: it was logged only briefly, although no recovery is logged.",
+	diagnosis.Unexplained: "Unexplained: it began during the log and repeated for minutes.",
+}
+
 func (c *Citer) describeSignature(s *diagnosis.Signature) MessageType {
 	return MessageType{
-		Pattern: s.ID, Level: string(s.Severity), Text: s.Title, Count: s.Count, Note: s.Normal, First: s.First,
+		Pattern: s.ID, Level: string(s.Severity), Text: s.Title, Count: s.Count, First: s.First,
+		Note:  join(" ", dispositionReasons[s.Disposition], s.Normal),
 		Facts: c.describeLines(s.Count, string(s.Severity)+", "+s.ID, s.Nodes, s.First, s.Last),
 	}
 }

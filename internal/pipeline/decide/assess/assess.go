@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
 )
@@ -21,6 +22,7 @@ type Open struct {
 // Run sets the verdict of r and of each of its clusters. unknown is the most informative message that no rule matches,
 // or nil.
 func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
+	settleUnknown(r)
 	var weakest diagnosis.Reason
 	for _, c := range clusters {
 		if c.Scope.Cluster == "" {
@@ -78,6 +80,22 @@ func Reason(r *diagnosis.Result) diagnosis.Reason {
 		return diagnosis.FilesSkipped
 	}
 	return diagnosis.NothingFound
+}
+
+// settleUnknown gives each message that no rule matches its disposition. An error is unexplained, unless it has a known
+// underlying error and has stopped. So is a warning that keeps coming.
+func settleUnknown(r *diagnosis.Result) {
+	const minRepeats = 10
+	end := r.End()
+	for i := range r.Unrecognized {
+		u := &r.Unrecognized[i]
+		isCurrent := end.Sub(u.Last.Time) < event.Settled
+		keepsComing := u.Count >= minRepeats && isCurrent && u.Last.Sub(u.First.Time) >= event.MinRunLength
+		u.Disposition = diagnosis.Isolated
+		if u.Level != "warning" && (u.Because == "" || isCurrent) || keepsComing {
+			u.Disposition = diagnosis.Unexplained
+		}
+	}
 }
 
 // inputReason returns the reason if there is a problem or the input is unusable, and otherwise "".
@@ -145,6 +163,11 @@ func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 	for _, d := range r.Diagnoses {
 		if d.Cluster == s.Cluster || d.Cluster == "" && textutil.Intersect(d.Nodes, nodeNames(s)) {
 			own.Diagnoses = append(own.Diagnoses, d)
+		}
+	}
+	for _, sig := range r.Signatures {
+		if textutil.Intersect(sig.Nodes, nodeNames(s)) {
+			own.Signatures = append(own.Signatures, sig)
 		}
 	}
 	for _, u := range r.Unrecognized {

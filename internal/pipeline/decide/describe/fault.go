@@ -109,6 +109,7 @@ func faultValues(c *finding.Linked) map[string]string {
 	}
 	if fault.Trigger != nil {
 		values["time"] = fault.Trigger.At.UTC().Format("15:04")
+		values["proxy"] = fault.Trigger.Capture("proxy")
 	}
 	values[".at"] = values["place"]
 	for _, e := range fault.Edges {

@@ -177,14 +177,14 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 // everything, so it is named only for its own failures, or if nothing else is known.
 func placeOf(c *finding.Linked) []string {
 	lead := c.Incident.Lead()
-	if lead.Own || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
-		return lead.Observers.Names()
-	}
 	witnesses := lead.Observers.OfKind(inventory.Controller)
 	identities := lead.Targets.OfKind(inventory.Tunneler)
 	targets := lead.Targets.Without(lead.Targets.OfKind(inventory.Backend))
-	if routers := targets.OfKind(inventory.Router); len(witnesses) > 0 && len(routers) > 0 {
+	if routers := targets.OfKind(inventory.Router); !lead.Own && len(witnesses) > 0 && len(routers) > 0 {
 		return routers.Names()
+	}
+	if lead.Own || c.Kind == finding.Rule && lead.Layer.Depth() <= rules.RaftLayer.Depth() {
+		targets, identities = lead.Observers, nil
 	}
 	if lead.Layer == rules.APILayer && len(lead.Targets) == len(identities) { // a rejection is about the client
 		if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); len(clients) > 0 {

@@ -84,6 +84,9 @@ func observation(c *finding.Linked, f *finding.Failure) string {
 	return text + ")."
 }
 
+// triggerNotes say, by fault, what the line of the node at fault shows.
+var triggerNotes = map[string]string{"stopped": "the shutdown", "restarted": "the shutdown", "via-proxy": "the proxy"}
+
 // describeChanges lists the changes before the incident of c. The last related one is quoted as evidence, and its steps
 // come first.
 func describeChanges(d *diagnosis.Diagnosis, c *finding.Linked) {
@@ -97,7 +100,7 @@ func describeChanges(d *diagnosis.Diagnosis, c *finding.Linked) {
 		d.Changes = append(d.Changes, e)
 	}
 	if fault := c.Incident.Fault; fault != nil && fault.Trigger != nil {
-		quoteTrigger(d, c, fault.Trigger, "the shutdown")
+		quoteTrigger(d, c, fault.Trigger, triggerNotes[fault.ID])
 	}
 	if trigger == nil || slices.ContainsFunc(c.Lines, trigger.Line.Coincides) && d.Dial != nil {
 		return

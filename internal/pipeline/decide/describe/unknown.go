@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
@@ -22,14 +23,18 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	if len(g.Nodes) > 1 {
 		who.node = ""
 	}
-	verb := "logged an error"
+	what := "an error"
+	if g.Severity < event.LevelError {
+		what = "a warning"
+	}
+	verb := "logged " + what
 	switch {
 	case c.Exits:
 		verb = "exited with an error"
 	case c.Status == diagnosis.Ongoing:
-		verb = "keeps logging an error"
-	case c.Severity == diagnosis.Warning:
-		verb = "logged a warning"
+		verb = "keeps logging " + what
+	case !c.Conditional:
+		verb = "kept logging " + what
 	}
 	d.Title = fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, rules.Shorten(f.Error, maxHeadlineErrorLen))
 	d.Error = f.Error
@@ -39,6 +44,13 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 		Untimed: g.Untimed,
 	}}
 	var sentences []string
+	if run := g.Runs.Lasting; run.Lasts() && !c.Conditional {
+		sentences = append(sentences, fmt.Sprintf("It was logged %s times in %s, about every %s.",
+			textutil.Thousands(run.Count), textutil.Duration(run.Last.Sub(run.From)), textutil.Duration(run.Interval())))
+	}
+	if code := set.ErrnoIn(g.Text); code != "" {
+		sentences = append(sentences, "On Linux, its error code is "+code+".")
+	}
 	if operation := strings.TrimSuffix(f.Operation, "."); operation != "" && operation != "An error occurred" {
 		sentences = append(sentences, fmt.Sprintf(`The failed operation was logged as "%s".`, operation))
 	}

@@ -17,8 +17,8 @@ import (
 // A judge holds what is known about the logs of one cluster while its candidates are judged.
 type judge struct {
 	*finding.Scope
+	Result
 	expected *expectedEventWindows
-	brief    []health.Outage // failures that recovered, and are not part of any finding
 
 	logs     map[string]*health.Log        // cache for logOf
 	restarts []time.Time                   // cache for restartTimes
@@ -30,11 +30,17 @@ type judge struct {
 	isIsolatedDial func(*event.Match) bool
 }
 
-// Run judges the candidates in the logs of one cluster. It returns those that stand, in the same order, and the brief
-// failures that ended.
-func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, []health.Outage) {
+// A Result is the judgment of the logs of one cluster.
+type Result struct {
+	Found  []*finding.Judged // the candidates that stand, in their order
+	Brief  []health.Outage   // failures that are too brief to be a problem
+	Ledger Ledger            // the signatures that are no finding
+}
+
+// Run judges the candidates in the logs of one cluster.
+func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	all := finding.NewJudged(candidates)
-	j := &judge{Scope: s}
+	j := &judge{Scope: s, Result: Result{Ledger: Ledger{}}}
 	if s.History != nil && s.Excerpt == nil {
 		_, j.networkEnd = s.History.Period()
 	}
@@ -62,9 +68,10 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) ([]*finding.Judged, 
 		j.resolveByLaterRun(c)
 		c.LineIDs = s.Rules.LineIDs(c.ID, c.Lines)
 	}
-	j.brief = slices.DeleteFunc(j.brief,
+	j.Found = out
+	j.Brief = slices.DeleteFunc(j.Brief,
 		func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
-	return out, j.brief
+	return j.Result
 }
 
 // Checks judges failed evidence checks. They describe the present state, so they have no times of their own.

@@ -43,6 +43,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			out = append(out, c)
 			j.isFull = j.isFull || isOutage(c)
 		} else {
+			j.noteDismissed(c, lines)
 			dismissed = append(dismissed, c)
 		}
 	}
@@ -161,7 +162,7 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 		return
 	}
 	subjects, brief := j.retries(policy, ms).Judge()
-	j.brief = append(j.brief, brief...)
+	j.Brief = append(j.Brief, brief...)
 	for _, list := range subjects {
 		var place []diagnosis.Occurrence
 		for i := range list {

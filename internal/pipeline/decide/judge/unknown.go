@@ -10,8 +10,8 @@ import (
 	"zlog/rules"
 )
 
-// judgeUnknown judges a message that no rule matches. An error stands on its own if it ends the process, or begins
-// during the log and recurs to its end.
+// judgeUnknown judges a message that no rule matches. It stands on its own if it is an error that ends the process, or
+// if it begins during the log and then repeats for minutes. An error may repeat at any pace, if it does so to the end.
 func (j *judge) judgeUnknown(c *finding.Judged) {
 	g := c.Unknown
 	c.Severity = diagnosis.Warning
@@ -26,8 +26,12 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 		c.Exits = c.FailedCommand || j.endsProcess(g)
 	}
 	begin, end := j.spanAround(g)
-	c.Course = health.Counted(health.Outage{From: g.First.Time, Last: g.Last.Time}, g.Count, isError, begin, end)
+	whole := event.Run{From: g.First.Time, Last: g.Last.Time, Count: g.Count}
+	c.Course = health.Counted(whole, isError && whole.IsNew(begin), end)
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
+	if run := g.Runs.Lasting; c.Conditional && run.IsNew(begin) && len(g.Nodes)*2*run.Count > g.Count {
+		c.Course, c.Conditional = health.Counted(run, true, end), false
+	}
 }
 
 // endsProcess reports whether the error is fatal, or is the last thing that one of OpenZiti's commands printed.

@@ -37,6 +37,7 @@ var explanations = []explanation{
 	{"stopped", targets, ask(failsWith(rules.Refused, rules.Silence, ""), loggedShutdown), nil},
 	{"stopped", host, ask(hasSymptom, loggedShutdown), nil},
 
+	{"via-proxy", dialers, ask(failsWith(rules.Refused, rules.Silence), usesProxy), nil},
 	{"tls-inbound", listeners, ask(failsWith(rules.Trust), hasReason), nil}, // the error names the defect
 	{"tls-inbound-unexplained", targets, ask(failsWith(rules.TLS), hasReason, severalObservers), ask(othersConnected)},
 	{"tls-inbound", targets, ask(failsWith(rules.Trust, rules.TLS), severalObservers), ask(othersConnected)},

@@ -192,6 +192,21 @@ func hasSymptom(h *hypothesis) answer {
 	return plainly(slices.Contains(h.n.Rules.FaultText(h.ID).Symptoms, h.g.Lead().Of.ID))
 }
 
+// usesProxy asks whether the node logged one of the lines with which the pack recognizes a proxy.
+func usesProxy(h *hypothesis) answer {
+	return h.ofEach(func(node string) answer {
+		for _, id := range h.n.Rules.FaultText(h.ID).Symptoms {
+			for _, m := range slices.Backward(h.n.Of(id)) {
+				if m.Node == node && h.n.History.NextStart(node, m.At.Add(startupWindow)).IsZero() {
+					h.Trigger = m
+					return yes.because(m, "%s connects through a proxy", node)
+				}
+			}
+		}
+		return answer{is: no}
+	})
+}
+
 // loggedShutdown asks whether the node shut down as the incident began, and stayed down for most of it.
 func loggedShutdown(h *hypothesis) answer {
 	return h.ofEach(func(node string) answer {

@@ -2,6 +2,7 @@ package link
 
 import (
 	"maps"
+	"slices"
 
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -80,7 +81,7 @@ func reporters(h *hypothesis) *finding.Fault {
 		if !isOwn {
 			fault.Others = fault.Place
 			fault.Place = lead.Targets
-			fault.Edges = lead.Edges
+			fault.Edges = slices.Concat(keep(f.Edges, func(e finding.Edge) bool { return e.Reason == f.Reason }), lead.Edges)
 		}
 		if len(fault.Place) > 0 {
 			return fault
