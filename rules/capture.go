@@ -14,6 +14,8 @@ type Extractor struct {
 	Field string
 	re    *expr  // its first group is the value; nil for the whole field
 	Text  string // a constant value, used if the field matches re or re is nil
+
+	pos position // of Text; zero in the compiled pack
 }
 
 // Pattern returns the pattern whose first group is the value, or "" if there is none.
@@ -32,7 +34,11 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 		slices.Sort(names)
 		*cs = nil
 		for _, name := range slices.Compact(names) {
-			*cs = append(*cs, Capture{name, []Extractor{{Field: name}}})
+			at := d.at(n)
+			if i := slices.IndexFunc(n.Content, func(item *yaml.Node) bool { return item.Value == name }); i >= 0 {
+				at = d.at(n.Content[i])
+			}
+			*cs = append(*cs, Capture{Name: name, From: []Extractor{{Field: name}}, pos: at})
 		}
 		return
 	}
@@ -42,7 +48,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 	}
 	var out []Capture
 	for i := 0; i+1 < len(n.Content); i += 2 {
-		c := Capture{Name: n.Content[i].Value}
+		c := Capture{Name: n.Content[i].Value, pos: d.at(n.Content[i])}
 		for j := range out {
 			if out[j].Name == c.Name {
 				d.fail(n.Content[i], "duplicate capture %q", c.Name)
@@ -71,6 +77,10 @@ func (d *decoder) sharedCapture(name *yaml.Node) []Extractor {
 	if !known {
 		d.fail(name, "unknown shared capture %q%s", name.Value, didYouMean(name.Value, d.shared))
 	}
+	from = slices.Clone(from)
+	for i := range from {
+		from[i].pos = d.at(name) // whether a constant is accepted depends on the signature that uses it
+	}
 	return from
 }
 
@@ -85,6 +95,9 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 	}
 	d.read(n, &spec)
 	e := Extractor{Field: spec.Field, Text: spec.Text}
+	if text := mappingValue(n, "text"); text != nil {
+		e.pos = d.at(text)
+	}
 	if len(spec.Regex) > maxPatternLen {
 		d.fail(n, "capture: regex is longer than %d bytes", maxPatternLen)
 		return e, false

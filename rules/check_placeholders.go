@@ -42,19 +42,10 @@ func (s *Set) Misspellings() ValidationErrors {
 		for _, c := range sig.Capture {
 			known[c.Name] = true
 		}
-		check(sig.pos, sig.ID, known, append(stepTexts(sig.Steps.Get()),
-			sig.Meaning.Get(), sig.ResolvedMeaning, sig.Headline, sig.ResolvedHeadline)...)
+		check(sig.pos, sig.ID, known, signatureTexts(sig)...)
 	}
 	for _, dg := range s.Diagnoses {
-		texts := slices.Concat(stepTexts(dg.Remedy.Get()), stepTexts(dg.AfterRecovery.Get()), dg.Labels.values(),
-			[]string{dg.Summary, dg.ResolvedSummary, dg.Cause, dg.Headline, dg.ResolvedHeadline})
-		for _, c := range dg.Confirm.Get() {
-			texts = append(texts, c.Command, c.Expect)
-		}
-		for i := range dg.When {
-			texts = append(texts, dg.When[i].Summary, dg.When[i].Headline)
-		}
-		check(dg.pos, dg.ID, s.boundNames(dg), texts...)
+		check(dg.pos, dg.ID, s.boundNames(dg), diagnosisTexts(dg)...)
 	}
 	return errs
 }
@@ -80,6 +71,25 @@ func (s *Set) boundNames(dg *Diagnosis) map[string]bool {
 	maps.DeleteFunc(known, func(name string, _ bool) bool { return ofFact[name] })
 	maps.Copy(known, names.all())
 	return known
+}
+
+// signatureTexts returns the texts of sig that may contain placeholders.
+func signatureTexts(sig *Signature) []string {
+	return append(stepTexts(sig.Steps.Get()),
+		sig.Meaning.Get(), sig.ResolvedMeaning, sig.Headline, sig.ResolvedHeadline)
+}
+
+// diagnosisTexts returns the texts of dg that may contain placeholders.
+func diagnosisTexts(dg *Diagnosis) []string {
+	texts := slices.Concat(stepTexts(dg.Remedy.Get()), stepTexts(dg.AfterRecovery.Get()), dg.Labels.values(),
+		[]string{dg.Summary, dg.ResolvedSummary, dg.Cause, dg.Headline, dg.ResolvedHeadline})
+	for _, c := range dg.Confirm.Get() {
+		texts = append(texts, c.Command, c.Expect)
+	}
+	for i := range dg.When {
+		texts = append(texts, dg.When[i].Summary, dg.When[i].Headline)
+	}
+	return texts
 }
 
 func stepTexts(steps []RemediationStep) []string {

@@ -51,7 +51,7 @@ func (s *Set) Compile(sum string) []byte {
 	s.storeAnchors()
 	c := compiledPack{Files: s.Files, Effects: textutil.SortedKeys(s.effects), Moves: s.moves}
 	for _, name := range textutil.SortedKeys(s.shared) {
-		c.Shared = append(c.Shared, Capture{name, s.shared[name]})
+		c.Shared = append(c.Shared, Capture{Name: name, From: s.shared[name]})
 	}
 	for _, id := range textutil.SortedKeys(s.byID) {
 		sig := s.byID[id]

@@ -1,0 +1,124 @@
+package effect
+
+import (
+	"slices"
+	"strings"
+)
+
+// A Capture is a value that zlog reads from the lines of an effect.
+type Capture struct {
+	Name string
+	// Words has the vocabulary of each word of a constant value, in order. If Words is empty, any value is accepted.
+	Words []Vocabulary
+	// IsList is set if a value may have any number of words, all from the one vocabulary in Words.
+	IsList bool
+}
+
+// A Vocabulary is the set of words that one position of a value accepts.
+type Vocabulary struct {
+	Words []string
+	// IsOpen is set if zlog passes other words on to the diagnoses, so that a rule file can add a word by testing it.
+	IsOpen bool
+}
+
+// Captures returns the captures that e accepts, including those that every effect accepts.
+func (e Effect) Captures() []Capture {
+	return slices.Concat(captures[e], anyValue(unread[e]), common, ConnectionCaptures)
+}
+
+// ConnectionType is the capture that marks a line as being about a connection.
+const ConnectionType = "connection-type"
+
+// ConnectionCaptures are read from any line that captures ConnectionType, with or without an effect.
+// pack/shared/connection-state.yaml describes them.
+var ConnectionCaptures = append(anyValue("remote origin channel instance iteration"),
+	oneOf(ConnectionType, "authentication control-channel edge-router hosting link reported-link router"),
+	oneOf("state", "up down failed removed cut"))
+
+// common lists the captures that zlog reads from a line whatever its effect is.
+var common = anyValue("address endpoint error identityId leader list member peer persists servers service")
+
+// stages are the stages of a dial, in order.
+const stages = "intercept client-login client-session ingress-router controller path egress-router host server"
+
+// reasons say why a dial failed at a stage. The diagnoses in pack/dial select dials by reason.
+const reasons = `bad-strategy host-barred host-left host-lost-router host-may-not host-not-logged-in host-refused
+	host-silent host-stopped internal-error key-unknown link-forgotten link-gone mfa misconfigured name-unknown
+	no-answer no-controller no-encryption no-path no-policy no-resources no-router no-session no-tunneling nobody-hosts
+	not-allowed not-caught not-logged-in not-offered not-permitted posture refused route-error route-timeout
+	router-gone router-not-allowed router-stopped routers-silent service-unknown stale-session unanswered unknown`
+
+// captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
+var captures = map[Effect][]Capture{
+	AddressesListed: anyValue("addresses index"),
+	AppendRejected:  anyValue("next"),
+	Applied:         anyValue("index type"),
+	ApplyFailed:     anyValue("index"),
+	BecameCandidate: anyValue("self term"),
+	BecameFollower:  anyValue("self term"),
+	BecameLeader:    anyValue("self term"),
+	ClusterID:       anyValue("cluster"),
+	Configured:      anyValue("index"),
+	ContactMissed:   anyValue("elapsed"),
+	ElectionWon:     anyValue("term"),
+	Founding:        anyValue("id"),
+	Leaderless:      anyValue("elapsed"),
+	LogShort:        anyValue("last"),
+	MembersChanged:  anyValue("command"),
+	Named:           anyValue("id"),
+	ReadOnly:        anyValue("local version"),
+	RefusedCluster:  anyValue("ours theirs"),
+	Replicating:     anyValue("suffrage"),
+	RouterStarting:  anyValue("release"),
+	Started:         anyValue("id version"),
+	Unreachable: append(anyValue("error-name suffrage"),
+		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
+
+	Dial: append(anyValue("cause circuit client client-id conn egress from router server service-id socket to"),
+		oneOf("at", "client "+stages),
+		oneOf("went", "ok failed"),
+		oneOf("event", "yes"),
+		Capture{Name: "why", Words: []Vocabulary{closed(stages + " unsure"), open(reasons)}}),
+	DialChange: append(anyValue("by did kind link local name router version"),
+		oneOf("anonymous", "yes"),
+		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
+		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),
+	DialName: append(anyValue("client egress ingress router router-host router-id server service-id"),
+		oneOf("self", "client router"),
+		oneOf("role", "client"),
+		oneOf("sees", "yes no"),
+		oneOf("login", "refused"),
+		oneOf("ends", "yes router"),
+		oneOf("starts", "yes"),
+		oneOf("hosts", "yes"),
+		oneOf("barred", "yes")),
+}
+
+// unread lists the captures that built-in signatures take although neither zlog nor a rule reads them. They are
+// accepted so that a copy of such a signature causes no warning.
+var unread = map[Effect]string{
+	ApplyFailed:     "cmdType",
+	ConnectionBroke: "channelId channelType",
+	Dial:            "binding",
+	LinesDropped:    "debug drain_errors info since trace",
+	LogShort:        "previous",
+	Panicked:        "cause nodeId",
+}
+
+// anyValue returns a capture that accepts any value for each of the space-separated names.
+func anyValue(names string) []Capture {
+	var list []Capture
+	for name := range strings.FieldsSeq(names) {
+		list = append(list, Capture{Name: name})
+	}
+	return list
+}
+
+// oneOf returns a capture that accepts exactly one of the space-separated words.
+func oneOf(name, words string) Capture {
+	return Capture{Name: name, Words: []Vocabulary{closed(words)}}
+}
+
+func closed(words string) Vocabulary { return Vocabulary{Words: strings.Fields(words)} }
+
+func open(words string) Vocabulary { return Vocabulary{Words: strings.Fields(words), IsOpen: true} }
