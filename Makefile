@@ -1,6 +1,6 @@
 # Shortcuts for common tasks. CI runs check.sh directly and does not need make.
 
-.PHONY: help build install uninstall parts release check quick test lint race pack pictures golden fuzz bench cover release-check clean
+.PHONY: help build install uninstall parts release check quick test lint race pack pictures golden fuzz accuracy bench cover release-check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z -]+:.*## / { printf "%-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -37,6 +37,10 @@ test lint race: ## run one CI step
 
 fuzz: ## run every fuzz target for FUZZTIME (default 5s)
 	./check.sh fuzz
+
+SEEDS = 1-3
+accuracy: $(if $(ZLOG),,build) ## score zlog on the lab's cases; set SEEDS, ZLOG (a binary) or ACCURACYFLAGS
+	@lab/accuracy --zlog $(or $(ZLOG),./zlog) --seeds $(SEEDS) $(ACCURACYFLAGS)
 
 pack: ## compile the rule pack; without this, zlog parses the YAML at startup
 	go generate ./...
