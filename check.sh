@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the project's checks. Requires bash, Go and access to the Go module proxy or a populated module cache.
 #
-#   ./check.sh              run the linter and the tests
+#   ./check.sh              run the linters and the tests
 #   ./check.sh release      test with real servers, a browser and the race detector, cross-compile and package
 #   ./check.sh quick        run gofmt, go vet and go test -short
 #   ./check.sh test lint    run the named steps
@@ -18,9 +18,10 @@ golangci=github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 govulncheck=golang.org/x/vuln/cmd/govulncheck@v1.9.0
 nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.45.2
 axe=axe-core@4.14.1
+ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-steps=(format build modules lint test)
+steps=(format build modules lint python lab test)
 release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
@@ -68,6 +69,31 @@ do_lint() {
   GOBIN=$scratch/bin go install "$golangci"
   "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...
   (cd lab/raft && "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...)
+}
+
+# Checks the format of the lab's Python, and lints it.
+do_python() {
+  local program=ruff files
+  if [ "$(ruff --version 2>/dev/null)" != "ruff $ruff" ]; then
+    program=$scratch/ruff/bin/ruff
+    # conda-forge's package depends on Python, which the program does not need.
+    micromamba create -q -y --no-deps -p "$scratch/ruff" -c conda-forge "ruff=$ruff" >/dev/null 2>&1 </dev/null ||
+      python3 -m pip install -q --retries 0 --timeout 15 --target "$scratch/ruff" "ruff==$ruff" >/dev/null 2>&1 ||
+      skip "Python: cannot install ruff $ruff with micromamba or pip"
+  fi
+  files=$(find lab -name '*.py' && grep -rlI '^#!.*python' lab)
+  # shellcheck disable=SC2086 # split into one argument per file
+  "$program" format --no-cache --diff $files
+  # shellcheck disable=SC2086
+  "$program" check --no-cache $files
+}
+
+# Generates and scores one network, to check that the lab still works with zlog's report.
+do_lab() {
+  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "lab: Python 3.11 with PyYAML is not installed"
+  go build -o "$scratch/zlog" .
+  lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
 }
 
 do_quick() { do_format; go vet ./...; go test -short ./...; }
