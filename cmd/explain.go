@@ -37,7 +37,8 @@ standard input.
 An ID shows its rule or recipe, as zlog rules show does. Add the logs to see that finding with its evidence instead.
 
 FILE:LINE explains a line that an answer cites. Answers omit the directory, so FILE is also sought up to three levels
-below the working directory, or in the directories and archives that you add.`,
+below the working directory, or in the directories and archives that you add. A shortened citation, such as ctrl3:90,
+needs the paths that the answer was given.`,
 		Example: `  zlog explain 'service 5xTq has no terminators'
   zlog explain INVALID_AUTH
   zlog explain quorum-loss
@@ -45,6 +46,7 @@ below the working directory, or in the directories and archives that you add.`,
   journalctl -u ziti-router -n 5 -o cat | zlog explain`,
 		ValidArgsFunction: e.completeIDs(""),
 	}
+	new(inputFlags).registerZone(c)
 	formats := addOutputFlags(c, "text", "text", "json")
 	e.addVerbosityFlags(c, "the headline", "every cause, related messages and the whole log line")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
@@ -132,7 +134,8 @@ func (e *env) explainPositions(
 // explainFinding shows the findings with an ID in the logs at paths. If there are none, it explains the ID.
 func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths []string, format string) error {
 	extraRules, _ := c.Flags().GetStringSlice("rules")
-	in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true, rules: extraRules}
+	zones, _ := c.Flags().GetStringArray("zone")
+	in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true, rules: extraRules, zones: zones}
 	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 	if err != nil {
 		return err

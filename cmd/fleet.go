@@ -129,6 +129,9 @@ func (e *env) fleetOptions(ctx context.Context, ff *fleetFlags) (*fleet.Options,
 	if err != nil {
 		return nil, fmt.Errorf("--shard %w", err)
 	}
+	if err := ff.input.rejectNodeZones("fleet"); err != nil {
+		return nil, err
+	}
 	a, err := e.newAnalyzer(&ff.input)
 	if err != nil {
 		return nil, err

@@ -108,6 +108,9 @@ func (e *env) followConfig(
 	case in.limits.Log > 0:
 		return nil, errors.New("--max-log cannot be used with --follow")
 	}
+	if err := in.rejectNodeZones("--follow"); err != nil {
+		return nil, err
+	}
 	e.registerOutput("--resume", ff.stateFile)
 	sources, _ := parser.Expand(paths, e.in, in.limits)
 	if _, err := e.guardLogsAndDropOwnOutput(sources); err != nil {

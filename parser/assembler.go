@@ -73,6 +73,7 @@ type recordAssembler struct {
 	lastProgram       int                // and its result
 	inspectUntil      int                // JSON lines up to this line number are inspected in full
 	zone              *time.Location     // see DateOptions
+	nodeZones         zonesByOrigin      // see Calendar.LearnZone
 	recentKinds       *event.RecentKinds // nil unless Options.IncludeNovel is set
 	undated           bool               // some record had no date, neither its own nor its wrapper's
 }
@@ -96,6 +97,7 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 	dates := opt.Limits.Dates
 	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = dates.Zone, dates.Order, dates.Order
 	a.calendar, a.onCommands = opt.Limits.Calendar, opt.Commands
+	a.nodeZones = a.calendar.zonesOf(name)
 	a.json = a.unwrapper.scannerAt(len(scannerSet{}) - 1)
 	a.json.reuseBuffers = opt.ReuseBuffers
 	a.root = a.streamFor(nil)
@@ -427,7 +429,7 @@ func (a *recordAssembler) finish() diagnosis.Source {
 	if a.onCommands != nil && len(a.session.commands) > 0 {
 		a.onCommands(a.source.Name, a.session.commands)
 	}
-	a.source.Zoned = a.zone != nil
+	a.source.Zoned = a.convertsTimes()
 	a.times.writeTo(&a.source)
 	first, last := a.source.First.Time, a.source.Last.Time
 	ambiguous := cmp.Or(a.classifier.ambiguousDate, a.unwrapper.classifier.ambiguousDate)

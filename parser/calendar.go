@@ -3,6 +3,7 @@ package parser
 import (
 	"cmp"
 	"context"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -28,11 +29,22 @@ type Calendar struct {
 	learned time.Time
 	starts  map[[2]string]time.Time // by source and stream
 	latest  time.Time
+
+	zones map[string]zonesByOrigin // by source
 }
+
+// An Origin identifies the lines of a source that have the same "==> FILE <==" header and name the same host. Unlike
+// the ID of a stream, it does not depend on their times.
+type Origin struct{ File, Host string }
+
+type zonesByOrigin map[Origin]*time.Location
 
 // NewCalendar returns a Calendar that, if no log shows a year, assumes that the logs began in the year up to latest.
 func NewCalendar(latest time.Time) *Calendar {
-	return &Calendar{known: map[string]time.Time{}, starts: map[[2]string]time.Time{}, latest: latest}
+	return &Calendar{
+		known: map[string]time.Time{}, starts: map[[2]string]time.Time{}, zones: map[string]zonesByOrigin{},
+		latest: latest,
+	}
 }
 
 // LearnYear provides a time from a log that the Calendar could not search, such as a pipe.
@@ -49,14 +61,43 @@ func (c *Calendar) LearnStart(source, stream string, start time.Time) {
 	c.starts[[2]string{source, stream}] = start
 }
 
-// HasLearned reports whether LearnYear or LearnStart has been called. c may be nil.
+// LearnZone provides the zone of some lines of a source, and reports whether that is news.
+func (c *Calendar) LearnZone(source string, origin Origin, zone *time.Location) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.zones[source] == nil {
+		c.zones[source] = zonesByOrigin{}
+	}
+	isNew := c.zones[source][origin] != zone
+	c.zones[source][origin] = zone
+	return isNew
+}
+
+// HasZones reports whether LearnZone has been called.
+func (c *Calendar) HasZones() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.zones) > 0
+}
+
+// zonesOf returns what LearnZone provided for a source. c may be nil.
+func (c *Calendar) zonesOf(source string) zonesByOrigin {
+	if c == nil {
+		return nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return maps.Clone(c.zones[source])
+}
+
+// HasLearned reports whether LearnYear, LearnStart or LearnZone has been called. c may be nil.
 func (c *Calendar) HasLearned() bool {
 	if c == nil {
 		return false
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return !c.learned.IsZero() || len(c.starts) > 0
+	return !c.learned.IsZero() || len(c.starts) > 0 || len(c.zones) > 0
 }
 
 // startOf returns what LearnStart provided. c may be nil.

@@ -12,28 +12,52 @@ import (
 
 // DateOptions specifies how to interpret ambiguous timestamps.
 type DateOptions struct {
-	Zone  *time.Location // for times without a zone; nil means UTC
-	Order string         // how to read 03/11/2026: DayFirst, MonthFirst, or "" to infer it from the dates
+	// Zone is assumed for times without a zone; nil means UTC. Like UTC, it is only an assumption, which the events
+	// that two logs share may correct.
+	Zone *time.Location
+	// NodeZones holds the zones of single nodes. The parser does not know nodes, so a zone takes effect once
+	// Calendar.LearnZone has assigned it to the node's logs.
+	NodeZones map[string]*time.Location
+	Order     string // how to read 03/11/2026: DayFirst, MonthFirst, or "" to infer it from the dates
 }
 
-// Configure validates d.Order and sets d.Zone from a zone name or a UTC offset.
-func (d *DateOptions) Configure(zone string) error {
+// Configure validates d.Order and sets the zones. Each argument is ZONE or NODE=ZONE, where ZONE is the name of a zone
+// or a UTC offset. The last one for a node counts, as does the last plain one.
+func (d *DateOptions) Configure(zones ...string) error {
 	if d.Order != "" && d.Order != DayFirst && d.Order != MonthFirst {
 		return fmt.Errorf("--date-order %s: want %s or %s", d.Order, DayFirst, MonthFirst)
 	}
-	if zone == "" {
-		return nil
-	}
-	if t, err := time.Parse("-07:00", zone); err == nil {
-		_, east := t.Zone()
-		d.Zone = time.FixedZone(zone, east)
-		return nil
-	}
-	var err error
-	if d.Zone, err = time.LoadLocation(zone); err != nil {
-		return fmt.Errorf("--zone %s: want a zone such as Europe/Berlin, or a UTC offset such as +01:00", zone)
+	d.Zone, d.NodeZones = nil, map[string]*time.Location{}
+	for _, arg := range zones {
+		equals := strings.LastIndexByte(arg, '=')
+		name := arg[equals+1:]
+		zone, err := loadZone(name)
+		switch {
+		case equals == 0 || equals > 0 && name == "":
+			return fmt.Errorf("--zone %s: want NODE=ZONE, such as ctrl1=Europe/Berlin", arg)
+		case err != nil:
+			return fmt.Errorf("--zone %s: want a zone such as Europe/Berlin, or a UTC offset such as +01:00", arg)
+		case equals > 0:
+			d.NodeZones[arg[:equals]] = zone
+		case zone == time.UTC:
+			d.Zone = nil
+		default:
+			d.Zone = zone
+		}
 	}
 	return nil
+}
+
+// loadZone returns the zone with a name or a UTC offset.
+func loadZone(name string) (*time.Location, error) {
+	t, err := time.Parse("-07:00", name)
+	if err != nil {
+		return time.LoadLocation(name)
+	}
+	if _, east := t.Zone(); east != 0 {
+		return time.FixedZone(name, east), nil
+	}
+	return time.UTC, nil
 }
 
 // Values for DateOptions.Order.
@@ -92,18 +116,26 @@ func (c *classifier) parseLocalizedDate(p string) timestamp {
 	return fromTime(t)
 }
 
+// convertsTimes reports whether the user gave a zone for any part of the source.
+func (a *recordAssembler) convertsTimes() bool { return a.zone != nil || len(a.nodeZones) > 0 }
+
 // applyZone interprets a time without a zone in the configured zone, if there is one. A time that occurs twice, when
 // daylight saving time ends, is the first unless that would precede the stream's previous record.
 func (a *recordAssembler) applyZone(st *stream, s timestamp) timestamp {
-	if a.zone == nil || s.clock != event.ClockLocal {
+	if s.clock != event.ClockLocal || !a.convertsTimes() {
+		return s
+	}
+	zone := a.nodeZones[Origin{File: st.key.file, Host: st.key.host}]
+	if zone != nil {
+		s.clock = event.ClockZoned
+	} else if zone = a.zone; zone == nil {
 		return s
 	}
 	offsetAt := func(sec int64) int64 {
-		_, east := time.Unix(sec, 0).In(a.zone).Zone()
+		_, east := time.Unix(sec, 0).In(zone).Zone()
 		return int64(east)
 	}
 	const day = 86400
-	s.clock = event.ClockZoned
 	first, second := s.addSeconds(-offsetAt(s.sec-day)), s.addSeconds(-offsetAt(s.sec+day))
 	fits := func(t timestamp) bool { return t.sec+offsetAt(t.sec) == s.sec }
 	if first == second || !fits(second) || fits(first) && st.clock.zoned.since(first) < minStepBack {

@@ -30,7 +30,7 @@ func (a *recordAssembler) addLogrusJSON(p []byte, at timestamp, m *lineInfo) {
 // record, and text holds all of them. Most lines of most logs take this path.
 func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) bool {
 	last := &a.root.clock.last
-	if a.zone != nil || !first.isSameOrNextSecondAfter(*last) || last.clock != event.ClockLocal ||
+	if a.convertsTimes() || !first.isSameOrNextSecondAfter(*last) || last.clock != event.ClockLocal ||
 		a.root.times.last.clock != last.clock || a.minSilence < maxFollowGap ||
 		a.root.held || a.needsNormalizing || a.export.active || a.expectsShipperEnvelopes() || !a.jsonFormatKnown() ||
 		a.source.Lines < a.inspectUntil || len(a.root.fingerprint.head) < maxHeadSamples ||
@@ -170,7 +170,7 @@ func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (t
 		dated = st.clock.last
 	}
 	at := st.clock.resolve(own, wrapperTime)
-	if a.zone != nil {
+	if a.convertsTimes() {
 		before, dated, at = a.applyZone(st, before), a.applyZone(st, dated), a.applyZone(st, at)
 		st.clock.zoned = at
 	}

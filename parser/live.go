@@ -62,7 +62,7 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	if !src.Last.IsZero() {
 		first, last := fromTime(src.First.Time), fromTime(src.Last.Time)
 		l.assembler.times = timeRange{first, last}
-		if l.assembler.zone == nil {
+		if !l.assembler.convertsTimes() {
 			l.assembler.root.clock.last = last
 		}
 	}

@@ -1,7 +1,6 @@
 package coverage
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,8 +8,6 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/clock"
-	"zlog/internal/model/nodes"
 )
 
 // clockJumpCaveats reports logs whose timestamps jump without a restart. Either the clock was changed or two logs were
@@ -37,8 +34,9 @@ func (c *Report) clockJumpCaveats() []diagnosis.Unassessed {
 	return append(backward, forward...)
 }
 
-// InputCaveats reports what the form of the input leaves open about who wrote a line, and when.
-func (c *Report) InputCaveats() []diagnosis.Unassessed {
+// InputCaveats reports what the form of the input leaves open about who wrote a line, and when. findings are those
+// of the answer.
+func (c *Report) InputCaveats(findings []diagnosis.Diagnosis) []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	unnamed := 0
 	for _, n := range c.set.Nodes {
@@ -50,41 +48,10 @@ func (c *Report) InputCaveats() []diagnosis.Unassessed {
 		out = append(out, diagnosis.Unassessed{
 			ID: diagnosis.LinesUnattributed, Need: "the logs as separate files",
 			Reason: "the input is a concatenation in which " + textutil.Count(unnamed, "log names", "logs name") +
-				" no node; pass the files instead",
+				" no node; pass the files instead, or join them with tail -n +1",
 		})
 	}
-	return append(out, c.timeZoneCaveats()...)
-}
-
-// timeZoneCaveats reports the logs that state no zone and share no event with another, if there is a sign of local
-// time: another log turned out to be in it, or both ends of a log lie the same hours away from those of the longest.
-func (c *Report) timeZoneCaveats() []diagnosis.Unassessed {
-	dated := slices.DeleteFunc(slices.Clone(c.set.Nodes), func(n *nodes.Node) bool { return !clock.HasDate(n.First) })
-	if len(dated) < 2 || len(c.parts) > 0 {
-		return nil
-	}
-	longest := slices.MaxFunc(dated,
-		func(a, b *nodes.Node) int { return cmp.Compare(a.Last.Sub(a.First), b.Last.Sub(b.First)) })
-	var unsettled []string
-	suspect := false
-	for _, n := range dated {
-		start, end := n.First.Sub(longest.First), n.Last.Sub(longest.Last)
-		displaced := end.Abs() > 3*clock.ZoneStep && end.Abs() <= clock.MaxZone &&
-			(start-end).Abs() < min(clock.ZoneStep, n.Last.Sub(n.First)/4)
-		mayBeLocalTime := displaced && !(n.IsZoned() && longest.IsZoned())
-		suspect = suspect || clock.IsTimeZone(n.Offset) || mayBeLocalTime
-		if !n.IsZoned() && !n.IsMeasured() {
-			unsettled = append(unsettled, n.Name)
-		}
-	}
-	if !suspect || len(unsettled) == 0 {
-		return nil
-	}
-	return []diagnosis.Unassessed{{
-		ID: diagnosis.ZoneUnknown, Need: "the time zone of the hosts, given with --zone",
-		Reason: "the logs seem to be in different time zones, so times may be wrong; use --zone to set the zone of " +
-			textutil.AndAtMost(unsettled, 2, "others"),
-	}}
+	return append(out, c.timeZoneCaveats(findings)...)
 }
 
 // MixedSources reports the sources in which lines from several nodes are interleaved.

@@ -17,7 +17,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	history := sess.buildHistory()
 	history.Plan.Annotate(all)
 	addFormerNames(history, all)
-	unknown := sess.unknown.Groups(history.NodeOf)
+	unknown := withClockOffsets(sess.unknown.Groups(history.NodeOf), history)
 	res := &diagnosis.Result{
 		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),
 		Unrecognized: sess.listUnrecognized(unknown),
@@ -78,7 +78,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.Unknown {
 	list := []diagnosis.Unknown{}
 	for _, g := range groups {
-		if !g.Last.IsZero() && g.Last.Before(sess.from) {
+		if !g.Last.IsZero() && g.Last.Add(-g.LastOffset).Before(sess.from) {
 			continue
 		}
 		if why := sess.analyzer.Rules.InnermostReason(g.Text); why != nil {
@@ -112,7 +112,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 		stored = a.Store.Limits(res.Sources)
 	}
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
-		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.Coverage.InputCaveats(),
+		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.Coverage.InputCaveats(res.Diagnoses),
 		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History.Set),
 		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
 	sess.reportSkipped(out)

@@ -37,7 +37,7 @@ type pass struct {
 var errReadOnce = errors.New("this time range requires reading the pipe twice, but it is over 1 GiB or TMPDIR is " +
 	"not writable; save the logs to a file first")
 
-// read reads the sources, more than once if their dates, overlaps or time range require it.
+// read reads the sources, more than once if their dates, zones, overlaps or time range require it.
 func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, error) {
 	var p *pass
 	run := func(s settled) {
@@ -52,6 +52,15 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	}
 	run(a.absoluteRange())
 	if completeCalendar(a.Limits.Calendar, p.sources) && rewind() {
+		run(a.absoluteRange())
+	}
+	switch changed, err := p.assignNodeZones(); {
+	case ctx.Err() != nil:
+	case err != nil:
+		return nil, err
+	case changed && !rewind():
+		return nil, errZoneReadOnce
+	case changed:
 		run(a.absoluteRange())
 	}
 	assumed := p.settled

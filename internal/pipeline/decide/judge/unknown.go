@@ -18,15 +18,16 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	c.Confidence = diagnosis.Possible
 	c.Nodes = g.Nodes
 	c.Count = g.Count
-	c.First = g.First
-	c.Last = g.Last
+	ends := g.Ends()
+	c.First.Time, c.Last.Time = ends[0].At, ends[1].At
 	isError := g.Severity >= event.LevelError
 	if isError {
 		c.Severity = diagnosis.Error
 		c.Exits = c.FailedCommand || j.endsProcess(g)
 	}
 	begin, end := j.spanAround(g)
-	c.Course = health.Counted(health.Outage{From: g.First.Time, Last: g.Last.Time}, g.Count, isError, begin, end)
+	begin, end = begin.Add(-g.FirstOffset), end.Add(-g.FirstOffset)
+	c.Course = health.Counted(health.Outage{From: c.First.Time, Last: c.Last.Time}, g.Count, isError, begin, end)
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
 }
 
