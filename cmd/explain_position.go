@@ -14,6 +14,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report/summary"
 	"zlog/parser"
 )
 
@@ -93,10 +94,7 @@ func readRecord(ctx context.Context, p position, paths []string) (*event.Event, 
 	if err != nil {
 		return nil, err
 	}
-	names := textutil.SortedKeys(found)
-	if exact := filepath.Clean(p.file); found[exact] != nil {
-		names = []string{exact}
-	}
+	names := bestMatches(textutil.SortedKeys(found), p.file)
 	switch {
 	case len(names) == 0:
 		return nil, fmt.Errorf("%s: no such log in %s", p.file, textutil.And(paths))
@@ -115,16 +113,35 @@ func readRecord(ctx context.Context, p position, paths []string) (*event.Event, 
 	return nil, fmt.Errorf("%s: there is no log record at this line", p)
 }
 
+// bestMatches narrows down the logs that a cited name abbreviates. It prefers the log with exactly that name, and then
+// those whose path ends with it. Of logs/a.log and logs/old/a.log, an answer cites the first as a.log.
+func bestMatches(names []string, cited string) []string {
+	if cited = filepath.Clean(cited); slices.Contains(names, cited) {
+		return []string{cited}
+	}
+	whole := slices.DeleteFunc(slices.Clone(names),
+		func(name string) bool { return !strings.HasSuffix(name, string(filepath.Separator)+cited) })
+	for _, name := range whole {
+		dir := strings.TrimSuffix(name, cited)
+		if !slices.ContainsFunc(whole, func(other string) bool { return !strings.HasPrefix(other, dir) }) {
+			return []string{name}
+		}
+	}
+	if len(whole) > 0 {
+		return whole
+	}
+	return names
+}
+
 // citedLog is a log that has the name in a position.
 type citedLog struct {
 	lines  int
 	record *event.Event // nil if there is none at the position
 }
 
-// findInSources returns, by name, the logs whose path ends with the file of p.
+// findInSources returns, by name, the logs whose path the file of p abbreviates.
 func findInSources(ctx context.Context, sources []*parser.Source, p position) (map[string]*citedLog, error) {
-	suffix := "/" + strings.TrimPrefix(filepath.ToSlash(filepath.Clean(p.file)), "/")
-	isCited := func(name string) bool { return strings.HasSuffix("/"+filepath.ToSlash(filepath.Clean(name)), suffix) }
+	isCited := func(name string) bool { return summary.Abbreviates(filepath.Clean(p.file), name) }
 	found := map[string]*citedLog{}
 	for _, s := range sources {
 		if !isCited(s.Name) && s.IsPlainText() { // any other source may be an archive

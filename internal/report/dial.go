@@ -151,6 +151,7 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	clock := t.cite.Clock
 	clock.Days = false
 	for _, e := range lines {
+		e.Time = summary.LineTime(t.r, &e)
 		clock.Days = clock.Days || t.cite.Clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
 	}
 	rows := make([]summary.Quote, len(lines))

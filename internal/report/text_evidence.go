@@ -17,10 +17,16 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int) {
 		return
 	}
 	lines := slices.Clone(a.Evidence)
+	weight := func(l *summary.EvidenceLine) int { // among equals, a line from an affected node stays
+		if slices.Contains(a.Finding.Nodes, l.Node) {
+			return 2*l.Weight + 1
+		}
+		return 2 * l.Weight
+	}
 	for len(lines) > n {
 		lightest := 0
 		for i := range lines {
-			if lines[i].Weight <= lines[lightest].Weight {
+			if weight(&lines[i]) <= weight(&lines[lightest]) {
 				lightest = i
 			}
 		}
@@ -74,22 +80,29 @@ var incidentalText = regexp.MustCompile(timestampPattern.String() + `|:\d{5}\]|\
 
 // evidenceRows writes rows in aligned columns, each whole unless it is wider than maxWidth. Fields whose value appears
 // in context are quoted with the message.
-func (tw *termWriter) evidenceRows(rows []summary.Quote, maxWidth int, context string) {
+func (t *textReport) evidenceRows(rows []summary.Quote, maxWidth int, context string) {
+	rows = slices.Clone(rows)
 	placeWidth, timeWidth := 0, 0
-	for _, r := range rows {
-		placeWidth = max(placeWidth, textutil.Width(textutil.Escape(r.Location)))
+	for i := range rows {
+		r := &rows[i]
+		if textutil.Width(r.Location) > t.width/3 {
+			r.Location = t.cite.ShortLocation(r.Source, r.Line, r.Node)
+		}
+		if width := textutil.Width(textutil.Escape(r.Location)); width <= t.width/2 { // a longer one sticks out
+			placeWidth = max(placeWidth, width)
+		}
 		timeWidth = max(timeWidth, textutil.Width(r.At))
 	}
-	placeWidth = min(placeWidth, tw.width/3)
 	previous := ""
 	previousNote := ""
 	firstShown := map[string]string{} // the place of the first row with each long quote
 	for _, r := range rows {
-		lead := "  " + textutil.Pad(textutil.ClipLeft(textutil.Escape(r.Location), placeWidth), placeWidth) + "  "
+		lead := "  " + textutil.Pad(textutil.Escape(r.Location), placeWidth) + "  "
 		if timeWidth > 0 {
 			lead += textutil.Pad(r.At, timeWidth) + "  "
 		}
-		room := tw.width - textutil.Width(lead)
+		const minRoom, indent = 36, "    "
+		room := max(1, t.width-textutil.Width(lead))
 		quote := textutil.Escape(strings.ReplaceAll(r.Message.WithFieldsMentionedIn(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
@@ -105,17 +118,30 @@ func (tw *termWriter) evidenceRows(rows []summary.Quote, maxWidth int, context s
 				firstShown[shown] = r.Location
 			}
 		}
-		const minRoom, indent = 36, "    "
 		lines := textutil.Wrap(quote+r.Repeats, room)
-		if below := textutil.Wrap(quote+r.Repeats, tw.width-len(indent)); room < minRoom || len(below)+2 < len(lines) {
-			tw.line(span{textutil.Clip(strings.TrimRight(lead, " "), tw.width), dim})
+		if below := textutil.Wrap(quote+r.Repeats, t.width-len(indent)); room < minRoom || len(below)+2 < len(lines) {
+			t.placeAndTime(lead, &r)
 			lead, lines = indent, below
 		}
 		if r.Note == previousNote {
 			r.Note = ""
 		}
 		previousNote = cmp.Or(r.Note, previousNote)
-		tw.quotedLines(lead, lines, r.Note)
+		t.quotedLines(lead, lines, r.Note)
+	}
+}
+
+// placeAndTime writes lead, the place and time of q, above the quote. A place is never cut, so that it can be
+// pasted into zlog explain.
+func (tw *termWriter) placeAndTime(lead string, q *summary.Quote) {
+	if lead = strings.TrimRight(lead, " "); textutil.Width(lead) <= tw.width {
+		tw.line(span{lead, dim})
+		return
+	}
+	for _, part := range []string{q.Location, q.At} {
+		if part != "" {
+			tw.wrapped(indentBy(2), part, dim)
+		}
 	}
 }
 

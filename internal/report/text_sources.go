@@ -28,8 +28,12 @@ func (tw *termWriter) table(t summary.Table) {
 	if len(t.Rows) > 0 {
 		tw.tableRow(t.Columns, widths, names, dim)
 	}
+	var firstCells []string
 	for _, row := range t.Rows {
-		tw.tableRow(t.Columns, widths, row.Cells, plain)
+		firstCells = append(firstCells, row.Cells[0])
+	}
+	for i, first := range shortenDistinct(firstCells, widths[0]) {
+		tw.tableRow(t.Columns, widths, append([]string{first}, t.Rows[i].Cells[1:]...), plain)
 	}
 	for _, row := range t.Rows {
 		for _, warning := range row.Warnings {
@@ -84,8 +88,6 @@ func (tw *termWriter) tableRow(columns []summary.Column, widths []int, cells []s
 			continue
 		case columns[i].Numeric:
 			cell.text = fmt.Sprintf("%*s", width, cell.text)
-		case i == 0: // the end of a path says the most
-			cell.text = textutil.Pad(textutil.ClipLeft(cell.text, width), width)
 		default:
 			cell.text = textutil.Pad(textutil.Clip(cell.text, width), width)
 		}

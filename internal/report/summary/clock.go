@@ -37,7 +37,7 @@ func ClockOf(r *diagnosis.Result) Clock {
 	uptime := slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Uptime })
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		add(s.First, s.Last)
+		add(sourceSpan(r, s))
 		uptime = uptime && (s.Uptime || s.First.IsZero() || HasDate(s.First))
 	}
 	for i := range r.Events {
@@ -84,6 +84,15 @@ func (c Clock) lastRepeat(e *diagnosis.Evidence) string {
 	}
 	c.Days = c.Date(e.Last) != c.Date(e.Time)
 	return " through " + c.At(e.Last)
+}
+
+// asLogged gives the original time of a line that was corrected, as " (logged as 09:22:20)", or else returns "".
+func (c Clock) asLogged(l *EvidenceLine) string {
+	if l.Logged.IsZero() || l.Untimed {
+		return ""
+	}
+	c.Days = c.Date(l.Logged) != c.Date(l.Time)
+	return " (logged as " + c.At(l.Logged) + ")"
 }
 
 // dateTime formats t with its day, even if the result covers only one.
@@ -252,12 +261,12 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 // requestedSpan returns the time span of the logs within --since and --until, and whether those flags clipped it.
 func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) {
 	for i := range r.Sources {
-		s := &r.Sources[i]
-		if HasDate(s.First) && (from.IsZero() || s.First.Before(from.Time)) {
-			from = s.First
+		first, last := sourceSpan(r, &r.Sources[i])
+		if HasDate(first) && (from.IsZero() || first.Before(from.Time)) {
+			from = first
 		}
-		if s.Last.After(to.Time) {
-			to = s.Last
+		if last.After(to.Time) {
+			to = last
 		}
 	}
 	if from.IsZero() {
@@ -307,7 +316,8 @@ func LogTimeRange(r *diagnosis.Result) (begin, end time.Time) {
 		dated = dated || HasDate(r.Sources[i].Last)
 	}
 	for i := range r.Sources {
-		for _, t := range []diagnosis.Time{r.Sources[i].First, r.Sources[i].Last} {
+		first, last := sourceSpan(r, &r.Sources[i])
+		for _, t := range []diagnosis.Time{first, last} {
 			if t.IsZero() || dated && !HasDate(t) {
 				continue
 			}

@@ -15,6 +15,8 @@ type EvidenceLine struct {
 	diagnosis.Evidence
 	Description string // of the event; empty if the message is self-explanatory
 	Weight      int    // when space is short, the lightest row is dropped first
+	// Logged is the time in the line itself if Time and Last have been moved to the common clock, and otherwise zero.
+	Logged diagnosis.Time
 }
 
 const (
@@ -51,7 +53,7 @@ func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine 
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int { return cmp.Compare(b.Weight, a.Weight) })
 	rows = rows[:min(len(rows), maxEvidence)]
 	for i := range rows { // like the times in the status line
-		rows[i].Time = onCommonClock(r, &rows[i].Evidence)
+		rows[i] = rows[i].corrected(r)
 	}
 	slices.SortStableFunc(rows, func(a, b EvidenceLine) int {
 		if a.Source == b.Source {
@@ -95,7 +97,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	rows := silentExits(r, d)
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		if !InOccurrence(d, e.Time) && !InOccurrence(d, onCommonClock(r, e)) {
+		if !InOccurrence(d, e.Time) && !InOccurrence(d, LineTime(r, e)) {
 			continue
 		}
 		if strings.HasPrefix(e.Signature, "evidence:") { // a setting, certificate or row, which decides the finding
@@ -224,17 +226,6 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 		l.Weight++
 	}
 	return l
-}
-
-// onCommonClock returns the time of a line, corrected by the time zone of its node.
-func onCommonClock(r *diagnosis.Result, e *diagnosis.Evidence) diagnosis.Time {
-	for _, n := range r.Nodes {
-		if n.Name == e.Node && e.Source != "" && !e.Time.IsZero() {
-			zone := (time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(15 * time.Minute)
-			return diagnosis.Time{Time: e.Time.Add(-zone)}
-		}
-	}
-	return e.Time
 }
 
 // InOccurrence reports whether at belongs to the occurrence that d reports, as opposed to an earlier one.

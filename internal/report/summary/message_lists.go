@@ -43,6 +43,10 @@ func (c *Citer) UnrecognizedMessages() MessageList {
 	list := MessageList{Title: "Unrecognized warnings and errors"}
 	for _, u := range c.r.Unrecognized {
 		label := join(", ", u.Level, c.Location(u.Source, u.Line))
+		u.First = onCommonClock(c.r, "", u.Source, u.First)
+		if len(u.Nodes) == 1 { // otherwise it is unknown who wrote the last line
+			u.Last = onCommonClock(c.r, u.Nodes[0], u.Source, u.Last)
+		}
 		list.Types = append(list.Types, MessageType{
 			Pattern: "unrecognised:" + u.Template, Level: u.Level, Count: u.Count,
 			Text:  cmp.Or(ReadableMessage(u.Text), strings.ReplaceAll(u.Template, " | ", ": ")),

@@ -32,8 +32,9 @@ func (q Quote) Annotate(text string) string {
 // String returns the whole message, annotated.
 func (q Quote) String() string { return q.Annotate(q.Message.String()) }
 
-// Quote returns l with its time to the second.
+// Quote returns l with its time to the second, on the common clock.
 func (c *Citer) Quote(l EvidenceLine) Quote {
+	l = l.corrected(c.r)
 	q := Quote{EvidenceLine: l, At: l.Qualify(c.Clock.At(l.Time)), Repeats: CountSuffix(l.Count)}
 	q.Location, q.Message = c.Location(l.Source, l.Line), ParseMessage(l.Text)
 	if l.Text == "" {
@@ -60,19 +61,20 @@ func (c *Citer) KeyEvidence(a *Answer) (quotes []Quote) {
 	return quotes
 }
 
-// FullEvidence quotes lines with their exact times, in time order after correcting for clock offsets.
+// FullEvidence quotes lines in order, with their exact times on the common clock. A time that was corrected is also
+// given as it was logged.
 func (c *Citer) FullEvidence(lines []diagnosis.Evidence) (quotes []Quote) {
 	for _, e := range lines {
 		q := c.Quote(EvidenceLine{Evidence: e})
-		q.At = e.Qualify(c.Time(e.Time))
-		q.Repeats += c.Clock.lastRepeat(&e)
+		q.At = e.Qualify(c.Time(q.Time))
+		q.Repeats = c.Clock.asLogged(&q.EvidenceLine) + q.Repeats + c.Clock.lastRepeat(&q.Evidence)
 		quotes = append(quotes, q)
 	}
 	slices.SortStableFunc(quotes, func(a, b Quote) int {
 		if a.Time.IsZero() || b.Time.IsZero() {
 			return 0
 		}
-		byTime := c.correctedTime(a.Node, a.Time).Compare(c.correctedTime(b.Node, b.Time))
+		byTime := a.Time.Compare(b.Time.Time)
 		if byTime == 0 && a.Source == b.Source {
 			return cmp.Compare(a.Line, b.Line)
 		}

@@ -36,7 +36,7 @@ func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 
 // DescribeChange says what changed before an incident, and whether it is known to be related.
 func (c *Citer) DescribeChange(e *diagnosis.Evidence) string {
-	text := fmt.Sprintf("%s %s (%s)", c.Clock.At(e.Time), e.Label, c.Location(e.Source, e.Line))
+	text := fmt.Sprintf("%s %s (%s)", c.Clock.At(LineTime(c.r, e)), e.Label, c.Location(e.Source, e.Line))
 	if e.Key {
 		text += "; related"
 	}

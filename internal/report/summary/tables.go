@@ -82,9 +82,10 @@ func (c *Citer) SourceTable() Table {
 	}
 	for i := range c.r.Sources {
 		s := &c.r.Sources[i]
+		first, last := sourceSpan(c.r, s)
 		cells := []string{
 			c.Source(s.Name), s.Node, versions[s.Node], join(" in ", s.Format, s.Wrapper),
-			textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), c.Clock.At(s.First), c.Clock.At(s.Last),
+			textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), c.Clock.At(first), c.Clock.At(last),
 		}
 		t.Rows = append(t.Rows, Row{Cells: cells, Warnings: c.sourceWarnings(s), Detail: c.accountForLines(s)})
 	}
@@ -101,7 +102,8 @@ func (c *Citer) sourceWarnings(s *diagnosis.Source) (out []string) {
 		out = append(out, name+": skipped "+textutil.Size(s.CutBytes)+" of overlong lines")
 	}
 	for _, g := range s.Gaps {
-		out = append(out, fmt.Sprintf("%s: gap from %s to %s: %s", name, c.Time(g.From), c.Time(g.To), g.Reason))
+		from, to := onCommonClock(c.r, "", s.Name, g.From), onCommonClock(c.r, "", s.Name, g.To)
+		out = append(out, fmt.Sprintf("%s: gap from %s to %s: %s", name, c.Time(from), c.Time(to), g.Reason))
 	}
 	return out
 }
@@ -127,13 +129,14 @@ func (c *Citer) clockNotes() (out []string) {
 		out = append(out, note)
 	}
 	for _, n := range c.r.Nodes {
-		offset, direction := c.clockOffsets[n.Name], "ahead of"
+		offset, direction := time.Duration(n.ClockOffsetMS)*time.Millisecond, "ahead of"
 		if offset < 0 {
 			direction = "behind"
 		}
 		if offset.Abs() >= 500*time.Millisecond {
 			out = append(out, fmt.Sprintf(
-				"The clock of %s is %s %s the others. The full evidence has its times as logged.",
+				"The clock of %s is %s %s the others. Its times were corrected, and the full evidence also "+
+					"gives them as logged.",
 				n.Name, offset.Abs().Round(10*time.Millisecond), direction))
 		}
 	}
