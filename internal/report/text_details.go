@@ -45,7 +45,7 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 	t.writeSourcesSection()
 }
 
-// fullFinding writes the paragraph why, then the evidence, causes, steps and consequences of d. It adds d and its
+// fullFinding writes the paragraph why, then the causes, steps, evidence and consequences of d. It adds d and its
 // consequences to shown.
 func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
 	shown[d] = true
@@ -54,11 +54,12 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 	if d.Dial != nil {
 		t.dialPath(d.Dial.Path)
 	}
+	t.sections(slices.Concat(summary.Causes(d), summary.Actions(t.r, d)))
 	if len(d.Evidence) > 0 {
 		t.heading("Evidence", "")
-		t.allEvidence(d.Evidence)
+		t.allEvidence(summary.FoldRetries(t.r, d))
 	}
-	t.sections(slices.Concat(t.cite.Reasoning(d), summary.Causes(d), summary.Actions(t.r, d), summary.Background(d)))
+	t.sections(slices.Concat(t.cite.Reasoning(d), summary.Background(d)))
 	if consequences := t.collectConsequences(d, shown); len(consequences) > 0 {
 		t.heading("Consequences", "")
 		for _, c := range consequences {
@@ -86,7 +87,7 @@ func (t *textReport) minorFinding(d *diagnosis.Diagnosis) {
 	mark, st := severitySymbol(d.Severity)
 	t.wrapped(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
 	t.wrapped(indentBy(4), summary.ForFinding(t.r, d).Explanation, plain)
-	t.allEvidence(d.Evidence)
+	t.allEvidence(summary.FoldRetries(t.r, d))
 }
 
 // otherEvents lists the diagnoses that belong to no finding.
