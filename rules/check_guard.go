@@ -49,7 +49,7 @@ func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause,
 
 func (c *checker) checkStepConditions(p position, id string, step RemediationStep) {
 	if step.Finds != "" && !slices.Contains(questions, step.Finds) {
-		c.fail(p, id, "invalid finds %q; use reason, peer-reason or recovery", step.Finds)
+		c.fail(p, id, "invalid finds %q; use reason, peer-reason, running or recovery", step.Finds)
 	}
 	c.checkGuard(p, id, step.If, step.Stage)
 }

@@ -36,10 +36,11 @@ type Question string
 const (
 	AsksReason     Question = "reason"      // answered by a known error in the line, or by a cause that it confirms
 	AsksPeerReason Question = "peer-reason" // answered if the other side's error is part of the finding
+	AsksRunning    Question = "running"     // answered by the state of a unit that "zlog collect" recorded
 	AsksRecovery   Question = "recovery"
 )
 
-var questions = []Question{AsksReason, AsksPeerReason, AsksRecovery}
+var questions = []Question{AsksReason, AsksPeerReason, AsksRunning, AsksRecovery}
 
 // clues holds the patterns that reveal which program logged a line, on which platform, and which stages of a network
 // request succeeded.

@@ -109,6 +109,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 				Do: open.prefixWithConditions(t.Do), Command: t.Command, Machine: t.RunOn,
 				Danger: t.Warning, Versions: t.Versions,
 				Impact: t.Impact, Member: t.Member, OpenPlatform: len(open.Platform) > 0,
+				AsksRunning: t.Finds == AsksRunning,
 			})
 			continue
 		}

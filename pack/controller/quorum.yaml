@@ -204,6 +204,7 @@ diagnoses:
         if: {known: loss.start-later, not-text: [not parsed]}
       - do: Check that the host is up and that the controller is running, and start it if it is not.
         command: '@status ziti-controller'
+        finds: running
         run-on: '{loss.unreachable}'
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
         if: {known: loss.unreachable, unknown: loss.start, not-text: [not parsed]}
@@ -289,6 +290,7 @@ diagnoses:
         if: {text: [restart required]}
       - do: Check that the host is up and that the controller is running.
         command: '@status ziti-controller'
+        finds: running
         run-on: '{away.unreachable}'
         if: {known: away.unreachable}
       - do: If it is running, open the control port between the hosts, and test it.

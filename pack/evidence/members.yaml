@@ -47,6 +47,7 @@ diagnoses:
     remedy:
       - do: "Check that the controller is running."
         command: '@status ziti-controller'
+        finds: running
         run-on: "{f.disconnected|each voter}"
       - do: "List the members again. An election normally takes a few seconds."
         command: '@cluster list'
@@ -97,6 +98,7 @@ diagnoses:
     remedy:
       - do: "Check that the controller is running."
         command: '@status ziti-controller'
+        finds: running
         run-on: "{f.node}"
       - do: "If it is running, check that the leader can reach it."
         command: '@test-port {f.address.host|its host} {f.address.port|its port}'

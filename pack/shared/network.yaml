@@ -140,6 +140,7 @@ network:
       steps:
         - do: Check that the host is up and that the tunneler is running.
           command: '@status {unit}'
+          finds: running
           run-on: '{place}'
         - do: If it is stopped, start it.
           command: '@start {unit}'
@@ -186,6 +187,7 @@ network:
       steps:
         - do: Check whether the process is running, and why it stopped.
           command: '@status {unit}'
+          finds: running
           run-on: '{place}'
         - do: If it is stopped, start it.
           command: '@start {unit}'

@@ -28,6 +28,7 @@ type Step struct {
 	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
 	Setup         bool   `json:"-"` // it is from a recipe that is marked once
 	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
+	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

@@ -179,7 +179,7 @@ func Plan(ctx context.Context, opt Options) ([]string, error) {
 func newCollector(opt Options) *collector {
 	manifest := evidence.Collection{
 		Schema: evidence.CollectionSchema, Time: opt.Time.UTC().Truncate(time.Second),
-		Versions: map[string]string{}, Pods: map[string]evidence.Pod{},
+		Versions: map[string]string{}, Units: map[string]string{}, Pods: map[string]evidence.Pod{},
 	}
 	if opt.withTimeout == nil {
 		opt.withTimeout = func(ctx context.Context, _ *command) (context.Context, context.CancelFunc) {

@@ -130,3 +130,22 @@ case "$1" in *router*) show router ;; esac`)
 		t.Errorf("missing %q", got)
 	}
 }
+
+func TestRun_RecordsUnitState(t *testing.T) {
+	for _, state := range []string{"inactive", "active", ""} {
+		t.Run(state, func(t *testing.T) {
+			m := newMachine(t).local()
+			m.controller(packageConfig, "ctrl1")
+			m.write("log", sampleLog(t, "ctrl1"))
+			m.program("journalctl", `case "$1" in *controller*) show log ;; esac`)
+			m.program("systemctl", `case "$3" in *controller*) echo ActiveState=`+state+` ;; esac`)
+			got := ""
+			for _, recorded := range collect(t, Options{}).Manifest.Units {
+				got += recorded
+			}
+			if got != state {
+				t.Errorf("recorded %q", got)
+			}
+		})
+	}
+}

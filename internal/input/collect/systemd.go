@@ -28,6 +28,9 @@ func (h *host) collectUnits(ctx context.Context) (found bool) {
 				journalErr = err
 			}
 		}
+		if log.records && named[unit] == "" { // a process with its own configuration may run outside the unit
+			h.recordUnitState(ctx, in, unit)
+		}
 		exists := log.lines || named[unit] != ""
 		if len(in.configs) > 0 {
 			err := in.collectEvidence(ctx)
@@ -114,6 +117,15 @@ func (h *host) reportUnitWithoutLog(ctx context.Context, in *instance, unit stri
 	}
 	h.recordMissed(ctx, missed)
 	return true
+}
+
+// recordUnitState records whether a unit is running, which its log does not always show.
+func (h *host) recordUnitState(ctx context.Context, in *instance, unit string) {
+	if state := h.unitProperties(ctx, unit)["ActiveState"]; state != "" {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		h.result.Manifest.Units[in.dir] = state
+	}
 }
 
 // unitProperties returns what systemd knows about a unit, or nothing if systemd does not run.

@@ -18,6 +18,8 @@ type Collection struct {
 	Time   time.Time `json:"time"`
 	// Versions maps the directory of each instance, relative to the manifest, to its OpenZiti version.
 	Versions map[string]string `json:"versions,omitempty"`
+	// Units maps the directory of each systemd unit to its ActiveState, such as "active" or "failed".
+	Units map[string]string `json:"units,omitempty"`
 	// Pods maps the directory of each pod to its names.
 	Pods   map[string]Pod      `json:"pods,omitempty"`
 	Files  []CollectedFile     `json:"files,omitempty"`
@@ -75,6 +77,24 @@ func (r *Report) PodOf(source string) (Pod, bool) {
 		}
 	}
 	return Pod{}, false
+}
+
+// A Unit is a systemd unit as "zlog collect" found it.
+type Unit struct{ Name, State string }
+
+// IsStopped reports whether the unit had no process, and was not about to get one.
+func (u Unit) IsStopped() bool { return u.State == "inactive" || u.State == "failed" }
+
+// UnitOf returns the unit from which "zlog collect" read a source, if it was either running or stopped. A unit that is
+// starting may be in a restart loop.
+func (r *Report) UnitOf(source string) (Unit, bool) {
+	for _, c := range r.set.collections {
+		dir := strings.TrimPrefix(dirOf(source), c.dir+"/")
+		if u := (Unit{path.Base(dir), c.Units[dir]}); u.IsStopped() || u.State == "active" {
+			return u, true
+		}
+	}
+	return Unit{}, false
 }
 
 func dirOf(source string) string { return path.Dir(filepath.ToSlash(source)) }

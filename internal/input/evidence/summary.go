@@ -90,6 +90,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	a.devices(out.Devices)
 	for _, c := range out.Collections {
 		c.Versions = nil
+		c.Units = nil
 		c.Pods = nil
 		c.Files = nil
 		for i, m := range c.Missed {

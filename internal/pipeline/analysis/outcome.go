@@ -53,6 +53,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
 			sections.Wait()
 			out.Evidence = report
+			out.useUnitStates()
 			found := slices.Clone(res.Diagnoses)
 			filter.applyTimeRange(res)
 			inRange := slices.Clone(res.Diagnoses)
