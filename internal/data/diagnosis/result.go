@@ -87,6 +87,8 @@ type Filters struct {
 	Ongoing bool     `json:"ongoing,omitempty"` // resolved findings are omitted
 	LeftOut int      `json:"left_out"`          // number of findings that the filters removed
 	Empty   bool     `json:"empty"`             // no line falls between Since and Until
+	// LeftOutIncidents counts those of LeftOut that an answer would have numbered: the leading findings of incidents.
+	LeftOutIncidents int `json:"left_out_incidents,omitempty"`
 }
 
 // Moment is one event on the timeline. Node lists one or more names, separated by ", ".

@@ -77,12 +77,15 @@ func (f *filter) applyTimeRange(r *diagnosis.Result) {
 // apply applies --only, --skip, --node, --ongoing and the accepted findings to r.
 func (f *filter) apply(r *diagnosis.Result) {
 	kept := []diagnosis.Diagnosis{}
-	for _, d := range r.Diagnoses {
-		if f.selects(&d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
-			kept = append(kept, d)
+	q := &r.Filters
+	incidents := slices.Concat(r.Incidents())
+	for i := range r.Diagnoses {
+		if d := &r.Diagnoses[i]; f.selects(d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
+			kept = append(kept, *d)
+		} else if slices.Contains(incidents, d) {
+			q.LeftOutIncidents++
 		}
 	}
-	q := &r.Filters
 	q.Node = f.Node
 	q.Only = slices.Clone(f.Only)
 	q.Skip = slices.Clone(f.Skip)

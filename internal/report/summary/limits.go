@@ -224,7 +224,7 @@ func CommonDir(r *diagnosis.Result) string {
 // filteredNotes reports findings that command-line flags excluded.
 func filteredNotes(r *diagnosis.Result) []string {
 	q := r.Filters
-	if q.LeftOut == 0 {
+	if q.LeftOutIncidents == 0 {
 		return nil
 	}
 	var flags []string
@@ -240,8 +240,8 @@ func filteredNotes(r *diagnosis.Result) []string {
 	if q.Ongoing {
 		flags = append(flags, "--ongoing")
 	}
-	return []string{textutil.Count(q.LeftOut, "finding was", "findings were") + " excluded by " + textutil.And(flags) +
-		"."}
+	findings := textutil.Count(q.LeftOutIncidents, "finding was", "findings were")
+	return []string{findings + " excluded by " + textutil.And(flags) + "."}
 }
 
 // maxNamedIgnored is how many ignored findings are named individually.
