@@ -170,6 +170,9 @@ func addUsageToArgCountErrors(parent *cobra.Command) {
 				return nil
 			case c.HasSubCommands():
 				return unknownCommandError(c, args[0], "", args)
+			case c.Name() == "list" && parent.Name() == "rules":
+				return fmt.Errorf("rules list takes no keywords; did you mean %q?",
+					"zlog rules search "+strings.Join(args, " "))
 			}
 			return fmt.Errorf("usage: %s", strings.TrimSuffix(c.UseLine(), " [flags]"))
 		}

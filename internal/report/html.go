@@ -233,6 +233,9 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 			pd.Nodes = summary.NodesWithLines(d)
 		}
 		evidence, note := summary.Limit(d.Evidence, maxPageEvidence, "lines of evidence")
+		if d == a.Finding {
+			evidence, note = withKeyEvidence(evidence, a)
+		}
 		for j, e := range cite.FullEvidence(evidence) {
 			pe := pageEvidence{Quote: e, Ref: fmt.Sprintf("%se%d", pd.Ref, j+1)}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {

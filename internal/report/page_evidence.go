@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
@@ -40,4 +41,24 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 func shortQuote(q *summary.Quote, context string) string {
 	quote := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(context), "\n", " ")
 	return fitQuote(quote, q.Phrase, maxQuoteWidth)
+}
+
+// withKeyEvidence adds to the first lines of the leading finding those that the header quotes, so that each has details
+// to link to. It also returns the note on the lines that remain omitted.
+func withKeyEvidence(first []diagnosis.Evidence, a *summary.Answer) (lines []diagnosis.Evidence, note string) {
+	all := a.Finding.Evidence
+	lines, shown := slices.Clone(first), len(first)
+	for _, l := range a.Evidence {
+		isSame := func(e diagnosis.Evidence) bool { return e.Source == l.Source && e.Line == l.Line }
+		if slices.ContainsFunc(lines, isSame) {
+			continue
+		}
+		if i := slices.IndexFunc(all, isSame); i >= 0 {
+			lines = append(lines, all[i])
+			shown++
+		} else if i := slices.IndexFunc(a.Finding.Clues, isSame); i >= 0 {
+			lines = append(lines, a.Finding.Clues[i])
+		}
+	}
+	return lines, summary.TruncationNote(len(all), shown, "lines of evidence")
 }
