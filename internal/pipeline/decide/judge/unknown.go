@@ -18,18 +18,21 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	c.Confidence = diagnosis.Possible
 	c.Nodes = g.Nodes
 	c.Count = g.Count
-	c.First = g.First
-	c.Last = g.Last
+	ends := g.Ends()
+	c.First.Time, c.Last.Time = ends[0].At, ends[1].At
 	isError := g.Severity >= event.LevelError
 	if isError {
 		c.Severity = diagnosis.Error
 		c.Exits = c.FailedCommand || j.endsProcess(g)
 	}
 	begin, end := j.spanAround(g)
-	whole := event.Run{From: g.First.Time, Last: g.Last.Time, Count: g.Count}
+	begin, end = begin.Add(-g.FirstOffset), end.Add(-g.FirstOffset)
+	whole := event.Run{From: c.First.Time, Last: c.Last.Time, Count: g.Count}
 	c.Course = health.Counted(whole, isError && whole.IsNew(begin), end)
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
-	if run := g.Runs.Lasting; c.Conditional && run.IsNew(begin) && len(g.Nodes)*2*run.Count > g.Count {
+	run := g.Runs.Lasting
+	run.From, run.Last = run.From.Add(-g.FirstOffset), run.Last.Add(-g.FirstOffset)
+	if c.Conditional && run.IsNew(begin) && len(g.Nodes)*2*run.Count > g.Count {
 		c.Course, c.Conditional = health.Counted(run, true, end), false
 	}
 }
