@@ -39,5 +39,5 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 // shortQuote returns the message of a line, with only those fields whose values appear in context.
 func shortQuote(q *summary.Quote, context string) string {
 	quote := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(context), "\n", " ")
-	return fitQuote(quote, q.Phrase, maxQuoteWidth)
+	return summary.FitQuote(quote, q.Phrase, maxQuoteWidth)
 }

@@ -11,6 +11,8 @@ import (
 	"zlog/internal/report/summary"
 )
 
+const maxQuoteWidth = summary.MaxWholeQuote
+
 // briefEvidence quotes the n most informative lines of the leading finding.
 func (t *textReport) briefEvidence(a *summary.Answer, n int) {
 	if len(a.Evidence) == 0 {
@@ -96,7 +98,7 @@ func (tw *termWriter) evidenceRows(rows []summary.Quote, maxWidth int, context s
 		} else {
 			previous = shape
 		}
-		quote = textutil.Escape(r.Attribute(fitQuote(quote, r.Phrase, maxWidth)))
+		quote = textutil.Escape(r.Attribute(summary.FitQuote(quote, r.Phrase, maxWidth)))
 		if brief := context != ""; brief && textutil.Width(quote) > room { // --verbose quotes every error in full
 			shown := incidentalText.ReplaceAllString(quote, "")
 			if place := firstShown[shown]; place != "" {

@@ -1,22 +1,19 @@
-package report
+package summary
 
 import (
 	"regexp"
 	"strings"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/report/summary"
 	"zlog/rules"
 )
-
-const maxQuoteWidth = summary.MaxWholeQuote
 
 // opaqueToken matches a token or a key, of which only the start tells a reader anything.
 var opaqueToken = regexp.MustCompile(`([\w+=-]{16})[\w+=-]{64,}`)
 
-// fitQuote returns a message whole, apart from its opaque tokens, unless it is wider than width. It then keeps the
+// FitQuote returns a message whole, apart from its opaque tokens, unless it is wider than width. It then keeps the
 // start, which names the operation, the end, which names the error, and phrase.
-func fitQuote(quote, phrase string, width int) string {
+func FitQuote(quote, phrase string, width int) string {
 	quote = opaqueToken.ReplaceAllString(quote, "$1…")
 	if textutil.Width(quote) > width {
 		quote = rules.CondenseAPIError(quote)

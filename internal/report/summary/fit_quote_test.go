@@ -1,4 +1,4 @@
-package report
+package summary
 
 import (
 	"strings"
@@ -18,9 +18,9 @@ func TestFitQuote(t *testing.T) {
 		{"phrase", "dial: " + wrappers + "has expired " + wrappers + "end", "has expired", []string{"dial:", "… has expired …", "end"}},
 		{"one word", strings.Repeat("x.", 5000), "", []string{"x. … x."}},
 	} {
-		got := fitQuote(c.quote, c.phrase, maxQuoteWidth)
+		got := FitQuote(c.quote, c.phrase, MaxWholeQuote)
 		for _, want := range c.want {
-			if !strings.Contains(got, want) || len(got) > maxQuoteWidth {
+			if !strings.Contains(got, want) || len(got) > MaxWholeQuote {
 				t.Errorf("%s: got %q, want %q in it", c.name, got, want)
 			}
 		}
