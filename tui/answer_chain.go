@@ -11,17 +11,11 @@ import (
 )
 
 // chainSize says how much of an incident is shown before anything is unfolded.
-type chainSize struct{ quotes, linesPerQuote, effects int }
+type chainSize struct{ quotes, effects int }
 
-// wholeQuote is the number of lines that a message of ordinary length needs at most.
-const wholeQuote = 10
-
-// chainSizes is ordered from the most to the least detail. Quotes are shortened only if two do not fit whole.
-var chainSizes = []chainSize{
-	{5, wholeQuote, 12}, {4, wholeQuote, 12}, {3, wholeQuote, 12}, {3, wholeQuote, 4}, {2, wholeQuote, 3},
-	{3, 2, 12}, {3, 1, 12}, {3, 1, 8}, {3, 1, 6}, {3, 1, 4}, {3, 1, 3}, {2, 1, 3}, {2, 1, 2}, {2, 1, 1},
-	{1, 2, 1}, {1, 1, 1}, {1, 1, 0},
-}
+// chainSizes is ordered from the most to the least detail. A quote is never shortened: if even the last size is too
+// tall, the page scrolls.
+var chainSizes = []chainSize{{5, 12}, {4, 12}, {3, 12}, {3, 4}, {2, 12}, {2, 6}, {2, 3}, {2, 1}, {1, 3}, {1, 1}, {1, 0}}
 
 // chainBuilder lays out an incident as a tree: the cause with its evidence, and below it each effect, which unfolds
 // into its own evidence. An incident without effects is only its evidence.
@@ -200,7 +194,7 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 		right = "  " + text
 	}
 	room -= width(right)
-	rows := []string{truncateWords(sanitize(title), room)}
+	rows := []string{sanitize(title)}
 	if whole && title != "" {
 		rows = wrap(sanitize(title), room)
 	}

@@ -81,10 +81,7 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(times[i]))
 	}
 	context := c.answerOf(l).QuoteContext()
-	heaviest, note, lines := -1, "", c.size.linesPerQuote
-	if l != c.root || c.page.showAllEvidence {
-		lines = wholeQuote
-	}
+	heaviest, note := -1, ""
 	for i := range rows {
 		q := &rows[i]
 		key := fmt.Sprint("line ", q.Source, ":", q.Line, " ", q.Time.UnixNano())
@@ -100,31 +97,43 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 		}
 		lead := indent + fitWidth(places[i], placeWidth) + fitWidth(times[i], timeWidth) + "  "
 		u := answerItem{key: key, parent: parent, time: q.Time, source: q.Source, line: q.Line, ignorePattern: d.ID}
-		for _, text := range c.formatQuote(q, lead, context, lines) {
-			u.lines = append(u.lines, c.m.styles.dim.Render(lead)+text)
-			lead = fitWidth(indent, width(lead))
-		}
+		u.lines = c.formatQuote(q, lead, indent, context)
 		c.add(u)
 	}
 }
 
-// formatQuote lays out a log line beside lead, in the given number of lines if that keeps its error. Fields whose value
-// appears in context are quoted with the message.
-func (c *chainBuilder) formatQuote(q *summary.Quote, lead, context string, lines int) []string {
-	text := q.Attribute(q.Message.WithFieldsMentionedIn(context))
-	suffix := strings.Replace(q.Repeats, "×", c.m.symbols.times, 1)
-	room := max(c.w-1-width(lead), 8)
-	out := wrapKeeping(sanitize(text), sanitize(q.Phrase), suffix, room, lines)
-	if q.Note == "" {
-		return out
+// formatQuote lays out a whole message beside lead or, if that takes fewer lines, below it. Fields whose value appears
+// in context are quoted with the message.
+func (c *chainBuilder) formatQuote(q *summary.Quote, lead, indent, context string) []string {
+	text := summary.FitQuote(q.Message.WithFieldsMentionedIn(context), q.Phrase, summary.MaxWholeQuote)
+	text = sanitize(q.Attribute(text)) + strings.Replace(q.Repeats, "×", c.m.symbols.times, 1)
+	margin := width(lead)
+	rows := c.wrapQuote(text, q.Note, c.w-1-margin)
+	if below := c.wrapQuote(text, q.Note, c.w-3-width(indent)); 1+len(below) < len(rows) {
+		rows, margin = append([]string{""}, below...), width(indent)+2
 	}
-	note := "← " + sanitize(q.Note)
-	if last := len(out) - 1; last >= 0 && width(out[last]+"  "+note) <= room {
-		out[last] += "  " + c.m.styles.accent.Render(note)
-	} else if lines > 1 {
-		for _, l := range wrap(note, room) {
-			out = append(out, c.m.styles.accent.Render(l))
-		}
+	for i := range rows {
+		rows[i], lead = c.m.styles.dim.Render(lead)+rows[i], fitWidth(indent, margin)
 	}
-	return out
+	return rows
+}
+
+// wrapQuote wraps a message, followed by the note that says what it proves, into lines of w cells.
+func (c *chainBuilder) wrapQuote(text, note string, w int) []string {
+	rows := wrap(text, w)
+	if len(rows) == 0 {
+		rows = []string{""}
+	}
+	if note == "" {
+		return rows
+	}
+	note = "← " + sanitize(note)
+	if last := len(rows) - 1; width(rows[last]+"  "+note) <= w {
+		rows[last] += "  " + c.m.styles.accent.Render(note)
+		return rows
+	}
+	for _, l := range wrap(note, w) {
+		rows = append(rows, c.m.styles.accent.Render(l))
+	}
+	return rows
 }

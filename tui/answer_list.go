@@ -47,8 +47,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 			effects = "  +" + plural(n, "effect")
 		}
 		lines := []string{
-			fitWidth(truncateWords(sanitize(in.Title), room-width(effects)), room-width(effects)) +
-				b.m.styles.dim.Render(effects),
+			fitWidth(sanitize(in.Title), room-width(effects)) + b.m.styles.dim.Render(effects),
 		}
 		if i == chosen && (i > 0 || !b.m.headlineShows(in.Title)) {
 			lines = wrap(sanitize(in.Title), room)

@@ -115,10 +115,9 @@ func (p *prompt) drawSelectedItem(m *Model, w, h int) []string {
 		title = "No single line shows this"
 	}
 	if id, ok := m.locate(item.source, item.line); ok {
-		const wrapLoss = 12 // cells per row
 		e := m.withNames(&m.opt.Log.Events([]uint32{id})[0])
 		title = m.formatLocation(e.Source, e.Line) + " " + m.symbols.dot + " " + levelName(e.Level)
-		lines = append(lines, wrap(m.fitMessage(e, max(1, h-1-len(lines))*(w-wrapLoss)), w-1)...)
+		lines = append(lines, wrapAtMost(m.formatMessage(e), w-1, h-1-len(lines))...)
 	}
 	out := []string{m.heading(title, fmt.Sprintf("%d of %d", p.cur+1, len(p.items)), w)}
 	for _, line := range lines {

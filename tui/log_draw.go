@@ -250,10 +250,7 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 	}
 	room := w - 1 - width(left)
 	e = m.withNames(e)
-	text := m.fitMessage(e, room)
-	if l.scrollX > 0 {
-		text = truncate(skipCells(m.formatMessage(e), l.scrollX), room)
-	}
+	text := truncate(skipCells(m.formatMessage(e), l.scrollX), room)
 	if l.activeSearch != nil {
 		text = l.activeSearch.highlightRow(m, text, e.Text, room)
 	}

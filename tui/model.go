@@ -57,7 +57,6 @@ type Model struct {
 
 	// Caches for values that every redraw needs.
 	cachedIncidents *incidentList
-	cachedPhrases   map[string]bool
 	cachedNames     map[string]string // by ID
 	survey          *survey
 	unusualGap      time.Duration // 0 until it is computed
@@ -236,7 +235,7 @@ func (m *Model) applyUpdate(u Update) {
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
-	m.result, m.cachedSummary, m.cachedIncidents, m.cachedPhrases = r, nil, nil, nil
+	m.result, m.cachedSummary, m.cachedIncidents = r, nil, nil
 	m.cachedNames, m.cachedCiter = nil, nil
 	m.unusualGap = 0
 	m.resultVersion++

@@ -18,11 +18,11 @@ var errorFields = []string{"error", "err", "reason", "cause"}
 func (m *Model) formatMessage(e *event.Event) string {
 	var errs, rest strings.Builder
 	for _, f := range e.Fields {
-		field := "  " + sanitize(f.Key) + "=" + sanitize(truncateBytes(f.Value, 400))
+		key := "  " + sanitize(f.Key) + "="
 		if slices.Contains(errorFields, f.Key) {
-			errs.WriteString(field)
+			errs.WriteString(key + sanitize(truncateBytes(f.Value, 8<<10)))
 		} else if f.Key != "_context" && f.Key != "_channels" {
-			rest.WriteString(field)
+			rest.WriteString(key + sanitize(truncateBytes(f.Value, 400)))
 		}
 	}
 	return qualifiedMessage(e) + errs.String() + rest.String()
@@ -35,27 +35,6 @@ func qualifiedMessage(e *event.Event) string {
 		return sanitize(e.Msg)
 	}
 	return sanitize(path.Base(e.Func) + ": " + e.Msg)
-}
-
-// fitMessage formats a record in at most w cells. It gives up the other fields first, then the middle of the message
-// and its error, because the end of an error chain names the cause. An error that a finding quotes is kept.
-func (m *Model) fitMessage(e *event.Event, w int) string {
-	msg := qualifiedMessage(e)
-	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
-		return f.Value != "" && slices.Contains(errorFields, f.Key)
-	})
-	if i < 0 {
-		if phrase := m.matchedPhrase(msg); width(msg) > w && (e.Level >= event.LevelWarning || phrase != "") {
-			return elideKeeping(msg, phrase, w)
-		}
-		return truncate(m.formatMessage(e), w)
-	}
-	reason := sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
-	if width(msg+"  "+e.Fields[i].Key+"="+reason) < w {
-		return truncate(m.formatMessage(e), w)
-	}
-	msg += ": " + reason
-	return elideKeeping(msg, m.matchedPhrase(msg), w)
 }
 
 func truncateBytes(s string, n int) string {

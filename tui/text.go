@@ -85,6 +85,19 @@ func wrap(s string, w int) []string {
 	return out
 }
 
+// wrapAtMost is like wrap, but returns between one and n lines. The last ends with an ellipsis if s needs more.
+func wrapAtMost(s string, w, n int) []string {
+	n = max(n, 1)
+	lines := wrap(truncate(s, (w+1)*(n+1)), w)
+	if len(lines) == 0 {
+		return []string{""}
+	}
+	if len(lines) > n {
+		lines = append(lines[:n-1], ansi.Truncate(lines[n-1], w-2, "")+" …")
+	}
+	return lines
+}
+
 // capitalize returns s with its first letter in upper case.
 func capitalize(s string) string {
 	_, n := utf8.DecodeRuneInString(s)
