@@ -86,7 +86,8 @@ func (b *answerBuilder) addLatestLines() {
 	}
 	for i, e := range log.Events(ids) {
 		b.add(answerItem{
-			key: fmt.Sprint("last ", ids[i]), source: e.Source, line: e.Line, time: diagnosis.Time{Time: e.Time},
+			key: fmt.Sprint("last ", ids[i]), source: e.Source, line: e.Line,
+			time:  diagnosis.Time{Time: log.CorrectedTime(ids[i])},
 			lines: []string{b.m.log.formatRecord(b.m, &e, ids[i], b.w-1, b.m.nodeWidth())},
 		})
 	}

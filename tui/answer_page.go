@@ -319,7 +319,7 @@ func (m *Model) findFirstMatch(u *answerItem) (uint32, bool) {
 	from := max(0, m.opt.Log.RowAtTime(u.time.Time)-20)
 	for row := from; row < min(from+500, m.opt.Log.Len()); row++ {
 		id := m.opt.Log.At(row)
-		if e := m.opt.Log.Events([]uint32{id})[0]; !e.Time.Before(u.time.Time) {
+		if e := m.opt.Log.Events([]uint32{id})[0]; !m.opt.Log.CorrectedTime(id).Before(u.time.Time) {
 			if k := m.opt.Meaning(&e); k != nil && k.ID == u.ignorePattern {
 				return id, true
 			}

@@ -231,9 +231,10 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 		sign = m.styles.critical.Render(m.symbols.evidence)
 	}
 	node := m.nodeName(e.Source, e.Stream)
-	when := formatClock(e.Time)
+	at := l.cachedTime(m, id)
+	when := formatClock(at)
 	if w < 100 { // the message matters more than the milliseconds
-		when = fitWidth(formatClockSeconds(e.Time), len("15:04:05"))
+		when = fitWidth(formatClockSeconds(at), len("15:04:05"))
 	}
 	if e.Untimed {
 		when = fitWidth("", width(when))
@@ -241,7 +242,7 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 	left := when + sign
 	level, style := m.levelSymbol(e.Level.String())
 	if lanes := m.answer.lanes; len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {
-		left += m.laneGutter(lanes, node, l.cachedTime(m, id), level, style)
+		left += m.laneGutter(lanes, node, at, level, style)
 	} else {
 		left += style(level) + " "
 	}
@@ -292,7 +293,7 @@ func (l *logPage) drawDetails(m *Model, w, h int) []string {
 		return nil
 	}
 	e := m.opt.Log.Events([]uint32{l.currentID(m)})[0]
-	lines := m.recordDetailLines(&e, w)
+	lines := m.recordDetailLines(&e, l.currentID(m), w)
 	l.detailScroll.resize(len(lines), h-1)
 	title, right := "Line details", "Enter or Esc: back"
 	if len(lines) > h-1 {

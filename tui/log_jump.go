@@ -36,13 +36,13 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 	here := log.Row(l.currentID(m))
 	last := log.CorrectedTime(log.At(here))
 	minGap := m.minGap()
-	best := log.Next(here, step, func(e *event.Event) bool {
+	best := log.Next(here, step, m.onCommonClock(func(e *event.Event) bool {
 		quiet := !e.Time.IsZero() && !last.IsZero() && e.Time.Sub(last).Abs() >= minGap
 		if !e.Time.IsZero() {
 			last = e.Time
 		}
 		return quiet
-	})
+	}))
 	if best >= 0 && step < 0 { // searching backward finds the line before the gap
 		best++
 	}

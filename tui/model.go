@@ -239,7 +239,7 @@ func (m *Model) setResult(r *diagnosis.Result) {
 	m.cachedNames, m.cachedCiter = nil, nil
 	m.unusualGap = 0
 	m.resultVersion++
-	m.log.evidenceCache = nil
+	m.log.evidenceCache, m.log.timeCache = nil, time.Time{}
 	m.answer.learn(m)
 }
 

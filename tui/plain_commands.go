@@ -45,7 +45,9 @@ func (p *plainSession) printEvidence() {
 		return
 	}
 	for i, q := range p.m.cite().FullEvidence(d.Evidence) {
-		p.printLabeled(strconv.Itoa(i+1), q.At+" "+summary.EnsurePeriod(q.String())+" "+q.Location)
+		q.Time.Time = p.m.correctedLineTime(q.Source, q.Line, q.Time.Time)
+		at := q.Qualify(p.m.cite().Time(q.Time))
+		p.printLabeled(strconv.Itoa(i+1), at+" "+summary.EnsurePeriod(q.String())+" "+q.Location)
 	}
 }
 
@@ -80,13 +82,17 @@ func (p *plainSession) printLogPage() {
 	for r := l.cur; r < min(l.cur+plainPageSize, n); r++ {
 		ids = append(ids, l.idAt(p.m, r))
 	}
-	for _, e := range p.m.opt.Log.Events(ids) {
-		p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.nodeName(e.Source, e.Stream)), e.Level,
-			p.m.formatMessage(&e))
+	for i, e := range p.m.opt.Log.Events(ids) {
+		p.printRecord(&e, ids[i])
 	}
 	p.printWrapped("Shown up to line %s of %s.", textutil.Thousands(l.cur+len(ids)), textutil.Thousands(n))
 	l.goTo(p.m, l.cur+plainPageSize, false)
 	p.lastCommand = "log"
+}
+
+func (p *plainSession) printRecord(e *event.Event, id uint32) {
+	p.printUnwrapped("%s %s %s: %s", formatClock(p.m.opt.Log.CorrectedTime(id)),
+		sanitize(p.m.nodeName(e.Source, e.Stream)), e.Level, p.m.formatMessage(e))
 }
 
 func (p *plainSession) jumpToLevel(minLevel event.Level) {
@@ -102,8 +108,8 @@ func (p *plainSession) printCurrentLine() {
 		return
 	}
 	e := p.m.opt.Log.Events([]uint32{l.id})[0]
-	p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.nodeName(e.Source, e.Stream)), e.Level,
-		p.m.formatMessage(&e))
+	p.printRecord(&e, l.id)
+	p.printLabeled("Clock", p.m.describeCorrection(l.id))
 	if k := p.m.cachedMeaning(l.id, &e); k.ID != "" {
 		p.printLabeled("Meaning", k.Title+". "+k.Means)
 		p.printLabeled("Harmless?", harmlessVerdictText(k, &e))

@@ -116,8 +116,8 @@ func (p *prompt) addSuggestions(m *Model, q *query.Query) {
 		return
 	}
 	e := m.opt.Log.Events([]uint32{m.log.currentID(m)})[0]
-	if !e.Time.IsZero() {
-		add(q.Text+" since:"+formatClockSeconds(e.Time), "from the selected line onward")
+	if at := m.opt.Log.CorrectedTime(m.log.currentID(m)); !at.IsZero() {
+		add(q.Text+" since:"+formatClockSeconds(at), "from the selected line onward")
 	}
 	for _, f := range e.Fields {
 		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && textutil.IsPrintableASCII(value) &&

@@ -45,18 +45,19 @@ func truncateBytes(s string, n int) string {
 }
 
 // recordDetailLines renders the detail view of e: its message, fields, explanation, origin and raw text.
-func (m *Model) recordDetailLines(e *event.Event, w int) []string {
+func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 	s := &labeledText{m: m, w: w, indent: 11}
 	for _, f := range e.Fields {
 		s.indent = max(s.indent, min(width(sanitize(f.Key))+2, 17))
 	}
 	plain := m.styles.plain.Render
 	level := m.styles.level(e.Level).Render(levelName(e.Level))
-	head := formatTimestamp(e.Time) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
+	head := formatTimestamp(m.opt.Log.CorrectedTime(id)) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
 	if e.Untimed {
 		head = "after " + head
 	}
 	s.lines = append(s.lines, " "+head)
+	s.addParagraph("Clock", m.describeCorrection(id), plain)
 	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
 	for _, f := range e.Fields {
 		k := sanitize(f.Key)
@@ -67,7 +68,7 @@ func (m *Model) recordDetailLines(e *event.Event, w int) []string {
 			s.addParagraph("", truncateBytes(f.Value, 8<<10), plain)
 		}
 	}
-	k := m.cachedMeaning(m.log.currentID(m), e)
+	k := m.cachedMeaning(id, e)
 	for _, t := range m.explanationParts(e, k) {
 		s.addParagraph(t.label, t.text, t.style)
 	}

@@ -1,0 +1,59 @@
+package tui
+
+import (
+	"fmt"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+)
+
+// clockOffset returns how far the clock that timed a record is ahead of the common clock.
+func (m *Model) clockOffset(id uint32) time.Duration {
+	return m.opt.Log.Head(id).Time.Sub(m.opt.Log.CorrectedTime(id))
+}
+
+// describeCorrection gives the original time of a record, or returns "" if its clock was not corrected.
+func (m *Model) describeCorrection(id uint32) string {
+	offset, format := m.clockOffset(id), "Logged as %s, by a clock that is %s ahead of the others."
+	if offset == 0 {
+		return ""
+	} else if offset < 0 {
+		format = "Logged as %s, by a clock that is %s behind the others."
+	}
+	return fmt.Sprintf(format, formatTimestamp(m.opt.Log.Head(id).Time), textutil.Duration(offset.Abs()))
+}
+
+// correctedLineTime returns the time that the Log page shows for a cited line, if its clock was corrected. Otherwise it
+// returns cited, the time that the result gives for the line.
+func (m *Model) correctedLineTime(source string, line int, cited time.Time) time.Time {
+	if id, ok := m.locate(source, line); ok && !cited.IsZero() && m.clockOffset(id) != 0 {
+		return m.opt.Log.CorrectedTime(id)
+	}
+	return cited
+}
+
+// onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for the methods of
+// Log that pass records with the time that was logged, and is not safe for concurrent use.
+func (m *Model) onCommonClock(keep func(*event.Event) bool) func(*event.Event) bool {
+	offsets, nodeOf := map[string]time.Duration{}, m.latest.NodeOf
+	for i := range m.result.Nodes {
+		if n := &m.result.Nodes[i]; n.ClockOffsetMS != 0 {
+			offsets[n.Name] = time.Duration(n.ClockOffsetMS) * time.Millisecond
+		}
+	}
+	if keep == nil || nodeOf == nil || len(offsets) == 0 {
+		return keep
+	}
+	var corrected event.Event
+	var offset time.Duration
+	return func(e *event.Event) bool {
+		if e.Source != corrected.Source || e.Stream != corrected.Stream {
+			offset = offsets[nodeOf(e.Source, e.Stream)]
+		}
+		if corrected = *e; !e.Time.IsZero() {
+			corrected.Time = e.Time.Add(-offset)
+		}
+		return keep(&corrected)
+	}
+}
