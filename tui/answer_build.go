@@ -13,7 +13,7 @@ import (
 
 // build regenerates the page's items for width w.
 func (p *answerPage) build(m *Model, w int) {
-	p.items, p.finding, p.bestEvidenceKey = nil, nil, ""
+	p.items, p.finding, p.laterIncident, p.bestEvidenceKey = nil, nil, nil, ""
 	list := m.incidents()
 	i := list.index(p.chosen)
 	if i < 0 && list.count > 0 {
@@ -23,6 +23,9 @@ func (p *answerPage) build(m *Model, w int) {
 	if i >= 0 {
 		p.finding = list.all[i].occurrence(p.chosen)
 		root = list.all[i].chain(p.finding)
+	}
+	if i > 0 && i < list.count {
+		p.laterIncident = summary.ForFinding(m.result, list.all[i].Finding)
 	}
 	p.lanes = rankLanes(m.result, root)
 	b := &answerBuilder{page: p, m: m, w: w}

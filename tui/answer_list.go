@@ -49,7 +49,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		lines := []string{
 			fitWidth(sanitize(in.Title), room-width(effects)) + b.m.styles.dim.Render(effects),
 		}
-		if i == chosen && (i > 0 || !b.m.headlineShows(in.Title)) {
+		if i == chosen && !b.m.headlineShows(in.Title) {
 			lines = wrap(sanitize(in.Title), room)
 		}
 		u := b.incidentItem("incident ", in.Finding, in.key())

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"sort"
 	"strings"
@@ -83,7 +84,8 @@ func (m *Model) tooSmallMessage() []string {
 	return wrap(fmt.Sprintf(format, m.w, m.h, minWidth, minHeight), max(m.w, 4))
 }
 
-// headline returns the top line of the screen. In follow mode it shows a new finding until the user opens it.
+// headline returns the top line of the screen, which names the selected incident. In follow mode it shows a new finding
+// until the user opens it.
 func (m *Model) headline() string {
 	if m.latest.Err != nil {
 		return m.styles.critical.Render(m.symbols.critical + " " + sanitize(m.latest.Err.Error()))
@@ -91,7 +93,7 @@ func (m *Model) headline() string {
 	if m.resultVersion == 0 {
 		return m.styles.bold.Render("Reading logs" + m.symbols.ellipsis)
 	}
-	a := m.overallSummary()
+	a := cmp.Or(m.answer.laterIncident, m.overallSummary())
 	head, aside := a.Headline, a.Subtitle
 	mark := a.Status
 	if d := m.unseenFinding(); d != nil {
