@@ -278,6 +278,12 @@ func logActions() []action {
 			run:          func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil },
 			hidden:       true,
 		},
+		{name: "wrap", key: newBinding("b", "toggle line wrap", "b"),
+			enabled: onPage(viewLog), disabledHint: hintLogOnly,
+			run: func(m *Model) tea.Cmd { return m.log.toggleWrap(m) }},
+		{name: "fold", key: newBinding("u", "toggle folding of repeats", "u"),
+			enabled: onPage(viewLog), disabledHint: hintLogOnly,
+			run: func(m *Model) tea.Cmd { return m.log.toggleFold(m) }},
 		{name: "select", key: newBinding("v", "select", "v"), footerRank: 6,
 			enabled:      both(onPage(viewLog), (*Model).hasRowUnderCursor),
 			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleSelection(m) }},
@@ -327,7 +333,13 @@ func timeActions() []action {
 	strip := func(m *Model) bool { return m.compare == nil && m.hasTimeRange() }
 	step := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.time.moveByColumns(m, d) } }
 	columns := func(d int) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { m.log.scrollX = max(0, min(m.log.scrollX+d, 100_000)); return nil }
+		return func(m *Model) tea.Cmd {
+			if m.log.wraps {
+				return m.notifyError("lines are wrapped; press b to scroll sideways")
+			}
+			m.log.scrollX = max(0, min(m.log.scrollX+d, 100_000))
+			return nil
+		}
 	}
 	half := func(m *Model) tea.Cmd { return columns(max(8, m.w/2))(m) }
 	scale := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.zoom(d) } }

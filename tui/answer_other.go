@@ -88,7 +88,7 @@ func (b *answerBuilder) addLatestLines() {
 		b.add(answerItem{
 			key: fmt.Sprint("last ", ids[i]), source: e.Source, line: e.Line,
 			time:  diagnosis.Time{Time: log.CorrectedTime(ids[i])},
-			lines: []string{b.m.log.formatRecord(b.m, &e, ids[i], b.w-1, b.m.nodeWidth())},
+			lines: []string{b.m.log.formatRecord(b.m, &e, b.m.log.formatLead(b.m, &e, ids[i], b.w-1), b.w-1)},
 		})
 	}
 }

@@ -38,7 +38,11 @@ func (m *Model) explanationHeading(e *event.Event, k *Meaning, w int) string {
 	} else if k.Count > 1 {
 		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " lines of this kind"
 	}
-	return m.heading(title, "", w)
+	hint := ""
+	if m.view == viewLog {
+		hint = "b: wrap, u: fold"
+	}
+	return m.heading(title, hint, w)
 }
 
 func levelName(l event.Level) string {

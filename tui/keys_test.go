@@ -61,6 +61,8 @@ var keyTests = map[string]struct {
 	"next-mark":           {[]string{"2", "m", "G", "m"}, cursorAtRow(9)},
 	"explain":             {[]string{"2"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "Meaning") }},
 	"log-alone":           {[]string{"2"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "Meaning") }},
+	"wrap":                {[]string{"2"}, func(s *testScreen) bool { return s.m.log.wraps }},
+	"fold":                {[]string{"2"}, shows("this row stands for 6 lines through 19:36:59")},
 	"select":              {[]string{"2"}, func(s *testScreen) bool { return s.m.log.selecting }},
 	"follow":              {[]string{"LIVE", "2", "g"}, func(s *testScreen) bool { return s.m.log.follow && s.m.log.cur == 59 }},
 	"copy":                {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "copy  y line  c command  p link") }},

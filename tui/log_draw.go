@@ -16,7 +16,11 @@ func (l *logPage) status(m *Model) string {
 	if n == 0 {
 		return ""
 	}
-	return "line " + textutil.Thousands(l.cur+1) + " of " + textutil.Thousands(n)
+	unit := "line "
+	if l.folded() != nil {
+		unit = "row "
+	}
+	return unit + textutil.Thousands(l.cur+1) + " of " + textutil.Thousands(n)
 }
 
 // filterStatus describes the filter's result, as in "12 of 4,813 lines, 2 terms".
@@ -68,7 +72,7 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	return append(append(out, top...), m.explanation(l.currentID(m), w, low)...)
 }
 
-// queryHeader returns the line that shows the current filter and search, or "" if there are none.
+// queryHeader returns the line that shows the current filter, search and folding, or "" if there are none.
 func (l *logPage) queryHeader(m *Model) string {
 	var parts []string
 	if l.query != nil {
@@ -81,50 +85,70 @@ func (l *logPage) queryHeader(m *Model) string {
 		text := truncate(sanitize(l.activeSearch.Text), m.w/2)
 		parts = append(parts, m.styles.accent.Render("search ")+text+m.styles.dim.Render("  "+l.searchStatus(m)))
 	}
+	if l.fold.on {
+		parts = append(parts, m.styles.accent.Render("repeats folded")+m.styles.dim.Render("  "+l.foldStatus(m)))
+	}
 	return strings.Join(parts, "  ")
 }
 
 // drawRows renders the visible records, with separator rows for gaps, outages and date changes.
 func (l *logPage) drawRows(m *Model, w, h, y int) []string {
 	n := l.rowCount(m)
-	l.resize(n, h)
+	if l.wraps {
+		heights := map[int]int{}
+		l.fitWrapped(n, h, func(row int) int {
+			if heights[row] == 0 {
+				e := m.opt.Log.Events([]uint32{l.idAt(m, row)})[0]
+				heights[row] = len(l.separatorsAbove(m, row)) + len(l.formatRow(m, &e, row, w, h))
+			}
+			return heights[row]
+		})
+	} else {
+		l.resize(n, h)
+	}
 	if !l.hasID {
 		l.id, l.hasID = l.idAt(m, l.cur), true
 		l.cursorTime = m.opt.Log.CorrectedTime(l.id)
 	}
 	ids := make([]uint32, 0, h)
-	for r := l.top; r < min(l.top+h, n); r++ {
+	for r := l.top; r < min(l.top+h, l.top+l.h+1, n); r++ { // a wrapped row may be partly visible
 		ids = append(ids, l.idAt(m, r))
 	}
-	nw := m.nodeWidth()
 	var out []string
 	var rowAt []int // log row of each output line; -1 for a separator
 	cursor := 0
-	before := time.Time{}
-	if l.top > 0 {
-		before = m.opt.Log.CorrectedTime(l.idAt(m, l.top-1))
-	}
-	addSeparators := func(a, b time.Time) {
-		for _, s := range l.separators(m, a, b) {
+	addSeparators := func(texts []string) {
+		for _, s := range texts {
 			out, rowAt = append(out, m.styles.dim.Render(truncate(strings.Repeat(" ", 13)+s, w))), append(rowAt, -1)
 		}
 	}
 	for i, e := range m.opt.Log.Events(ids) {
-		t := l.cachedTime(m, ids[i])
-		addSeparators(before, t)
-		if !t.IsZero() {
-			before = t
-		}
 		row := l.top + i
-		if row == l.cur {
-			cursor = len(out)
+		addSeparators(l.separatorsAbove(m, row))
+		for _, text := range l.formatRow(m, &e, row, w, h) {
+			out, rowAt = append(out, l.highlightLine(m, text, ids[i], row == l.cur, w)), append(rowAt, row)
 		}
-		out, rowAt = append(out, l.drawRecord(m, &e, ids[i], row == l.cur, w, nw)), append(rowAt, row)
+		if row == l.cur {
+			cursor = len(out) - 1
+		}
 	}
 	if l.top+len(ids) == n {
-		addSeparators(before, time.Time{})
+		addSeparators(l.separators(m, m.opt.Log.CorrectedTime(l.idAt(m, n-1)), time.Time{}))
+	}
+	if l.wraps { // the viewport already holds the cursor, so clip only the end
+		end := min(len(out), max(h, cursor+1))
+		out, rowAt = out[:end], rowAt[:end]
 	}
 	return m.clipToViewport(out, rowAt, cursor, y, w, h)
+}
+
+// separatorsAbove returns the separators between a row and the one before it.
+func (l *logPage) separatorsAbove(m *Model, row int) []string {
+	at := l.cachedTime(m, l.idAt(m, row))
+	if row == 0 || at.IsZero() {
+		return nil
+	}
+	return l.separators(m, m.opt.Log.CorrectedTime(l.idAt(m, row-1)), at)
 }
 
 // cachedTime returns the time of record id. The last lookup is cached because the log may block while it is written.
@@ -199,7 +223,7 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 		return out
 	}
 	sameClock := (formatDay(a) == "") == (formatDay(b) == "")
-	if d := b.Sub(a); d >= m.minGap() && l.query == nil && len(out) == 0 && sameClock {
+	if d := b.Sub(a); d >= m.minGap() && l.query == nil && !l.fold.on && len(out) == 0 && sameClock {
 		out = append(out, wrapped("no log lines for "+textutil.Duration(d)))
 	}
 	if formatDay(a) != formatDay(b) && m.spansDays() {
@@ -208,10 +232,8 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 	return out
 }
 
-// drawRecord renders one log row of w cells, including cursor and selection highlighting. nw is the width of the node
-// column.
-func (l *logPage) drawRecord(m *Model, e *event.Event, id uint32, selected bool, w, nw int) string {
-	text := l.formatRecord(m, e, id, w, nw)
+// highlightLine adds the highlighting of the cursor or the selection to one line of record id.
+func (l *logPage) highlightLine(m *Model, text string, id uint32, selected bool, w int) string {
 	if selected && l.activeSearch != nil {
 		plain := fitWidth(m.symbols.cursor+stripANSI(text), w)
 		return l.activeSearch.highlightCursorRow(m, plain)
@@ -222,7 +244,17 @@ func (l *logPage) drawRecord(m *Model, e *event.Event, id uint32, selected bool,
 	return m.renderRow(text, selected, w)
 }
 
-func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) string {
+// formatRow returns the lines of a row, whose record is e. There are at most h.
+func (l *logPage) formatRow(m *Model, e *event.Event, row, w, h int) []string {
+	lead := l.formatLead(m, e, l.idAt(m, row), w) + m.repeatCount(l.repeatsAt(row))
+	if l.wraps {
+		return l.wrapRecord(m, e, lead, w, h)
+	}
+	return []string{l.formatRecord(m, e, lead, w)}
+}
+
+// formatLead returns what precedes the message of a record: its time, its mark, its level and its node.
+func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string {
 	sign := " "
 	switch {
 	case l.marks[id]:
@@ -247,9 +279,14 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 		left += style(level) + " "
 	}
 	if len(m.result.Nodes) != 1 {
-		left += m.renderInNodeColor(node, fitWidth(sanitize(node), nw)) + " "
+		left += m.renderInNodeColor(node, fitWidth(sanitize(node), m.nodeWidth())) + " "
 	}
-	room := w - 1 - width(left)
+	return left
+}
+
+// formatRecord returns lead and the message of e on one line, for a page of w cells.
+func (l *logPage) formatRecord(m *Model, e *event.Event, lead string, w int) string {
+	room := w - 1 - width(lead)
 	e = m.withNames(e)
 	text := truncate(skipCells(m.formatMessage(e), l.scrollX), room)
 	if l.activeSearch != nil {
@@ -258,7 +295,7 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 	if e.Level >= event.LevelWarning && l.activeSearch == nil {
 		text = m.styles.level(e.Level).Render(text)
 	}
-	return left + text
+	return lead + text
 }
 
 // laneGutter renders one symbol per node for its state at the given time, so that two leaders appear side by side. The

@@ -11,19 +11,16 @@ import (
 // jumpToRecord moves the cursor to record id. If the filter hides that record, jump turns the filter off and says so.
 func (l *logPage) jumpToRecord(m *Model, id uint32) {
 	l.stopFollowing(m)
-	if l.query != nil {
-		row := l.rowOf(m, id)
-		if row >= len(l.filterJob.ids) || l.filterJob.ids[row] != id {
-			l.disabledQuery, l.query = l.query, nil
-			l.filterJob.stop()
-			m.notify("turned off the filter, which hid this line; press x to restore it")
-		}
+	if l.isFilteredOut(m, id) {
+		l.disabledQuery, l.query = l.query, nil
+		l.filterJob.stop()
+		m.notify("turned off the filter, which hid this line; press x to restore it")
 	}
 	l.showDetails, l.n = false, l.rowCount(m)
 	if l.h < 2 { // the page has not been drawn yet
 		l.h = max(m.h/2, 8)
 	}
-	l.center(l.rowOf(m, id))
+	l.center(l.reveal(m, id))
 	l.goTo(m, l.cur, false)
 }
 
@@ -55,7 +52,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 		return m.notifyError("no gap " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
 	l.stopFollowing(m)
-	l.goTo(m, l.rowOf(m, log.At(best)), true)
+	l.goTo(m, l.reveal(m, log.At(best)), true)
 	return nil
 }
 
@@ -73,11 +70,11 @@ func (l *logPage) jumpToLevel(m *Model, step int, minLevel event.Level) tea.Cmd 
 func (l *logPage) jumpToNextWhere(m *Model, step int, keep func(*event.Event) bool, word string) tea.Cmd {
 	row := -1
 	if l.rowCount(m) > 0 {
-		if l.query == nil {
+		if ids, ok := l.shownIDs(); !ok {
 			row = m.opt.Log.Next(l.cur, step, keep)
 		} else {
-			for r := l.cur + step; r >= 0 && r < len(l.filterJob.ids); r += step {
-				if h := m.opt.Log.Head(l.filterJob.ids[r]); keep(&h) {
+			for r := l.cur + step; r >= 0 && r < len(ids); r += step {
+				if h := m.opt.Log.Head(ids[r]); keep(&h) {
 					row = r
 					break
 				}

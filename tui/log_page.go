@@ -16,6 +16,9 @@ type logPage struct {
 	hasID           bool
 	version         uint64
 	scrollX         int // horizontal scroll offset in cells
+	wraps           bool
+	pageRows        int // rows that PgUp and PgDn move by while lines are wrapped
+	fold            foldState
 	follow          bool
 	seenCount       int // length of the log when follow mode was paused
 	showDetails     bool
@@ -49,32 +52,56 @@ func (l *logPage) currentID(m *Model) uint32 {
 
 func newLogPage() *logPage { return &logPage{marks: map[uint32]bool{}, follow: true} }
 
-// rowCount returns the number of rows that pass the filter.
+// shownIDs returns the records that have a row. ok is false if every record has one.
+func (l *logPage) shownIDs() (ids []uint32, ok bool) {
+	if f := l.folded(); f != nil {
+		return f.ids, true
+	}
+	return l.filterJob.ids, l.query != nil
+}
+
+// rowCount returns the number of rows that remain after filtering and folding.
 func (l *logPage) rowCount(m *Model) int {
-	if l.query != nil {
-		return len(l.filterJob.ids)
+	if ids, ok := l.shownIDs(); ok {
+		return len(ids)
 	}
 	return m.opt.Log.Len()
 }
 
 func (l *logPage) idAt(m *Model, row int) uint32 {
-	if l.query != nil {
-		return l.filterJob.ids[row]
+	if ids, ok := l.shownIDs(); ok {
+		return ids[row]
 	}
 	return m.opt.Log.At(row)
 }
 
-// rowOf returns the row of record id or, if the filter hides it, the next row.
+// rowOf returns the row of record id or, if it is hidden, the next row.
 func (l *logPage) rowOf(m *Model, id uint32) int {
 	if m.opt.Log.Len() == 0 {
 		return 0
 	}
-	row := m.opt.Log.Row(id)
-	if l.query == nil {
-		return row
+	ids, ok := l.shownIDs()
+	if !ok {
+		return m.opt.Log.Row(id)
 	}
-	return min(sort.Search(len(l.filterJob.ids), func(i int) bool { return m.opt.Log.Row(l.filterJob.ids[i]) >= row }),
-		max(0, len(l.filterJob.ids)-1))
+	row, _ := m.searchRecords(ids, id)
+	return min(row, max(0, len(ids)-1))
+}
+
+// isFilteredOut reports whether the filter hides record id.
+func (l *logPage) isFilteredOut(m *Model, id uint32) bool {
+	if l.query == nil {
+		return false
+	}
+	_, found := m.searchRecords(l.filterJob.ids, id)
+	return !found
+}
+
+// searchRecords returns the position that id has or would have in ids, which are in log order, and whether it is there.
+func (m *Model) searchRecords(ids []uint32, id uint32) (int, bool) {
+	row := m.opt.Log.Row(id)
+	i := sort.Search(len(ids), func(i int) bool { return m.opt.Log.Row(ids[i]) >= row })
+	return i, i < len(ids) && ids[i] == id
 }
 
 // goTo moves the cursor to row and shares its line and time with the other pages.
@@ -117,7 +144,7 @@ func (l *logPage) enter(m *Model) {
 	}
 	l.stopFollowing(m)
 	l.showDetails = false
-	at, row := m.cursorTime, l.rowOf(m, id)
+	at, row := m.cursorTime, l.reveal(m, id)
 	l.h = max(l.h, m.h/2, 8) // the page may not have been drawn yet
 	l.center(row)
 	l.goTo(m, row, true)
@@ -155,7 +182,7 @@ func (l *logPage) restoreCursor(m *Model) {
 		l.id, l.hasID = l.idAt(m, l.cur), true
 		l.seenCount = m.opt.Log.Len()
 	case l.hasID:
-		row := l.rowOf(m, l.id)
+		row := l.reveal(m, l.id)
 		off := l.cur - l.top
 		l.cur, l.top = row, row-off
 		l.resize(l.n, l.h)
@@ -202,6 +229,9 @@ func (l *logPage) moveToEdge(m *Model, end bool) {
 func (l *logPage) height() int {
 	if l.showDetails {
 		return l.detailScroll.h
+	}
+	if l.wraps {
+		return max(1, l.pageRows)
 	}
 	return l.h
 }

@@ -123,7 +123,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, cmd
 	}
 	m.strip.updateWidthAndRange(m)
-	return m, tea.Batch(cmd, m.strip.requestHistogram(m))
+	return m, tea.Batch(cmd, m.strip.requestHistogram(m), m.log.requestFold(m))
 }
 
 func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
@@ -149,6 +149,8 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		if msg.seq == j.seq && j.query != nil {
 			return j.rerun(m, msg.kind)
 		}
+	case *foldedRows:
+		m.log.applyFold(m, msg)
 	case histogramMsg:
 		m.strip.counts, m.strip.countedKey, m.strip.requestedKey = msg.counts, msg.key, msg.key
 	case countMsg:

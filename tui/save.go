@@ -25,13 +25,13 @@ func (m *Model) save() tea.Cmd {
 			return savedNote("unredacted view", name, err)
 		}
 	}
-	n, log := m.log.rowCount(m), m.opt.Log
-	if n == 0 {
+	n, log := m.opt.Log.Len(), m.opt.Log
+	if m.log.rowCount(m) == 0 {
 		return m.notifyError("nothing to save here")
 	}
 	var ids []uint32 // nil if there is no filter
 	if m.log.query != nil {
-		ids = m.log.filterJob.ids
+		ids, n = m.log.filterJob.ids, len(m.log.filterJob.ids) // with the repeats that are folded
 	}
 	return whileSaving(nil, func() tea.Msg {
 		name, err := writeNewFile(dir, "zlog-view", ".log", func(w io.Writer) error {

@@ -128,7 +128,7 @@ func (l *logPage) hasHitAhead(m *Model, step int) bool {
 	if n == 0 || step < 0 {
 		return false
 	}
-	return m.opt.Log.Row(l.searchJob.ids[n-1]) >= l.cur && l.query == nil
+	return m.opt.Log.Row(l.searchJob.ids[n-1]) >= m.opt.Log.Row(l.currentID(m)) && l.query == nil
 }
 
 // jumpToNextHit moves to the next match in direction step. If here is true, a match under the cursor counts.
