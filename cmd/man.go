@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"zlog/tui"
 )
 
 // manCommand returns the hidden command that writes the man pages for release packages. The pages are generated from
@@ -99,10 +101,16 @@ func manPage(c *cobra.Command) []byte {
 	}
 	writeManOptions(&b, "OPTIONS", c.NonInheritedFlags())
 	writeManOptions(&b, "GLOBAL OPTIONS", c.InheritedFlags())
+	if manPageName(c) == "zlog-tui" {
+		b.WriteString(".SH KEYS\nA key that starts with \\(ha is typed with Ctrl.\n")
+		for _, g := range tui.Help() {
+			writeManEntries(&b, ".SS "+g.Title, g.Rows)
+		}
+	}
 	if !c.HasParent() {
 		b.WriteString(".SH EXIT STATUS\n" + exitStatusHelp + " After Ctrl-C, the status is 130.\n")
-		writeManEntries(&b, "FILES", manFiles)
-		writeManEntries(&b, "ENVIRONMENT", manEnvironment)
+		writeManEntries(&b, ".SH FILES", manFiles)
+		writeManEntries(&b, ".SH ENVIRONMENT", manEnvironment)
 	}
 	if c.Example != "" {
 		fmt.Fprintf(&b, ".SH EXAMPLES\n.nf\n%s\n.fi\n", escapeTroff(c.Example))
@@ -174,8 +182,8 @@ var (
 	}
 )
 
-func writeManEntries(b *bytes.Buffer, title string, list [][2]string) {
-	b.WriteString(".SH " + title + "\n")
+func writeManEntries(b *bytes.Buffer, heading string, list [][2]string) {
+	b.WriteString(heading + "\n")
 	for _, e := range list {
 		fmt.Fprintf(b, ".TP\n\\fB%s\\fR\n%s\n", escapeTroff(e[0]), escapeTroff(e[1]))
 	}
@@ -193,8 +201,8 @@ func manDate() string {
 
 // escapeTroff escapes s so that troff does not interpret any of it as a request or escape sequence.
 func escapeTroff(s string) string {
-	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`).
-		Replace(s)
+	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`,
+		"←", `\(<-`, "→", `\(->`, "↑", `\(ua`, "↓", `\(da`).Replace(s)
 	lines := strings.Split(s, "\n")
 	for i, l := range lines {
 		if strings.HasPrefix(l, ".") {

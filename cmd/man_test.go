@@ -45,6 +45,15 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 	}
 }
 
+func TestMan_TUIPageListsTheKeys(t *testing.T) {
+	page := string(manPage(findCommand(rootCommand(&env{}), "tui")))
+	for _, want := range []string{".SH KEYS\n", ".SS Read the log\n.TP\n\\fBb\\fR\nWrap long lines", `j/\(da k/\(ua`} {
+		if !strings.Contains(page, want) {
+			t.Errorf("no %q in:\n%s", want, page)
+		}
+	}
+}
+
 func TestEscapeTroff(t *testing.T) {
 	if got, want := escapeTroff(".so /etc/passwd\n'x \\fB -v"), "\\&.so /etc/passwd\n\\(aqx \\efB \\-v"; got != want {
 		t.Errorf("%q, want %q", got, want)

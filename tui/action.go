@@ -9,8 +9,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// action is a command bound to a key. The footer, the help and the palette are generated from the action table. If
-// several actions share a key, the first enabled one runs.
+// action is a command bound to a key. The footer and the palette are generated from the action table, and keyHelp
+// describes each action. If several actions share a key, the first enabled one runs.
 type action struct {
 	name         string // identifies the action in the palette and in tests
 	key          key.Binding

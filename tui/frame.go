@@ -51,8 +51,8 @@ func (m *Model) frame() []string {
 	}
 	lines := m.headlineRows()
 	lines = append(lines, m.tabs(len(lines)))
-	showsList := m.prompt != nil && m.prompt.kind == promptList
-	if m.compare == nil && !showsList {
+	fillsPage := m.prompt != nil && (m.prompt.kind == promptList || m.prompt.kind == promptHelp)
+	if m.compare == nil && !fillsPage {
 		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}
 	bottom := m.bottomLines()
@@ -61,7 +61,7 @@ func (m *Model) frame() []string {
 	var over []string
 	if m.prompt != nil {
 		room := max(body*2/3, 2)
-		if m.prompt.kind == promptHelp || showsList {
+		if fillsPage {
 			room = body
 		}
 		over = m.prompt.drawPanel(m, m.w, room)

@@ -106,7 +106,7 @@ var keyTests = map[string]struct {
 	"first":         {[]string{"2"}, cursorAtRow(0)},
 	"last":          {[]string{"2"}, cursorAtRow(59)},
 	"commands":      {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptPalette }},
-	"help":          {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "Keys: Answer") }},
+	"help":          {nil, shows("Understand an incident")},
 	"mouse":         {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.enableMouseCellMotionMsg") }},
 	"quit-now":      {[]string{"2", ":"}, func(s *testScreen) bool { return s.quit }},
 	"suspend":       {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.SuspendMsg") }},

@@ -21,7 +21,7 @@ const (
 	promptSearch  promptKind = iota
 	promptFilter             // same syntax as a search
 	promptPalette            // fuzzy search for an action
-	promptHelp               // full-page palette with syntax notes
+	promptHelp               // the keys, grouped by task
 	promptIgnore             // the reason for ignoring a finding
 	promptCompare            // an incident or path to compare with
 	promptOpen               // the path of more logs
@@ -52,6 +52,7 @@ type prompt struct {
 // promptItem is one choice in the list above a prompt.
 type promptItem struct {
 	name, key, desc string
+	group           string // for the help
 	enabled         bool
 	run             func(*Model) tea.Cmd
 
@@ -74,9 +75,10 @@ func (m *Model) openPrompt(kind promptKind) tea.Cmd {
 	case promptFilter:
 		p.input.SetValue(m.initialFilterText())
 		p.input.CursorEnd()
-	case promptPalette, promptHelp:
-		p.allItems, p.cur = m.paletteItems(kind == promptHelp), 0
-		p.filterItems()
+	case promptPalette:
+		p.allItems = m.paletteItems()
+	case promptHelp:
+		p.allItems = m.helpItems()
 	case promptFocus:
 		p.allItems = m.focusChoices()
 	case promptCompare:
@@ -159,7 +161,9 @@ func (p *prompt) refreshSuggestions(m *Model) tea.Cmd {
 	switch p.kind {
 	case promptList:
 		p.narrowList()
-	case promptPalette, promptHelp, promptCompare, promptFocus:
+	case promptHelp:
+		p.narrowHelp()
+	case promptPalette, promptCompare, promptFocus:
 		p.filterItems()
 	case promptFilter, promptSearch:
 		return p.previewQuery(m)
@@ -242,6 +246,8 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 		return p.drawPreview(m, w, h)
 	case promptList:
 		return p.drawList(m, w, h)
+	case promptHelp:
+		return p.drawHelp(m, w, h)
 	case promptTime:
 		return p.drawTimeHint(m, w)
 	case promptIgnore:
@@ -258,8 +264,6 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 		title, right = "Compare with", "or type the path to other logs"
 	case promptFocus:
 		title, right = "Focus on", "type a name, an ID or an address"
-	case promptHelp:
-		title, right, n = "Keys: "+pageNames[m.view], "Enter: run, Esc: close", h-1
 	}
 	out := []string{m.heading(title, right, w)}
 	n = max(1, n)
@@ -315,9 +319,8 @@ func (p *prompt) filterItems() {
 	}
 }
 
-// paletteItems returns an item for each action and report format, enabled ones first. If notes is true, it appends
-// notes on the query syntax and the symbols.
-func (m *Model) paletteItems(notes bool) []promptItem {
+// paletteItems returns an item for each action and report format, enabled ones first.
+func (m *Model) paletteItems() []promptItem {
 	var here, not []promptItem
 	for i := range m.actions {
 		a := &m.actions[i]
@@ -343,27 +346,7 @@ func (m *Model) paletteItems(notes bool) []promptItem {
 		here = append(here, promptItem{name: "report " + kind, desc: "save a redacted report as " + kind, enabled: true,
 			run: func(m *Model) tea.Cmd { return m.writeReport(kind) }})
 	}
-	here = append(here, not...)
-	if notes {
-		s := m.symbols
-		for _, n := range [][2]string{
-			{"filter, search", `word  this|that  !not  "exact text"`},
-			{"filter, search", "key=value  /regex/  ~fuzzy"},
-			{"filter, search", "name or ID  error  20:00-20:05 (quote for text)"},
-			{"filter, search", "level=error  node!=ctrl1  rule:raft-*  source:ctrl1*"},
-			{"filter, search", "since:10m (last 10 minutes)  until:19:40"},
-			{"timeline", s.leader + " leader  " + s.follower + " running  " + s.disconnected + " connection down"},
-			{"timeline", s.candidate + " no leader  " + s.down + " down  " + s.incident + " incident"},
-			{"log", s.critical + " error  " + s.warning + " warning  " + s.bullet + " info  " + s.dot + " other"},
-			{"log", s.evidence + " evidence  " + s.mark + " mark"},
-			{"mouse", "drag to select text; F2 enables clicks and scrolling"},
-		} {
-			here = append(here, promptItem{
-				name: n[0], desc: n[1], enabled: true, run: func(*Model) tea.Cmd { return nil },
-			})
-		}
-	}
-	return here
+	return append(here, not...)
 }
 
 // matchCounts holds the live match counts of the query being typed. A count is -1 until it is known.

@@ -5,7 +5,7 @@
 //	scans of the log ──────────┘
 //
 // It follows the Elm architecture: only messages change the Model, and the screen is drawn from the Model alone. Every
-// key binding is an action in one table, from which the footer, the help and the palette are generated. The package
+// key binding is an action in one table, from which the footer, the help and the palette take their keys. The package
 // does not read or parse logs: results arrive as Updates, and lines come from a Log.
 package tui
 

@@ -1,0 +1,227 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+)
+
+// helpEntry describes one or more related actions. Their keys come from the action table.
+type helpEntry struct {
+	actions string // their names, separated by spaces
+	text    string
+}
+
+// keyHelp lists every action that is not hidden, grouped by task. The help and the man page are generated from it.
+var keyHelp = []struct {
+	title   string
+	entries []helpEntry
+}{
+	{"Understand an incident", []helpEntry{
+		{"next-incident previous-incident", "Select the next or previous incident"},
+		{"reasoning", "Show why zlog reached this conclusion"},
+		{"changes", "Show what changed around this time"},
+		{"all-evidence", "Show all the evidence, or less"},
+		{"tree-in tree-out", "Expand or collapse an effect"},
+		{"about", "Focus on a node, client or service"},
+		{"about-line", "Focus on what this line is about"},
+		{"compare", "Compare with another incident or log"},
+		{"next-difference previous-difference", "Go to the next or previous difference"},
+	}},
+	{"Move around", []helpEntry{
+		{"expand collapse open-line copy-step copy-text open-incident details open", "Open, expand or copy this row"},
+		{"back", "Go back, or undo a filter or search"},
+		{"page-Answer page-Log page-Time page-Files", "Show the Answer, Log, Time or Files page"},
+		{"next-page previous-page", "Show the next or previous page"},
+		{"down up", "Move down or up"},
+		{"half-down half-up", "Move down or up by half a screen"},
+		{"page-down page-up", "Move down or up by a screen"},
+		{"first last", "Go to the first or last row"},
+	}},
+	{"Read the log", []helpEntry{
+		{"wrap", "Wrap long lines, or stop wrapping"},
+		{"fold", "Fold repeated messages, or unfold them"},
+		{"explain", "Hide or show the meaning of the line"},
+		{"left right", "Scroll left or right"},
+		{"far-left far-right", "Scroll to the start, or far to the right"},
+		{"follow", "Follow new lines"},
+		{"open-more", "Add more logs"},
+	}},
+	{"Find lines", []helpEntry{
+		{"search", "Search"},
+		{"next-match previous-match", "Go to the next or previous match"},
+		{"same-message", "Search for this line's message"},
+		{"filter", "Show only the lines that match a filter"},
+		{"filter-off", "Turn the filter off or on"},
+		{"next-error previous-error", "Go to the next or previous error"},
+		{"next-warning previous-warning", "Go to the next or previous warning"},
+		{"next-evidence previous-evidence", "Go to the next or previous evidence"},
+		{"next-gap previous-gap", "Go to the next or previous gap in the logs"},
+		{"mark next-mark", "Mark this line, or go to the next mark"},
+	}},
+	{"Move in time", []helpEntry{
+		{"go-to", "Go to a time"},
+		{"zoom-in zoom-out", "Zoom the time strip in or out"},
+		{"earlier later", "Move earlier or later on the Time page"},
+		{"far-earlier far-later", "Move ten times as far"},
+	}},
+	{"Copy, save and ignore", []helpEntry{
+		{"copy", "Choose what to copy"},
+		{"copy-this", "Copy this row"},
+		{"select", "Select several lines"},
+		{"report", "Save a redacted report"},
+		{"save", "Save this view, unredacted"},
+		{"ignore", "Ignore this finding from now on"},
+	}},
+	{"Control zlog", []helpEntry{
+		{"help", "Show this help"},
+		{"commands", "Run a command by name"},
+		{"mouse", "Use the mouse to click, or to select text"},
+		{"redraw", "Redraw the screen"},
+		{"suspend", "Suspend zlog; resume it with fg"},
+		{"quit", "Go back, or quit from the Answer page"},
+		{"quit-now", "Quit immediately"},
+	}},
+}
+
+var filterHelp = HelpGroup{"Filter and search terms", [][2]string{
+	{"this|that", "Lines with either word"},
+	{"!word", "Lines without the word"},
+	{`"exact text"`, "Exact text"},
+	{"/regex/", "A regular expression"},
+	{"~ldrshp", "These letters in order, within one word"},
+	{"ctrl2", "Lines from or about a node or service"},
+	{"node=ctrl2", "Only that node's own log; != excludes it"},
+	{"error", "This level and above"},
+	{"key=value", "A field; * matches any text"},
+	{"20:00-20:05", "A time range"},
+	{"since:10m", "The last ten minutes of the logs"},
+	{"until:19:40", "Lines up to a time"},
+	{"rule:raft-*", "Lines that match a rule"},
+	{"source:ctrl1*", "Lines from some files"},
+}}
+
+func symbolHelp(s *symbols) HelpGroup {
+	return HelpGroup{"Symbols", [][2]string{
+		{s.leader + " " + s.follower, "The node is the Raft leader, or is running"},
+		{s.candidate + " " + s.disconnected, "The node has no leader, or lost a connection"},
+		{s.down + " " + s.incident, "The node is down; an incident"},
+		{s.critical + " " + s.warning + " " + s.bullet + " " + s.dot, "Error, warning, info and other log levels"},
+		{s.evidence + " " + s.mark, "Evidence; a line that you marked"},
+	}}
+}
+
+// A HelpGroup is a section of the help. Each row holds what to type and what that does.
+type HelpGroup struct {
+	Title string
+	Rows  [][2]string
+}
+
+// Help returns the keys, grouped by task, and the terms of a filter.
+func Help() (groups []HelpGroup) {
+	all := actions()
+	for _, g := range keyHelp {
+		group := HelpGroup{Title: g.title}
+		for _, e := range g.entries {
+			group.Rows = append(group.Rows, [2]string{keysOf(e.actionsIn(all)), e.text})
+		}
+		groups = append(groups, group)
+	}
+	return append(groups, filterHelp)
+}
+
+func (e helpEntry) actionsIn(all []action) (found []action) {
+	for name := range strings.FieldsSeq(e.actions) {
+		found = append(found, all[slices.IndexFunc(all, func(a action) bool { return a.name == name })])
+	}
+	return found
+}
+
+func keysOf(list []action) string {
+	var keys []string
+	for _, a := range list {
+		keys = append(keys, a.key.Help().Key)
+	}
+	return strings.Join(slices.Compact(keys), " ")
+}
+
+// helpItems returns the rows of the help. Enter runs the first action of a row that is enabled.
+func (m *Model) helpItems() (items []promptItem) {
+	for _, g := range keyHelp {
+		for _, e := range g.entries {
+			list := e.actionsIn(m.actions)
+			item := promptItem{group: g.title, name: e.actions, key: keysOf(list), desc: e.text}
+			item.run = func(m *Model) tea.Cmd { return m.notifyError(item.key + ": " + list[0].disabledHint) }
+			if i := slices.IndexFunc(list, func(a action) bool { return a.enabled == nil || a.enabled(m) }); i >= 0 {
+				item.enabled, item.run = true, list[i].run
+			}
+			items = append(items, item)
+		}
+	}
+	for _, g := range []HelpGroup{filterHelp, symbolHelp(m.symbols)} {
+		for _, row := range g.Rows {
+			items = append(items, promptItem{
+				group: g.Title, key: row[0], desc: row[1], enabled: true, run: func(*Model) tea.Cmd { return nil },
+			})
+		}
+	}
+	return items
+}
+
+// narrowHelp keeps the rows that contain every typed word, in their groups. A single character selects a key.
+func (p *prompt) narrowHelp() {
+	typed := strings.TrimSpace(p.input.Value())
+	p.items = slices.DeleteFunc(slices.Clone(p.allItems), func(item promptItem) bool {
+		if len(typed) == 1 {
+			return !slices.Contains(strings.Fields(strings.ReplaceAll(item.key, "/", " ")+" "+item.key), typed)
+		}
+		text := strings.ToLower(item.group + " " + item.key + " " + item.desc + " " + item.name)
+		return slices.ContainsFunc(strings.Fields(strings.ToLower(typed)),
+			func(word string) bool { return !strings.Contains(text, word) })
+	})
+	p.cur = min(0, len(p.items)-1)
+}
+
+// The widths of the column of keys, and of the narrowest column that holds a whole row of the help.
+const (
+	helpKeyWidth    = 17
+	helpColumnWidth = 64
+)
+
+// drawHelp renders the screenful of the help that has the cursor, in two columns if there is room.
+func (p *prompt) drawHelp(m *Model, w, h int) []string {
+	columns, rows, columnWidth := 1, max(h-1, 1), w
+	if w >= 2*helpColumnWidth {
+		columns, columnWidth = 2, (w-3)/2
+	}
+	var lines []string
+	cursor := 0
+	for i, item := range p.items {
+		if i == 0 || item.group != p.items[i-1].group {
+			if (len(lines)+1)%rows == 0 { // keep a title with its first row
+				lines = append(lines, "")
+			}
+			lines = append(lines, " "+m.styles.accent.Render(item.group))
+		}
+		text := m.styles.bold.Render(fitWidth(item.key, helpKeyWidth)) + item.desc
+		if !item.enabled {
+			text = m.styles.dim.Render(stripANSI(text))
+		}
+		if i == p.cur {
+			cursor = len(lines)
+		}
+		lines = append(lines, m.renderRow("  "+text, i == p.cur, columnWidth))
+	}
+	lines = lines[cursor-cursor%(rows*columns):]
+	hint := "Enter: run, Esc: close"
+	if len(lines) > rows*columns {
+		hint = "PgDn: more, " + hint
+	}
+	out := []string{m.heading("Keys", hint, w)}
+	lines = append(lines, make([]string, rows*columns)...)
+	if columns == 1 {
+		return append(out, lines[:rows]...)
+	}
+	return append(out, m.joinColumns(lines, columnWidth, lines[rows:], columnWidth, rows)...)
+}
