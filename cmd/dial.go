@@ -30,6 +30,7 @@ func dialCommand(e *env) *cobra.Command {
 		Example: `  zlog dial billing client.log router-a.log ctrl1.log router-b.log host.log
   zlog dial billing events.json terminators.json
   zlog dial *.log`,
+		ValidArgsFunction: e.completeDialArgs,
 	}
 	in.register(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
@@ -38,6 +39,7 @@ func dialCommand(e *env) *cobra.Command {
 	f := c.Flags()
 	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")
 	groupFlags(f, outputGroup, "service")
+	_ = c.RegisterFlagCompletionFunc("service", e.completeServices)
 	f.Lookup("node").Usage = "`NAME` trace only the dials of this client"
 	hideFlags(f, "only", "skip", "baseline")
 	c.RunE = func(cc *cobra.Command, args []string) error {

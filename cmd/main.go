@@ -169,8 +169,7 @@ func rootCommand(e *env) *cobra.Command {
 		mcpCommand(e), fleetCommand(e), rulesCommand(e), versionCommand(e), storesTopic(), demoCommand(e),
 		manCommand(e))
 	c.SetOut(e.out) // before the next line, because the completion command captures the writer
-	c.InitDefaultCompletionCmd()
-	findCommand(c, "completion").Short = "Generate a shell completion script"
+	addCompletionCommand(c)
 	addUsageToArgCountErrors(c)
 	return c
 }

@@ -177,6 +177,7 @@ var (
 		{"ZLOG_STORE_TOKEN, ZLOG_STORE_API_KEY, ZLOG_STORE_USER, ZLOG_STORE_PASSWORD", "Log store credentials."},
 		{"HTTPS_PROXY, HTTP_PROXY, NO_PROXY", "Proxy settings for the log store."},
 		{"XDG_CONFIG_HOME, HOME", "The location of per-user rules."},
+		{"ZLOG_COMPLETE_REST", "Set by the completion scripts to the part of the command line after the cursor."},
 		{"TMUX", "If set, the TUI copies text to the clipboard through tmux."},
 		{"TMPDIR", "The directory for temporary files, such as buffered standard input."},
 	}
