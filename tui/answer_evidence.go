@@ -20,20 +20,10 @@ func (c *chainBuilder) answerOf(l *chainLink) *summary.Answer {
 }
 
 // quotesOf returns the most informative evidence of l, or all of it after Space is pressed.
-func (c *chainBuilder) quotesOf(l *chainLink) (rows []summary.Quote) {
+func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 	if c.page.showAllEvidence {
-		rows = c.m.cite().FullEvidence(c.evidenceOf(l))
-	} else {
-		rows = c.keyQuotesOf(l)
+		return c.m.cite().FullEvidence(c.evidenceOf(l))
 	}
-	for i, q := range rows {
-		rows[i].Time.Time = c.m.correctedLineTime(q.Source, q.Line, q.Time.Time)
-	}
-	return rows
-}
-
-// keyQuotesOf returns as much of the most informative evidence of l as the size of the chain allows.
-func (c *chainBuilder) keyQuotesOf(l *chainLink) []summary.Quote {
 	rows := c.m.cite().KeyEvidence(c.answerOf(l))
 	for l == c.root && len(rows) > c.size.quotes {
 		i := leastInformative(rows)

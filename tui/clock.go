@@ -24,15 +24,6 @@ func (m *Model) describeCorrection(id uint32) string {
 	return fmt.Sprintf(format, formatTimestamp(m.opt.Log.Head(id).Time), textutil.Duration(offset.Abs()))
 }
 
-// correctedLineTime returns the time that the Log page shows for a cited line, if its clock was corrected. Otherwise it
-// returns cited, the time that the result gives for the line.
-func (m *Model) correctedLineTime(source string, line int, cited time.Time) time.Time {
-	if id, ok := m.locate(source, line); ok && !cited.IsZero() && m.clockOffset(id) != 0 {
-		return m.opt.Log.CorrectedTime(id)
-	}
-	return cited
-}
-
 // onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for the methods of
 // Log that pass records with the time that was logged, and is not safe for concurrent use.
 func (m *Model) onCommonClock(keep func(*event.Event) bool) func(*event.Event) bool {

@@ -45,9 +45,7 @@ func (p *plainSession) printEvidence() {
 		return
 	}
 	for i, q := range p.m.cite().FullEvidence(d.Evidence) {
-		q.Time.Time = p.m.correctedLineTime(q.Source, q.Line, q.Time.Time)
-		at := q.Qualify(p.m.cite().Time(q.Time))
-		p.printLabeled(strconv.Itoa(i+1), at+" "+summary.EnsurePeriod(q.String())+" "+q.Location)
+		p.printLabeled(strconv.Itoa(i+1), q.At+" "+summary.EnsurePeriod(q.String())+" "+q.Location)
 	}
 }
 

@@ -23,8 +23,7 @@ func (m *Model) showReasoning() tea.Cmd {
 		}
 	}
 	for _, q := range m.cite().FullEvidence(d.Evidence) {
-		at := m.formatTime(m.correctedLineTime(q.Source, q.Line, q.Time.Time))
-		add("evidence", at+" "+q.Node+": "+cmp.Or(q.Label, q.Message.Text), q.Source, q.Line)
+		add("evidence", m.formatTime(q.Time.Time)+" "+q.Node+": "+cmp.Or(q.Label, q.Message.Text), q.Source, q.Line)
 	}
 	m.openList(lineList{title: "Reasoning", subtitle: summary.ForFinding(m.result, d).Headline}, items, 0)
 	return nil
