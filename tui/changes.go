@@ -156,7 +156,7 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 	if m.w >= 100 {
 		text += fitWidth(sanitize(m.nodeName(e.Source, e.Stream)), m.nodeWidth()) + " "
 	}
-	item := lineItem(text+m.formatMessage(m.withNames(e)), e.Source, e.Line, at)
+	item := lineItem(text+m.fitMessage(m.withNames(e), max(m.w-1-width(text), minWidth)), e.Source, e.Line, at)
 	item.isQuote = true
 	item.run = func(m *Model) tea.Cmd {
 		m.log.applyFilter(m, nil)

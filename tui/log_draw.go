@@ -288,7 +288,10 @@ func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string 
 func (l *logPage) formatRecord(m *Model, e *event.Event, lead string, w int) string {
 	room := w - 1 - width(lead)
 	e = m.withNames(e)
-	text := truncate(skipCells(m.formatMessage(e), l.scrollX), room)
+	text := m.fitMessage(e, room)
+	if l.scrollX > 0 {
+		text = truncate(skipCells(m.formatMessage(e), l.scrollX), room)
+	}
 	if l.activeSearch != nil {
 		text = l.activeSearch.highlightRow(m, text, e.Text, room)
 	}

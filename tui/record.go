@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report/summary"
 )
 
 // errorFields lists the fields that hold the reason for a failure.
@@ -35,6 +36,23 @@ func qualifiedMessage(e *event.Event) string {
 		return sanitize(e.Msg)
 	}
 	return sanitize(path.Base(e.Func) + ": " + e.Msg)
+}
+
+// fitMessage formats a record for a row of w cells. A failure that is too long gives up its other fields and then its
+// middle, because the end of an error chain names the cause. Any other record loses its end.
+func (m *Model) fitMessage(e *event.Event, w int) string {
+	text := qualifiedMessage(e)
+	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
+		return f.Value != "" && slices.Contains(errorFields, f.Key)
+	})
+	if i >= 0 {
+		text += "  " + e.Fields[i].Key + "=" + sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
+	}
+	if width(text) <= w || w < minWrapWidth || i < 0 && e.Level < event.LevelWarning {
+		return truncate(m.formatMessage(e), w)
+	}
+	// FitQuote keeps three quarters of the width that it is given, and adds an ellipsis.
+	return truncate(summary.FitQuote(text, "", min((w-3)*4/3, width(text)-1)), w)
 }
 
 func truncateBytes(s string, n int) string {
