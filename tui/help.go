@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -57,7 +58,7 @@ var keyHelp = []struct {
 		{"next-error previous-error", "Go to the next or previous error"},
 		{"next-warning previous-warning", "Go to the next or previous warning"},
 		{"next-evidence previous-evidence", "Go to the next or previous evidence"},
-		{"next-gap previous-gap", "Go to the next or previous gap in the logs"},
+		{"next-gap previous-gap", "Go to the next or previous gap in time"},
 		{"mark next-mark", "Mark this line, or go to the next mark"},
 	}},
 	{"Move in time", []helpEntry{
@@ -104,8 +105,8 @@ var filterHelp = HelpGroup{"Filter and search terms", [][2]string{
 
 func symbolHelp(s *symbols) HelpGroup {
 	return HelpGroup{"Symbols", [][2]string{
-		{s.leader + " " + s.follower, "The node is the Raft leader, or is running"},
-		{s.candidate + " " + s.disconnected, "The node has no leader, or lost a connection"},
+		{s.leader + " " + s.follower, "The node is the Raft leader; is running"},
+		{s.candidate + " " + s.disconnected, "The node has no leader; lost a connection"},
 		{s.down + " " + s.incident, "The node is down; an incident"},
 		{s.critical + " " + s.warning + " " + s.bullet + " " + s.dot, "Error, warning, info and other log levels"},
 		{s.evidence + " " + s.mark, "Evidence; a line that you marked"},
@@ -183,9 +184,17 @@ func (p *prompt) narrowHelp() {
 	p.cur = min(0, len(p.items)-1)
 }
 
+// turnHelpPage moves the cursor to the top of the next screenful if step is positive, or else of the previous one.
+func (p *prompt) turnHelpPage(step int) {
+	if p.cur >= 0 && len(p.helpPages) == len(p.items) {
+		first, _ := slices.BinarySearch(p.helpPages, p.helpPages[p.cur]+cmp.Compare(step, 0))
+		p.cur = min(first, len(p.items)-1)
+	}
+}
+
 // The widths of the column of keys, and of the narrowest column that holds a whole row of the help.
 const (
-	helpKeyWidth    = 17
+	helpKeyWidth    = 16
 	helpColumnWidth = 64
 )
 
@@ -197,6 +206,7 @@ func (p *prompt) drawHelp(m *Model, w, h int) []string {
 	}
 	var lines []string
 	cursor := 0
+	p.helpPages = nil
 	for i, item := range p.items {
 		if i == 0 || item.group != p.items[i-1].group {
 			if (len(lines)+1)%rows == 0 { // keep a title with its first row
@@ -208,6 +218,7 @@ func (p *prompt) drawHelp(m *Model, w, h int) []string {
 		if !item.enabled {
 			text = m.styles.dim.Render(stripANSI(text))
 		}
+		p.helpPages = append(p.helpPages, len(lines)/(rows*columns))
 		if i == p.cur {
 			cursor = len(lines)
 		}

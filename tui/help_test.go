@@ -26,7 +26,7 @@ func TestHelp_ShowsEveryRowWholeWithoutInternalNames(t *testing.T) {
 		s := newTestScreen(t, size[0], size[1])
 		s.press("?")
 		seen := s.text()
-		for range 9 {
+		for range 4 {
 			s.press("pgdown")
 			seen += s.text()
 		}

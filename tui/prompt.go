@@ -47,6 +47,7 @@ type prompt struct {
 	counts        matchCounts
 	ignorePattern string   // for promptIgnore
 	list          lineList // for promptList
+	helpPages     []int    // for promptHelp: the screenful on which each item was last drawn
 }
 
 // promptItem is one choice in the list above a prompt.
@@ -136,6 +137,9 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		return p.list.resize(m, -1)
 	case key == "right" && p.list.resize != nil:
 		return p.list.resize(m, 1)
+	case p.kind == promptHelp && (key == "pgup" || key == "pgdown"):
+		p.turnHelpPage(promptMoveKeys[key])
+		return nil
 	case promptMoveKeys[key] != 0 && len(p.items) > 0:
 		p.step(promptMoveKeys[key])
 		return nil
