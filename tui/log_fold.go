@@ -11,8 +11,9 @@ import (
 	"zlog/internal/search/query"
 )
 
-// maxRepeatPause is the longest pause within a run of repeats. It spans a retry that happens once a minute.
-const maxRepeatPause = 2 * time.Minute
+// maxRepeatPause is the longest pause within a run of repeats. It spans routine messages that come every five
+// minutes, such as the renewal of a router's data model subscription.
+const maxRepeatPause = 10 * time.Minute
 
 // A repeatRun is the records that one row stands for.
 type repeatRun struct{ count, lastID uint32 }

@@ -212,7 +212,10 @@ func (l *logPage) move(m *Model, d int) {
 	if d < 0 {
 		l.stopFollowing(m)
 	}
-	l.goTo(m, l.cur+d, false)
+	top := l.top
+	if l.goTo(m, l.cur+d, false); l.wraps {
+		l.top = top // rows differ in height, so fitWrapped does the scrolling
+	}
 }
 
 func (l *logPage) moveToEdge(m *Model, end bool) {
