@@ -29,6 +29,9 @@ func TestTUI_GoldenNetworkScreens(t *testing.T) {
 			for i := 0; i < 10 && !regexp.MustCompile(`▌[├└]─▸`).MatchString(s.text()); i++ {
 				s.press("j")
 			}
+			if regexp.MustCompile(`▌└─▸ \d+ effects`).MatchString(s.text()) { // whole quotes leave no room for one
+				s.press("enter")
+			}
 			record("effect expanded", "enter")
 			record("log at the effect", "j", "enter")
 			record("time", "3")
