@@ -21,6 +21,7 @@ type answerPage struct {
 	unfolded        map[string]bool      // by item key, the rows that the user has unfolded or folded
 	lanes           []rankedLane         // ordered for the chosen incident
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
+	laterIncident   *summary.Answer      // of the chosen incident, if it is in the list but not the first
 	bestEvidenceKey string               // item key of the most informative evidence line
 	w               int
 	builtFor        answerCacheKey // inputs from which items was built
@@ -319,7 +320,7 @@ func (m *Model) findFirstMatch(u *answerItem) (uint32, bool) {
 	from := max(0, m.opt.Log.RowAtTime(u.time.Time)-20)
 	for row := from; row < min(from+500, m.opt.Log.Len()); row++ {
 		id := m.opt.Log.At(row)
-		if e := m.opt.Log.Events([]uint32{id})[0]; !e.Time.Before(u.time.Time) {
+		if e := m.opt.Log.Events([]uint32{id})[0]; !m.opt.Log.CorrectedTime(id).Before(u.time.Time) {
 			if k := m.opt.Meaning(&e); k != nil && k.ID == u.ignorePattern {
 				return id, true
 			}

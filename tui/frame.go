@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"sort"
 	"strings"
@@ -50,8 +51,8 @@ func (m *Model) frame() []string {
 	}
 	lines := m.headlineRows()
 	lines = append(lines, m.tabs(len(lines)))
-	showsList := m.prompt != nil && m.prompt.kind == promptList
-	if m.compare == nil && !showsList {
+	fillsPage := m.prompt != nil && (m.prompt.kind == promptList || m.prompt.kind == promptHelp)
+	if m.compare == nil && !fillsPage {
 		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}
 	bottom := m.bottomLines()
@@ -60,7 +61,7 @@ func (m *Model) frame() []string {
 	var over []string
 	if m.prompt != nil {
 		room := max(body*2/3, 2)
-		if m.prompt.kind == promptHelp || showsList {
+		if fillsPage {
 			room = body
 		}
 		over = m.prompt.drawPanel(m, m.w, room)
@@ -83,7 +84,8 @@ func (m *Model) tooSmallMessage() []string {
 	return wrap(fmt.Sprintf(format, m.w, m.h, minWidth, minHeight), max(m.w, 4))
 }
 
-// headline returns the top line of the screen. In follow mode it shows a new finding until the user opens it.
+// headline returns the top line of the screen, which names the selected incident. In follow mode it shows a new finding
+// until the user opens it.
 func (m *Model) headline() string {
 	if m.latest.Err != nil {
 		return m.styles.critical.Render(m.symbols.critical + " " + sanitize(m.latest.Err.Error()))
@@ -91,7 +93,7 @@ func (m *Model) headline() string {
 	if m.resultVersion == 0 {
 		return m.styles.bold.Render("Reading logs" + m.symbols.ellipsis)
 	}
-	a := m.overallSummary()
+	a := cmp.Or(m.answer.laterIncident, m.overallSummary())
 	head, aside := a.Headline, a.Subtitle
 	mark := a.Status
 	if d := m.unseenFinding(); d != nil {

@@ -57,7 +57,6 @@ type Model struct {
 
 	// Caches for values that every redraw needs.
 	cachedIncidents *incidentList
-	cachedPhrases   map[string]bool
 	cachedNames     map[string]string // by ID
 	survey          *survey
 	unusualGap      time.Duration // 0 until it is computed
@@ -124,7 +123,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, cmd
 	}
 	m.strip.updateWidthAndRange(m)
-	return m, tea.Batch(cmd, m.strip.requestHistogram(m))
+	return m, tea.Batch(cmd, m.strip.requestHistogram(m), m.log.requestFold(m))
 }
 
 func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
@@ -150,6 +149,8 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		if msg.seq == j.seq && j.query != nil {
 			return j.rerun(m, msg.kind)
 		}
+	case *foldedRows:
+		m.log.applyFold(m, msg)
 	case histogramMsg:
 		m.strip.counts, m.strip.countedKey, m.strip.requestedKey = msg.counts, msg.key, msg.key
 	case countMsg:
@@ -236,11 +237,11 @@ func (m *Model) applyUpdate(u Update) {
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
-	m.result, m.cachedSummary, m.cachedIncidents, m.cachedPhrases = r, nil, nil, nil
+	m.result, m.cachedSummary, m.cachedIncidents = r, nil, nil
 	m.cachedNames, m.cachedCiter = nil, nil
 	m.unusualGap = 0
 	m.resultVersion++
-	m.log.evidenceCache = nil
+	m.log.evidenceCache, m.log.timeCache = nil, time.Time{}
 	m.answer.learn(m)
 }
 

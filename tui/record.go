@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report/summary"
 )
 
 // errorFields lists the fields that hold the reason for a failure.
@@ -18,11 +19,11 @@ var errorFields = []string{"error", "err", "reason", "cause"}
 func (m *Model) formatMessage(e *event.Event) string {
 	var errs, rest strings.Builder
 	for _, f := range e.Fields {
-		field := "  " + sanitize(f.Key) + "=" + sanitize(truncateBytes(f.Value, 400))
+		key := "  " + sanitize(f.Key) + "="
 		if slices.Contains(errorFields, f.Key) {
-			errs.WriteString(field)
+			errs.WriteString(key + sanitize(truncateBytes(f.Value, 8<<10)))
 		} else if f.Key != "_context" && f.Key != "_channels" {
-			rest.WriteString(field)
+			rest.WriteString(key + sanitize(truncateBytes(f.Value, 400)))
 		}
 	}
 	return qualifiedMessage(e) + errs.String() + rest.String()
@@ -37,25 +38,21 @@ func qualifiedMessage(e *event.Event) string {
 	return sanitize(path.Base(e.Func) + ": " + e.Msg)
 }
 
-// fitMessage formats a record in at most w cells. It gives up the other fields first, then the middle of the message
-// and its error, because the end of an error chain names the cause. An error that a finding quotes is kept.
+// fitMessage formats a record for a row of w cells. A failure that is too long gives up its other fields and then its
+// middle, because the end of an error chain names the cause. Any other record loses its end.
 func (m *Model) fitMessage(e *event.Event, w int) string {
-	msg := qualifiedMessage(e)
+	text := qualifiedMessage(e)
 	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
 		return f.Value != "" && slices.Contains(errorFields, f.Key)
 	})
-	if i < 0 {
-		if phrase := m.matchedPhrase(msg); width(msg) > w && (e.Level >= event.LevelWarning || phrase != "") {
-			return elideKeeping(msg, phrase, w)
-		}
+	if i >= 0 {
+		text += "  " + e.Fields[i].Key + "=" + sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
+	}
+	if width(text) <= w || w < minWrapWidth || i < 0 && e.Level < event.LevelWarning {
 		return truncate(m.formatMessage(e), w)
 	}
-	reason := sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
-	if width(msg+"  "+e.Fields[i].Key+"="+reason) < w {
-		return truncate(m.formatMessage(e), w)
-	}
-	msg += ": " + reason
-	return elideKeeping(msg, m.matchedPhrase(msg), w)
+	// FitQuote keeps three quarters of the width that it is given, and adds an ellipsis.
+	return truncate(summary.FitQuote(text, "", min((w-3)*4/3, width(text)-1)), w)
 }
 
 func truncateBytes(s string, n int) string {
@@ -66,18 +63,19 @@ func truncateBytes(s string, n int) string {
 }
 
 // recordDetailLines renders the detail view of e: its message, fields, explanation, origin and raw text.
-func (m *Model) recordDetailLines(e *event.Event, w int) []string {
+func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 	s := &labeledText{m: m, w: w, indent: 11}
 	for _, f := range e.Fields {
 		s.indent = max(s.indent, min(width(sanitize(f.Key))+2, 17))
 	}
 	plain := m.styles.plain.Render
 	level := m.styles.level(e.Level).Render(levelName(e.Level))
-	head := formatTimestamp(e.Time) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
+	head := formatTimestamp(m.opt.Log.CorrectedTime(id)) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
 	if e.Untimed {
 		head = "after " + head
 	}
 	s.lines = append(s.lines, " "+head)
+	s.addParagraph("Clock", m.describeCorrection(id), plain)
 	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
 	for _, f := range e.Fields {
 		k := sanitize(f.Key)
@@ -88,7 +86,7 @@ func (m *Model) recordDetailLines(e *event.Event, w int) []string {
 			s.addParagraph("", truncateBytes(f.Value, 8<<10), plain)
 		}
 	}
-	k := m.cachedMeaning(m.log.currentID(m), e)
+	k := m.cachedMeaning(id, e)
 	for _, t := range m.explanationParts(e, k) {
 		s.addParagraph(t.label, t.text, t.style)
 	}

@@ -40,7 +40,7 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 // shortQuote returns the message of a line, with only those fields whose values appear in context.
 func shortQuote(q *summary.Quote, context string) string {
 	quote := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(context), "\n", " ")
-	return fitQuote(quote, q.Phrase, maxQuoteWidth)
+	return summary.FitQuote(quote, q.Phrase, maxQuoteWidth)
 }
 
 // withKeyEvidence adds to the first lines of the leading finding those that the header quotes, so that each has details
