@@ -41,7 +41,8 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 // evidenceOf returns the evidence of l, without that of its other occurrences.
 func (c *chainBuilder) evidenceOf(l *chainLink) (rows []diagnosis.Evidence) {
 	for _, e := range l.finding.Evidence {
-		if l == c.root && len(l.finding.Occurrences) < 2 || summary.InOccurrence(l.finding, e.Time) {
+		hasOneOccurrence := l == c.root && len(l.finding.Occurrences) < 2
+		if hasOneOccurrence || summary.InOccurrence(l.finding, summary.LineTime(c.m.result, &e)) {
 			rows = append(rows, e)
 		}
 	}

@@ -44,9 +44,10 @@ const stages = "intercept client-login client-session ingress-router controller 
 // reasons say why a dial failed at a stage. The diagnoses in pack/dial select dials by reason.
 const reasons = `bad-strategy host-barred host-left host-lost-router host-may-not host-not-logged-in host-refused
 	host-silent host-stopped internal-error key-unknown link-forgotten link-gone mfa misconfigured name-unknown
-	no-answer no-controller no-encryption no-path no-policy no-resources no-router no-session no-tunneling nobody-hosts
-	not-allowed not-caught not-logged-in not-offered not-permitted posture refused route-error route-timeout
-	router-gone router-not-allowed router-stopped routers-silent service-unknown stale-session unanswered unknown`
+	no-answer no-controller no-encryption no-host-config no-instance no-path no-policy no-resources no-router
+	no-session no-tunneling nobody-hosts not-allowed not-caught not-logged-in not-offered not-permitted posture refused
+	route-error route-timeout router-gone router-not-allowed router-stopped routers-silent service-unknown
+	stale-session unanswered unknown`
 
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
 var captures = map[Effect][]Capture{
@@ -74,7 +75,7 @@ var captures = map[Effect][]Capture{
 	Unreachable: append(anyValue("error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
 
-	Dial: append(anyValue("cause circuit client client-id conn egress from router server service-id socket to"),
+	Dial: append(anyValue("cause circuit client client-id conn egress from instance-id router server service-id socket to"),
 		oneOf("at", "client "+stages),
 		oneOf("went", "ok failed"),
 		oneOf("event", "yes"),

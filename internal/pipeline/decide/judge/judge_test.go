@@ -135,7 +135,8 @@ func judgeLog(log string, options ...option) ([]*finding.Judged, []health.Outage
 			all = append(all, c)
 		}
 	}
-	return Run(s, all)
+	result := Run(s, all)
+	return result.Found, result.Brief
 }
 
 // judged returns "ID STATUS FROM-UNTIL [PATTERN]" for each candidate that stands.
@@ -296,7 +297,7 @@ func TestRun_Unknown(t *testing.T) {
 		s := newScope("")
 		s.Sources = []diagnosis.Source{{First: stamp(0), Last: stamp(100), Lines: 100, Events: 99}}
 		longerNetwork(s)
-		found, _ := Run(s, []*finding.Candidate{{Kind: finding.Unknown, Scope: s, Unknown: &g}})
+		found := Run(s, []*finding.Candidate{{Kind: finding.Unknown, Scope: s, Unknown: &g}}).Found
 		c := found[0]
 		return show(c.Severity, each(c.Occurrences, func(o diagnosis.Occurrence) any { return o.Status }), map[bool]string{false: "stands"}[c.Conditional])
 	}
