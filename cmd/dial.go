@@ -86,7 +86,7 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 	switch {
 	case o.ReadFailed || len(services) == 0:
 		e.exitCode = exitError
-	case slices.ContainsFunc(services, func(s diagnosis.DialSummary) bool { return s.IncidentFailures > 0 }):
+	case slices.ContainsFunc(services, func(s diagnosis.DialSummary) bool { return s.IncidentFailures > 0 || s.Outdated }):
 		e.exitCode = exitFound
 	}
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
@@ -98,9 +98,6 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 // reportDial reports on the dials of one service.
 func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcome) error {
 	d := o.Network.ServiceReport(a.Service, o.Result)
-	if d.Suggestion == "" {
-		d.Explain(o.Result)
-	}
 	for i := range d.Changed {
 		if sig := a.Rules.Signature(d.Changed[i].Signature); sig != nil && d.Changed[i].Label == "" {
 			d.Changed[i].Label = sig.Title

@@ -28,7 +28,7 @@ var dialFailureLocations = map[string]string{
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
-	mark, head := dialHeadline(d)
+	mark, head := t.dialHeadline(d)
 	status := t.dialStatus(d)
 	if o.Quiet {
 		t.quietHeadline(mark, head, status)
@@ -51,13 +51,16 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		switch {
 		case d.Unknown:
 			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
+		case d.Outdated:
+			why = fmt.Sprintf("That dial succeeded, but an outage began at %s: %s %s", t.dialTime(f.From),
+				summary.EnsurePeriod(summary.Title(f)), a.Explanation)
 		case strings.Contains(a.Explanation, why):
 			why = a.Explanation
 		default:
 			why = a.Explanation + " " + why
 		}
 	}
-	t.paragraph(why)
+	t.paragraph(strings.TrimSpace(why + " " + t.otherDials(d)))
 	t.dialPath(d.Path)
 	switch {
 	case o.Verbose && a != nil:
@@ -82,16 +85,25 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	return t.flushWithSources(w)
 }
 
-func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
+func (t *textReport) dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
+	row, from := d.Summary(), ""
+	if d.Client != "" {
+		from = " from " + d.Client
+	}
 	switch {
 	case d.Suggestion != "":
 		return summary.StatusInconclusive, fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
 	case d.Unknown:
 		return summary.StatusInconclusive, fmt.Sprintf("Service %q does not appear in these logs", d.Service)
+	case d.Outdated:
+		return summary.StatusInconclusive,
+			fmt.Sprintf("No dial%s to service %s since %s", from, d.Service, t.dialTime(d.LastAttempt))
+	case d.Step == diagnosis.StepNone && !row.IsRecent(t.r):
+		return summary.StatusHealthy, fmt.Sprintf("The last dial%s to service %s succeeded", from, d.Service)
 	case d.Step == diagnosis.StepNone && d.Failed == 0:
-		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s succeed", d.Service)
+		return summary.StatusHealthy, fmt.Sprintf("Dials%s to service %s succeed", from, d.Service)
 	case d.Step == diagnosis.StepNone:
-		return summary.StatusHealthy, fmt.Sprintf("Dials to service %s have recovered", d.Service)
+		return summary.StatusHealthy, fmt.Sprintf("Dials%s to service %s have recovered", from, d.Service)
 	case d.Resolved:
 		return summary.StatusResolved, summary.Title(cmp.Or(d.Incident, d.Diagnosis))
 	case d.Incident != nil:
@@ -112,34 +124,78 @@ func dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
 	return summary.StatusInconclusive, fmt.Sprintf("The logs show no current dial failures for service %s", d.Service)
 }
 
-// dialStatus returns the line below the headline: "error · 4 of 4 dials failed since 10 Mar 08:40 · dial-no-path".
+// dialTime formats the time of a dial, with the date if the logs have one.
+func (t *textReport) dialTime(at diagnosis.Time) string {
+	if !summary.HasDate(at) {
+		return t.cite.Clock.At(at)
+	}
+	return t.cite.Clock.Date(at) + at.UTC().Format(" 15:04")
+}
+
+// otherDials says how the service is for other clients, and whether dials failed that may have been for it.
+func (t *textReport) otherDials(d *diagnosis.Dial) (text string) {
+	switch {
+	case d.Others == nil || d.Outdated:
+	case d.Others.Failing:
+		text = "The dials of other clients have failed since " + t.dialTime(d.Others.At) + ". "
+	default:
+		text = "Another client last dialed it successfully at " + t.dialTime(d.Others.At) + ". "
+	}
+	if d.Failed == 0 && !d.Unknown {
+		text += untracedNote(d.UntracedDials)
+	}
+	return text
+}
+
+func untracedNote(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return textutil.Count(n, "dial", "dials") + " failed whose service is not logged."
+}
+
+// dialStatus returns the line below the headline:
+// "error · at least 4 of 4 dials failed since 10 Mar 08:40 · dial-no-path".
 func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	if d.Unknown {
 		return ""
 	}
+	f := cmp.Or(d.Incident, d.Diagnosis)
 	var parts []string
-	switch {
-	case d.Resolved:
-		parts = append(parts, t.cite.Clock.When(cmp.Or(d.Incident, d.Diagnosis)))
-	case d.IncidentFailures > 0:
-		failed := textutil.Thousands(d.IncidentFailures) + " of " +
-			textutil.Count(d.IncidentDials, "dial", "dials") + " failed"
-		if summary.HasDate(d.First) {
-			failed += " since " + t.cite.Clock.Date(d.First) + d.First.UTC().Format(" 15:04")
-		}
-		parts = append(parts, failed)
-	case d.Incident != nil:
-		parts = append(parts, t.cite.Clock.When(d.Incident))
-	case d.Failed > 0:
-		dials := textutil.Count(d.Dials, "dial", "dials")
-		parts = append(parts, textutil.Thousands(d.Failed)+" of "+dials+" failed earlier")
-	case d.Dials > 0 && d.Diagnosis == nil:
-		parts = append(parts, textutil.Count(d.Dials, "dial", "dials")+", no failures")
+	switch row := d.Summary(); {
+	case d.Resolved, d.Incident != nil && d.IncidentFailures == 0:
+		parts = append(parts, t.cite.Clock.When(f))
+	case d.Failed > 0, d.Dials > 0 && f == nil:
+		parts = append(parts, t.dialCounts(&row))
 	}
-	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
+	if summary.HasDate(d.LastAttempt) && !d.Outdated && (f == nil || d.Client != "") {
+		parts = append(parts, "last dial "+t.dialTime(d.LastAttempt))
+	}
+	if f != nil {
 		parts = append(append([]string{string(f.Severity)}, parts...), f.ID)
 	}
 	return strings.Join(parts, " · ")
+}
+
+// dialCounts says how many dials of a service failed: in its current incident, or else in all of the logs.
+func (t *textReport) dialCounts(s *diagnosis.DialSummary) string {
+	dials := textutil.Count(s.Dials, "dial", "dials")
+	switch {
+	case s.IncidentFailures > 0:
+		tally := diagnosis.DialTally{Failed: s.IncidentFailures}
+		if s.HasTotal {
+			tally.Dials = s.IncidentDials
+		}
+		if !summary.HasDate(s.First) {
+			return tally.Phrase() + " failed"
+		}
+		return tally.Phrase() + " failed since " + t.dialTime(s.First)
+	case s.Failed > 0:
+		return textutil.Thousands(s.Failed) + " of " + dials + " failed earlier"
+	case s.UntracedDials > 0:
+		return dials + " succeeded"
+	}
+	return dials + ", no failures"
 }
 
 // dialEvidence quotes lines under a title. It omits their dates if all are from the day named in status, the report's
@@ -182,7 +238,7 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	var failing []string
 	for _, s := range services {
 		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
-		if s.IncidentFailures > 0 && !s.Resolved {
+		if s.IncidentFailures > 0 && !s.Resolved || s.Outdated {
 			failing = append(failing, s.Service)
 		}
 	}
@@ -192,22 +248,27 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 		return p.flush(w, o)
 	}
 	for _, s := range services {
-		mark, dials := statusSymbols[summary.StatusHealthy], textutil.Count(s.Dials, "dial", "dials")
-		outcome := textutil.Thousands(s.Failed) + " of " + dials + " failed"
+		status, outcome := summary.StatusHealthy, p.dialCounts(&s)
 		switch {
-		case s.Failed == 0:
-			outcome = dials + ", no failures"
+		case s.Outdated:
+			status, outcome = summary.StatusInconclusive, "not dialed since an outage began"
 		case s.Resolved:
-			mark = statusSymbols[summary.StatusResolved]
-			outcome += " earlier; no later success is logged"
-		case s.IncidentFailures == 0:
-			outcome += " earlier; recovered"
-		default:
-			mark, outcome = statusSymbols[summary.StatusProblem],
-				strings.TrimSpace(outcome+" "+dialFailureLocations[s.Step])
+			status, outcome = summary.StatusResolved, outcome+"; no later success is logged"
+		case s.IncidentFailures > 0:
+			status, outcome = summary.StatusProblem, strings.TrimSuffix(outcome+", "+dialFailureLocations[s.Step], ", ")
+		case s.Failed > 0:
+			outcome += "; recovered"
 		}
+		if s.Outdated || !s.IsRecent(r) {
+			outcome += "; last dial " + p.dialTime(s.LastAttempt)
+		}
+		mark := statusSymbols[status]
 		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
 		p.wrapped(span{mark.text + name + "  ", mark.style}, outcome, plain)
+	}
+	if len(services) > 0 && services[0].UntracedDials > 0 {
+		p.blank()
+		p.wrapped(indentBy(0), untracedNote(services[0].UntracedDials), plain)
 	}
 	if len(failing) > 0 {
 		p.blank()

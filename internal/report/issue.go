@@ -72,7 +72,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 func listImpact(d *diagnosis.Diagnosis) string {
 	var b strings.Builder
 	for _, tally := range cmp.Or(d.Impact, &diagnosis.Impact{}).Dials {
-		fmt.Fprintf(&b, "%s to %s failed. ", textutil.Count(tally.Failed, "traced dial", "traced dials"), tally.Service)
+		fmt.Fprintf(&b, "Of the dials to %s, %s failed. ", tally.Service, tally.Amount())
 	}
 	return strings.TrimSpace(b.String() + briefImpact(d))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -33,13 +34,38 @@ type Impact struct {
 	UntracedDials int `json:"untraced_dials,omitempty"`
 }
 
-// A DialTally counts the dials during an incident that could be traced to one service. There may have been more.
+// A DialTally counts the dials during an incident whose lines name one service. There may have been more.
 type DialTally struct {
 	Service string `json:"service"`
 	First   Time   `json:"first"` // the times of the first and last failures
 	Last    Time   `json:"last"`
 	Failed  int    `json:"failed"`
 	Dials   int    `json:"dials,omitempty"` // all from First to Last; 0 if the logs cannot tell
+}
+
+// Amount returns how many dials failed, as "at least 42 of 50", without the total if that is unknown.
+func (t DialTally) Amount() string {
+	if t.Dials == 0 {
+		return "at least " + textutil.Thousands(t.Failed)
+	}
+	return "at least " + textutil.Thousands(t.Failed) + " of " + textutil.Thousands(t.Dials)
+}
+
+// Phrase returns Amount with its noun.
+func (t DialTally) Phrase() string {
+	return t.Amount() + textutil.Plural(max(t.Dials, t.Failed), " dial", " dials")
+}
+
+// Total adds up the dials of all services.
+func (i *Impact) Total() (sum DialTally) {
+	for _, t := range i.Dials {
+		sum.Failed += t.Failed
+		sum.Dials += t.Dials
+	}
+	if slices.ContainsFunc(i.Dials, func(t DialTally) bool { return t.Dials == 0 }) {
+		sum.Dials = 0
+	}
+	return sum
 }
 
 // A Disconnection is a controller or router that other nodes lost.

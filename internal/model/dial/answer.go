@@ -22,22 +22,22 @@ func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.
 	out := &diagnosis.Dial{
 		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.Services.IDOf[d.Service],
 		Unknown: !known, Suggestion: suggestion, Resolved: resolved,
-		Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), IncidentDials: d.incidentDials,
+		Dials: d.Dials, Failed: d.Failed, Others: n.others[d.Service], UntracedDials: n.countUnnamedFailures(),
 		Step: d.Step, Why: d.Why, Affected: d.scope, Path: n.path(d),
 		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: n.PrecedingChanges(d),
 	}
 	for _, m := range d.evidence() {
 		out.Evidence = append(out.Evidence, n.evidence(m))
 	}
-	observations := d.failing
-	if len(observations) == 0 {
-		observations = d.all
-	}
-	for _, k := range observations {
+	for _, k := range d.all {
 		out.First.Time = cmp.Or(out.First.Time, k.firstTime())
-		if k.lastTime().After(out.Last.Time) {
-			out.Last.Time = k.lastTime()
-		}
+		out.Last.Time = event.Later(out.Last.Time, k.lastTime())
+	}
+	if out.LastAttempt = out.Last; len(d.failing) > 0 {
+		out.Count(n.currentTally(d))
+	}
+	if n.onlyClient != nil {
+		out.Client = n.onlyClient.Name
 	}
 	nodes := n.nodesByStep(d)
 	for _, step := range Steps {
@@ -48,7 +48,16 @@ func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.
 		}
 		out.Steps = append(out.Steps, s)
 	}
+	if suggestion == "" {
+		out.Explain(r)
+	}
 	return out
+}
+
+// countUnnamedFailures counts the failed dials of clients whose service no log names.
+func (n *Network) countUnnamedFailures() int {
+	return countDials(slices.DeleteFunc(slices.Clone(n.outcomes("")),
+		func(o *observation) bool { return o.ok || o.service != "" || o.loggedBy != "client" }))
 }
 
 // PrecedingChanges returns the last changes before the dials of d began to fail.
@@ -86,21 +95,23 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 	return suggestion, false
 }
 
-// analyzeWithResult analyzes a service whose outage r may have found to be over. Many clients do not dial again, so the
+// analyzeWithResult analyzes a service for which r may have found no current outage. Many clients do not dial again, so the
 // success of any then shows the recovery. Without one, the failures keep their analysis, and resolved is set.
 func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dial, resolved bool) {
 	d = n.AnalyzeService(service)
-	past := r.ResolvedOutage(d.Service)
-	if past == nil || len(d.failing) == 0 {
+	if len(d.failing) == 0 || r.CurrentOutage(d.Service) != nil {
 		return d, false
 	}
-	until := past.Until.Add(routerWait)
-	last := d.lastFailure().lastTime()
+	past, last := r.ResolvedOutage(d.Service), d.lastFailure().lastTime()
+	until := last.Add(1)
+	if past != nil {
+		until = past.Until.Add(routerWait)
+	}
 	follows := func(k *observation) bool { return k.lastTime().After(event.Earlier(last, until)) }
-	if slices.ContainsFunc(d.successes, follows) {
+	if !last.IsZero() && slices.ContainsFunc(d.successes, follows) {
 		return n.analyzeSince(service, until), false
 	}
-	return d, !last.IsZero() && last.Before(until)
+	return d, past != nil && !last.IsZero() && last.Before(until)
 }
 
 // ServiceSummaries returns a row for each service that was dialed. r is the result of the same input.
@@ -108,11 +119,7 @@ func (n *Network) ServiceSummaries(r *diagnosis.Result) []diagnosis.DialSummary 
 	n.correlate()
 	out := []diagnosis.DialSummary{}
 	for _, service := range textutil.SortedKeys(n.byService) {
-		d, resolved := n.analyzeWithResult(service, r)
-		out = append(out, diagnosis.DialSummary{
-			Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: countDials(d.failing), Step: d.Step,
-			Resolved: resolved,
-		})
+		out = append(out, n.ServiceReport(service, r).Summary())
 	}
 	return out
 }

@@ -29,16 +29,15 @@ type Dial struct {
 	Why     string
 	Missing []string // logs that would narrow down the cause
 
-	all           []*observation    // in time order
-	successes     []*observation    // successes
-	failing       []*observation    // failures in the current incident
-	decisive      []*observation    // the failures that show Step and Why
-	originLines   []*event.Match    // other lines that show them
-	changes       []*change         // between the last success and the first failure
-	scope         string            // a sentence on who is affected, if not everyone is
-	incidentDials int               // dials since the incident began, including successes
-	client        *processLog       // the client's log, if no dial reached the network
-	captures      map[string]string // values for the diagnosis, in addition to the captures of decisive
+	all         []*observation    // in time order
+	successes   []*observation    // successes
+	failing     []*observation    // failures in the current incident
+	decisive    []*observation    // the failures that show Step and Why
+	originLines []*event.Match    // other lines that show them
+	changes     []*change         // between the last success and the first failure
+	scope       string            // a sentence on who is affected, if not everyone is
+	client      *processLog       // the client's log, if no dial reached the network
+	captures    map[string]string // values for the diagnosis, in addition to the captures of decisive
 }
 
 // AnalyzeService analyzes the dials of a service, given by name or ID.
@@ -105,10 +104,10 @@ func (o *observation) vantagePoint() string {
 }
 
 // countDials returns the number of dials that observations represent. Each kind of log (client, router, controller)
-// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry, and is used only if
-// no other log shows a dial.
+// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry of a failed dial, so
+// its failures are used only if no other log shows one.
 func countDials(observations []*observation) int {
-	counts := map[string]int{}
+	counts, accepted := map[string]int{}, 0
 	seen := map[sighting]bool{}
 	for _, k := range observations {
 		if k.circuit != 0 {
@@ -118,10 +117,13 @@ func countDials(observations []*observation) int {
 			}
 			seen[key] = true
 		}
+		if k.ok && k.loggedBy == "host" {
+			accepted += k.dials
+		}
 		counts[k.vantagePoint()] += k.dials
 	}
 	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
-		counts["egress-router"])
+		counts["egress-router"], accepted)
 	if n == 0 {
 		return max(counts["host"], counts["server"])
 	}

@@ -121,8 +121,9 @@ func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
 	dials := 0
 	for _, d := range group {
 		services = append(services, d.Service)
-		about.Failed += countDials(d.failing)
-		about.Dials += d.incidentDials
+		tally := n.currentTally(d)
+		about.Failed += tally.Failed
+		about.Dials += max(tally.Dials, tally.Failed)
 		dials += d.Dials
 	}
 	about.Services = services

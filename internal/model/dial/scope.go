@@ -15,7 +15,6 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool {
 		return k.firstTime().Before(since)
 	})
-	d.incidentDials = countDials(d.failing) + countDials(successes)
 	if server := onlyFailingServer(d.failing, successes); server != "" {
 		d.scope = "Only " + server + " is affected; the service's other addresses work."
 		return

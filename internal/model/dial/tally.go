@@ -52,6 +52,26 @@ func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally 
 	return tally
 }
 
+// currentTally counts the dials during the failures with which the logs of a service end.
+func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
+	if d.Since().IsZero() {
+		return diagnosis.DialTally{Service: d.Service, Failed: countDials(d.failing)}
+	}
+	return n.Tally(d.Service, d.Since(), d.lastFailure().lastTime())
+}
+
+// stateOf says how some dials, which must be in order, last went. It returns nil if there are none.
+func stateOf(dials []*observation) (state *diagnosis.DialState) {
+	for _, o := range dials {
+		if o.ok {
+			state = &diagnosis.DialState{At: diagnosis.Time{Time: o.lastTime()}}
+		} else if state == nil || !state.Failing {
+			state = &diagnosis.DialState{Failing: true, At: diagnosis.Time{Time: o.firstTime()}}
+		}
+	}
+	return state
+}
+
 // CountFailed counts the dials that failed within a period: those of some services, and those that some nodes logged
 // without a service.
 func (n *Network) CountFailed(services []string, nodes map[string]bool, from, to time.Time) int {

@@ -19,33 +19,44 @@ type filter struct {
 	*Analyzer
 	inventory    *inventory.Inventory
 	since, until time.Time
-	client       *diagnosis.Subject  // Node, if it is a client
-	clientRuns   []diagnosis.DialRun // the dials of Node, if it is a client without a log
+	client       *diagnosis.Subject   // Node, if it is a client
+	clientRuns   []diagnosis.DialRun  // the dials of Node, if it is a client
+	lastSuccess  map[string]time.Time // of those dials, by service
 }
 
 func (a *Analyzer) newFilter(inv *inventory.Inventory, since, until time.Time) *filter {
 	return &filter{Analyzer: a, inventory: inv, since: since, until: until}
 }
 
-// selectClient prepares the filter if Node is a client. A trace of dials is reduced to those of that client.
+// selectClient prepares the filter if Node is a client.
 func (f *filter) selectClient(network *dial.Network) {
-	client := network.Client(cmp.Or(f.inventory.NodeName(f.Node), f.Node))
-	if client == nil {
-		return
-	}
-	f.client = client
-	if f.ClipDials {
-		network.KeepDialsOf(client)
-	}
-	if !client.Logged {
-		f.clientRuns = network.Runs(client)
+	if f.client = network.Client(cmp.Or(f.inventory.NodeName(f.Node), f.Node)); f.client != nil {
+		f.clientRuns, f.lastSuccess = network.Runs(f.client), network.LastSuccesses(f.client)
 	}
 }
 
-// concernsNode reports whether d concerns Node, or a service that Node failed to dial at the time.
+// failingClient returns the client whose dials alone are to be diagnosed, or nil. If its last dial succeeded, only those
+// of the others can show that a service has failed since.
+func (f *filter) failingClient() *diagnosis.Subject {
+	if n := len(f.clientRuns); !f.ClipDials || n > 0 && !f.clientRuns[n-1].Failed {
+		return nil
+	}
+	return f.client
+}
+
+// concernsNode reports whether d concerns Node, or a service that Node failed to dial at the time or has not dialed
+// since.
 func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {
 	node := &diagnosis.Subject{Name: cmp.Or(f.inventory.NodeName(f.Node), f.Node)}
-	return d.Concerns(node) || slices.ContainsFunc(f.clientRuns, d.Covers)
+	if d.Concerns(node) || f.client != nil && !f.client.Logged && slices.ContainsFunc(f.clientRuns, d.Covers) {
+		return true
+	}
+	for service, worked := range f.lastSuccess {
+		if d.Status == diagnosis.Ongoing && d.Affects(service) && worked.Before(d.From.Time) {
+			return true
+		}
+	}
+	return false
 }
 
 // selects reports whether a finding passes --only, --skip and --node.

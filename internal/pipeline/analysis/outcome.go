@@ -33,7 +33,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	if a.Node != "" {
 		filter.selectClient(sess.network)
 	}
-	clusters, whole := sess.buildScopes(history, all, unknown, filter.client)
+	clusters, whole := sess.buildScopes(history, all, unknown, filter.failingClient())
 	res.Excerpt = whole.Excerpt
 	out.scopes = clusters
 	out.Network = out.networkOf(a.Service)
@@ -71,6 +71,9 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Unrecovered = unrecoveredDials(clusters, filter.client)
 		res.Disconnected = out.Views.Disconnected()
 		res.Stopped = stoppedNodes(clusters, a.Node)
+	}
+	if filter.client != nil && a.ClipDials {
+		out.Network.KeepDialsOf(filter.client)
 	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)

@@ -13,13 +13,16 @@ import (
 )
 
 // buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
-// scope holds what belongs to none or concerns several. client is the one that the user asks about, or nil.
+// scope holds what belongs to none or concerns several. Unless client is nil, only its dials count.
 func (sess *Session) buildScopes(
 	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup, client *diagnosis.Subject,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
 	sess.quiet = sess.markQuietNodes(hist)
 	sess.setPeriod(sess.network, hist)
+	if client != nil {
+		sess.network.KeepDialsOf(client)
+	}
 	if len(parts) == 1 {
 		whole = sess.newScope(hist, all, hist.View(), sess.network, sess.dialFacts(sess.network, hist))
 		scopes = []*finding.Scope{whole}
@@ -27,7 +30,7 @@ func (sess *Session) buildScopes(
 		whole = sess.newScope(hist, all, hist.View(), sess.network, nil)
 		for _, p := range parts {
 			network := sess.traceCluster(p.History)
-			if client != nil && sess.analyzer.ClipDials {
+			if client != nil {
 				network.KeepDialsOf(client)
 			}
 			s := sess.newScope(p.History, p.Sources, p.View(), network, sess.dialFacts(network, p.History))

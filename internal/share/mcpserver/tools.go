@@ -250,9 +250,7 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 		return out, errors.New("unknown service; real names are redacted, so call trace_dial without a service " +
 			"to list the aliases. The user can look them up in the file that zlog mcp --map writes")
 	}
-	out.Services = []diagnosis.DialSummary{
-		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: d.IncidentFailures, Step: d.Step},
-	}
+	out.Services = []diagnosis.DialSummary{d.Summary()}
 	out.Missing = limitList(d.Missing)
 	for _, st := range d.Steps {
 		hop := dialHop{Step: st.Step, Node: st.Node, State: string(st.State)}

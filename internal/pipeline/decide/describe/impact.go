@@ -43,23 +43,12 @@ func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
 	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
 }
 
-// dialCounts returns how many dials failed, as " (42 of 50 traced)", or "" if that is not known for every service.
+// dialCounts returns how many dials failed, as " (at least 42 of 50)", or "" if that is not known for every service.
 func dialCounts(impact *diagnosis.Impact) string {
-	failed := 0
-	all := 0
-	complete := true
-	for _, tally := range impact.Dials {
-		failed += tally.Failed
-		all += tally.Dials
-		complete = complete && tally.Dials > 0
+	if total := impact.Total(); total.Failed > 1 && len(impact.Dials) >= len(impact.Services) {
+		return " (" + total.Amount() + ")"
 	}
-	switch {
-	case failed < 2 || len(impact.Dials) < len(impact.Services):
-		return ""
-	case !complete:
-		return " (" + textutil.Thousands(failed) + " traced)"
-	}
-	return " (" + textutil.Thousands(failed) + " of " + textutil.Thousands(all) + " traced)"
+	return ""
 }
 
 // untracedDials says how many dials failed whose service is unknown, or returns "".

@@ -57,6 +57,11 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 		impact := *d.Impact
 		impact.Statement = impactStatement(c, &impact)
 		d.Impact = &impact
+		if total := impact.Total(); d.Dial != nil && total.Failed > 0 {
+			dials := *d.Dial
+			dials.Failed, dials.Dials = total.Failed, max(total.Dials, total.Failed)
+			d.Dial = &dials
+		}
 		impact.Statement = strings.TrimSpace(impact.Statement + " " + affectedHosts(d, c))
 	}
 }
