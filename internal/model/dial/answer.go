@@ -116,7 +116,6 @@ func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dia
 
 // ServiceSummaries returns a row for each service that was dialed. r is the result of the same input.
 func (n *Network) ServiceSummaries(r *diagnosis.Result) []diagnosis.DialSummary {
-	n.correlate()
 	out := []diagnosis.DialSummary{}
 	for _, service := range textutil.SortedKeys(n.byService) {
 		out = append(out, n.ServiceReport(service, r).Summary())

@@ -151,12 +151,11 @@ type Change struct {
 // controllers log about one write is one change.
 func (n *Network) Changes(from, to time.Time) (all []Change) {
 	const maxEarlierPerDay = 12
-	n.correlate()
 	earlier := map[string]map[time.Time]bool{} // the ten-minute periods in which a change was made
 	for _, c := range n.changes {
 		at := c.when(n)
 		m := c.match
-		m.Node = n.nodeOf(m.Source, m.Stream)
+		m.Node = n.nodes.NameOf(m.Source, m.Stream)
 		m.At = at
 		m.LastAt = at
 		if at.After(to) || from.Sub(at) > 24*time.Hour {
@@ -197,7 +196,6 @@ func (c *change) describeLocal() string {
 // FailureReasons returns the step and the reason of each kind of failure that accounts for a fifth or more of the
 // failed dials in a period. The hops of one dial may give different ones.
 func (n *Network) FailureReasons(from, to time.Time) map[string]bool {
-	n.correlate()
 	var all []*observation
 	byWord := map[string][]*observation{}
 	for _, l := range n.orderedLogs {

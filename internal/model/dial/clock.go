@@ -71,8 +71,6 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 // identified by its service, error or connection number and by its place in a series: the intervals between the dials
 // must be the same in both logs, and fit at only one offset.
 func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
-	n.nameServices()
-	n.useServiceNames()
 	routers := map[string][]*observation{}
 	for _, l := range n.orderedLogs {
 		if l.dated && l.isRouter() {

@@ -58,8 +58,8 @@ func (n *Network) isolatedAmong(dials []*observation) health.Periods {
 
 // isWaking reports whether a client logged a failure as it woke.
 func (n *Network) isWaking(k *observation) bool {
-	return len(n.Wakings) > 0 && k.loggedBy == "client" &&
-		n.Wakings[n.nodeOf(k.log.source, k.log.stream)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
+	return len(n.nodes.Wakings) > 0 && k.loggedBy == "client" &&
+		n.nodes.Wakings[n.nodeOf(k.log)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
 }
 
 // seriesOf returns the series of some failures.
@@ -70,7 +70,7 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	}
 	var all []failureAt
 	s := &health.Series{
-		Source: health.Requests, End: event.Later(n.End, n.lastLine), OneUser: true,
+		Source: health.Requests, End: event.Later(n.nodes.End, n.lastLine), OneUser: true,
 		Successes: n.Successes, Restored: n.Restored,
 	}
 	for _, k := range failures {

@@ -45,7 +45,6 @@ func (n *Network) AnalyzeService(service string) *Dial { return n.analyzeSince(s
 
 // analyzeSince is AnalyzeService for a service whose failures before a time are known to be over.
 func (n *Network) analyzeSince(service string, since time.Time) *Dial {
-	n.correlate()
 	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
 	var failures []*observation
@@ -72,7 +71,6 @@ func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 
 // AnalyzeAllServices analyzes every service that was dialed, in order of name.
 func (n *Network) AnalyzeAllServices() []*Dial {
-	n.correlate()
 	var out []*Dial
 	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
 		out = append(out, n.AnalyzeService(service))
@@ -82,7 +80,6 @@ func (n *Network) AnalyzeAllServices() []*Dial {
 
 // knownServices returns the name of every service that the input mentions, or its ID if the name is unknown.
 func (n *Network) knownServices() []string {
-	n.correlate()
 	all := slices.Collect(maps.Keys(n.byService))
 	all = slices.AppendSeq(all, maps.Keys(n.names.Services.IDOf))
 	for _, l := range n.orderedLogs {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -28,16 +27,9 @@ const (
 // intentional.
 const maxInaccessibleServices = 3
 
-// NodeResolver provides the lookups that a Network cannot do itself: which node wrote a log, and when a node's log
-// ends.
-type NodeResolver struct {
-	Node func(source, stream string) string // the node that wrote a log
-	End  func(node string) time.Time        // when a node's log ends
-}
-
 // isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
 // user did not ask about that service. A failed dial usually succeeds when it is retried.
-func (n *Network) isWorthReporting(d *Dial, logs NodeResolver) bool {
+func (n *Network) isWorthReporting(d *Dial) bool {
 	const minFailures = 2
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
@@ -48,29 +40,29 @@ func (n *Network) isWorthReporting(d *Dial, logs NodeResolver) bool {
 	}
 	last := d.lastFailure()
 	s := n.seriesOf(d.failing)
-	s.End = logs.End("")
-	logEnd := logs.End(logs.Node(last.log.source, last.log.stream))
+	s.End = n.nodes.EndOf("")
+	logEnd := n.nodes.EndOf(n.nodeOf(last.log))
 	return s.Persists(health.Outage{From: d.Since(), Last: last.lastTime()}, logEnd)
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
 // fail for the same reason at the same place share one fact. asked is the service that the user asks about, if any. It
 // has a fact of its own, however few of its dials failed.
-func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
+func (n *Network) Facts(asked string) []*event.Match {
 	clear(n.incidents)
 	var out []*event.Match
 	if asked != "" {
 		d := n.AnalyzeService(asked)
 		asked = d.Service
 		if d.hasKnownReason() {
-			out = append(out, n.dialFailsFact([]*Dial{d}, logs))
+			out = append(out, n.dialFailsFact([]*Dial{d}))
 		}
 	}
-	if n.failed { // skip correlating the logs of a healthy network
+	if n.failed {
 		groups := map[string][]*Dial{}
 		var order []string
 		for _, d := range n.AnalyzeAllServices() {
-			if d.Service == asked || !n.isWorthReporting(d, logs) || !d.hasKnownReason() {
+			if d.Service == asked || !n.isWorthReporting(d) || !d.hasKnownReason() {
 				continue
 			}
 			c := n.captures(d)
@@ -85,10 +77,10 @@ func (n *Network) Facts(logs NodeResolver, asked string) []*event.Match {
 			groups[key] = append(groups[key], d)
 		}
 		for _, key := range order {
-			out = append(out, n.dialFailsFact(groups[key], logs))
+			out = append(out, n.dialFailsFact(groups[key]))
 		}
 	}
-	return slices.Concat(out, n.inaccessibleServiceFacts(logs), n.linkFacts(logs))
+	return slices.Concat(out, n.inaccessibleServiceFacts(), n.linkFacts())
 }
 
 // hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.
@@ -104,8 +96,8 @@ func (d *Dial) hasKnownReason() bool {
 const maxNamedServices = 5
 
 // dialFailsFact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
-func (n *Network) dialFailsFact(group []*Dial, logs NodeResolver) *event.Match {
-	f := n.newFact("dial-fails", logs, func(yield func(*event.Match)) {
+func (n *Network) dialFailsFact(group []*Dial) *event.Match {
+	f := n.newFact("dial-fails", func(yield func(*event.Match)) {
 		for _, d := range group {
 			for _, m := range d.originLines {
 				yield(m)
@@ -143,7 +135,7 @@ func (n *Network) Incident(fact *event.Match) *diagnosis.DialIncident { return n
 
 // inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No
 // line shows that the client wants them, so this applies only if the logs include exactly one client.
-func (n *Network) inaccessibleServiceFacts(logs NodeResolver) []*event.Match {
+func (n *Network) inaccessibleServiceFacts() []*event.Match {
 	var client *processLog
 	for _, l := range n.orderedLogs {
 		if l.intercepts && len(l.hosts) == 0 {
@@ -156,7 +148,6 @@ func (n *Network) inaccessibleServiceFacts(logs NodeResolver) []*event.Match {
 	if client == nil || !client.started {
 		return nil
 	}
-	n.correlate()
 	var lacks []string
 	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
 		if client.hasAccess[service] {
@@ -170,7 +161,7 @@ func (n *Network) inaccessibleServiceFacts(logs NodeResolver) []*event.Match {
 		return nil
 	}
 	offered := slices.Sorted(maps.Keys(client.intercepted))
-	f := n.newFact("service-not-offered", logs, func(yield func(*event.Match)) {
+	f := n.newFact("service-not-offered", func(yield func(*event.Match)) {
 		for _, service := range offered {
 			yield(client.intercepted[service])
 		}
@@ -184,7 +175,7 @@ func (n *Network) inaccessibleServiceFacts(logs NodeResolver) []*event.Match {
 
 // newFact returns a fact whose evidence is the lines that its last argument yields. The fact takes its position from
 // the first line.
-func (n *Network) newFact(name string, logs NodeResolver, evidence func(yield func(*event.Match))) *event.Match {
+func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}
 	evidence(func(m *event.Match) {
@@ -192,7 +183,7 @@ func (n *Network) newFact(name string, logs NodeResolver, evidence func(yield fu
 			return
 		}
 		seen[m] = true
-		m.Node = logs.Node(m.Source, m.Stream)
+		m.Node = n.nodes.NameOf(m.Source, m.Stream)
 		m.At = n.commonTime(n.logOf(m), m.Time)
 		m.LastAt = m.At.Add(m.Last.Sub(m.Time))
 		f.Because = append(f.Because, m)

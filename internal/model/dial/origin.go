@@ -85,14 +85,11 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 // connectionsDuring returns the connections of a kind that the process of l had at the time of the last failure, or at
 // the end of its log if the two clocks cannot be compared.
 func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
-	if n.spans == nil {
-		return nil
-	}
 	at := l.latest
 	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.aligned) {
 		at = last.lastTime().Add(l.clockOffset)
 	}
-	return n.spans[n.nodeOf(l.source, l.stream)].At(at.Add(-l.nodeOffset)).OfKind(kind)
+	return n.spans[n.nodeOf(l)].At(at.Add(-l.nodeOffset)).OfKind(kind)
 }
 
 // lastLost returns the connection that was lost last if all of some are down, and nil otherwise.

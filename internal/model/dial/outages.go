@@ -43,7 +43,6 @@ type server struct {
 // SeparateOutages returns the outages that overlap a period, in order of their first service. Services share one unless
 // the logs show that they fail for different causes. Those whose failures are too brief to report are left out.
 func (n *Network) SeparateOutages(from, to time.Time) []Outage {
-	n.correlate()
 	var groups [][]*serviceOutage
 	for _, service := range textutil.SortedKeys(n.byService) {
 		for _, o := range n.outagesOf(service, from, to) {

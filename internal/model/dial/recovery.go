@@ -17,7 +17,6 @@ type route struct{ service, client string }
 // Recovery returns when any log first shows that the dials which failed at the end of an outage work again, or the zero
 // time.
 func (n *Network) Recovery(e *health.Outage) (at time.Time) {
-	n.correlate()
 	failures := n.failuresBefore(e.Lines[len(e.Lines)-1], min(e.Last.Sub(e.From), health.RetryGap))
 	routes := map[route]string{}
 	for i, k := range failures {
@@ -76,7 +75,6 @@ func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time
 // the terminator that they lacked. It returns none if they were on several routes. logged reports whether that node
 // logs its own successful dials of the service.
 func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool) {
-	n.correlate()
 	var first *observation
 	for _, m := range lines {
 		failures := n.failuresBefore(m, 0)
@@ -102,7 +100,6 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 // Restored reports whether, as some failures stopped, a service got a terminator, or a router reconnected that had
 // disconnected as they began.
 func (n *Network) Restored(service string, failures health.Outage) bool {
-	n.correlate()
 	from := event.Later(failures.From, failures.Last.Add(-propagationDelay))
 	hosted, _ := health.FirstBetween(n.hostedAt[n.names.Services.Name(service)], from, time.Time{})
 	at := firstKnown(hosted, n.routerReturn(failures.From, from))

@@ -15,7 +15,6 @@ func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage)
 	if !n.failed {
 		return nil
 	}
-	n.correlate()
 	for _, p := range n.subjectPools() {
 		all = append(all, p.Outages()...)
 	}

@@ -12,7 +12,6 @@ import (
 // outcomes returns the observations of a service that show how a dial ended, in order. An empty service stands for all,
 // including those that no line names.
 func (n *Network) outcomes(service string) []*observation {
-	n.correlate()
 	service = n.names.Services.Name(service)
 	if known, ok := n.outcomesOf[service]; ok {
 		return known
@@ -80,7 +79,7 @@ func (n *Network) CountFailed(services []string, nodes map[string]bool, from, to
 		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
 	}
 	for _, o := range selectDials(n.outcomes(""), false, from, to) {
-		if o.service == "" && nodes[n.nodeOf(o.log.source, o.log.stream)] {
+		if o.service == "" && nodes[n.nodeOf(o.log)] {
 			failures = append(failures, o)
 		}
 	}
@@ -134,7 +133,6 @@ func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) [
 
 // AllSucceeded reports whether dials were made between two times, and none of them failed.
 func (n *Network) AllSucceeded(from, to time.Time) bool {
-	n.correlate()
 	from = from.Add(event.Nearby)
 	made := false
 	for _, l := range n.orderedLogs {
@@ -150,10 +148,9 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 // backend of a service. A host logs that a dial arrived, and nothing more unless it fails, so an arrival that no
 // failure follows is a success. logged is false if its log has no arrivals.
 func (n *Network) HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool) {
-	n.correlate()
 	var all []*observation
 	for _, l := range n.orderedLogs {
-		if !l.steps["host"] || n.nodeOf == nil || n.nodeOf(l.source, l.stream) != node {
+		if !l.steps["host"] || n.nodeOf(l) != node {
 			continue
 		}
 		for _, o := range l.observations {
@@ -180,7 +177,6 @@ func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 	if !n.failed {
 		return nil
 	}
-	n.correlate()
 	for _, service := range textutil.SortedKeys(n.byService) {
 		from := end.Add(-maxIncidentAge)
 		d := n.AnalyzeService(service)
@@ -204,7 +200,6 @@ func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 // any node.
 func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.Time) (services []string) {
 	const minDials = 3
-	n.correlate()
 	for _, service := range textutil.SortedKeys(n.byService) {
 		failures := slices.DeleteFunc(selectDials(n.outcomes(service), false, from, to), func(o *observation) bool {
 			if linksDown && o.step == "path" {
@@ -212,7 +207,7 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 			}
 			noRoute := o.step == "path" || o.reason == "no-router"
 			cutOff := noRoute || o.step == "client-login" || o.controllerUnreachable()
-			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log.source, o.log.stream))
+			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log))
 		})
 		if countDials(failures) >= minDials {
 			services = append(services, service)

@@ -12,11 +12,11 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// AttachConnections replays the events that eventsOf returns for each log, and returns the spans by node. It must be
-// called before the history is used.
-func (hist *History) AttachConnections(
-	eventsOf func(source, stream string) []connection.Event,
-) map[string]health.Spans {
+// connectionEvents returns what a log says about the connections of its process.
+type connectionEvents = func(source, stream string) []connection.Event
+
+// replayConnections sets the connections of each node, and returns them by node together with those that it reports.
+func (hist *History) replayConnections(eventsOf connectionEvents) map[string]health.Spans {
 	byNode := map[string]health.Spans{}
 	for _, n := range hist.Nodes {
 		var events []connection.Event

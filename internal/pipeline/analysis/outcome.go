@@ -27,11 +27,11 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
-	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
+	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules, commands: sess.commands}
 	out.record, out.Survey = sess.History.Record, sess.survey.ByNode(history)
 	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	if a.Node != "" {
-		filter.selectClient(sess.network)
+		filter.selectClient(history.Dials)
 	}
 	clusters, whole := sess.buildScopes(history, all, unknown, filter.failingClient())
 	res.Excerpt = whole.Excerpt

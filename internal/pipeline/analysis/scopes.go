@@ -5,7 +5,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -18,28 +17,25 @@ func (sess *Session) buildScopes(
 	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup, client *diagnosis.Subject,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
-	sess.quiet = sess.markQuietNodes(hist)
-	sess.setPeriod(sess.network, hist)
-	if client != nil {
-		sess.network.KeepDialsOf(client)
+	scopeOf := func(h *history.History, sources []diagnosis.Source) *finding.Scope {
+		if client != nil {
+			h.Dials.KeepDialsOf(client)
+		}
+		return sess.newScope(h, sources, h.View(), h.Dials.Facts(sess.analyzer.Service))
 	}
 	if len(parts) == 1 {
-		whole = sess.newScope(hist, all, hist.View(), sess.network, sess.dialFacts(sess.network, hist))
+		whole = scopeOf(hist, all)
 		scopes = []*finding.Scope{whole}
 	} else {
-		whole = sess.newScope(hist, all, hist.View(), sess.network, nil)
+		whole = sess.newScope(hist, all, hist.View(), nil)
 		for _, p := range parts {
-			network := sess.traceCluster(p.History)
-			if client != nil {
-				network.KeepDialsOf(client)
-			}
-			s := sess.newScope(p.History, p.Sources, p.View(), network, sess.dialFacts(network, p.History))
+			s := scopeOf(p.History, p.Sources)
 			s.Cluster = p.Name
 			s.ClusterID = p.ID
 			scopes = append(scopes, s)
 		}
 		shared := history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}
-		rest := sess.newScope(hist, all, shared, sess.network, nil)
+		rest := sess.newScope(hist, all, shared, nil)
 		rest.History = nil
 		rest.Blind = hist.Coverage.MixedSources()
 		scopes = append(scopes, rest)
@@ -55,7 +51,7 @@ func (sess *Session) buildScopes(
 }
 
 func (sess *Session) newScope(
-	h *history.History, sources []diagnosis.Source, v history.View, network *dial.Network, dials []*event.Match,
+	h *history.History, sources []diagnosis.Source, v history.View, dials []*event.Match,
 ) *finding.Scope {
 	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
@@ -64,10 +60,10 @@ func (sess *Session) newScope(
 	s := &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
-			Missing: h.Coverage.IncompleteLogReason, End: sess.observedUntil(h), NodeName: h.Inventory.ControllerName,
+			Missing: h.Coverage.IncompleteLogReason, End: h.ObservedUntil(), NodeName: h.Inventory.ControllerName,
 		}),
-		History: h, Inventory: h.Inventory, Sources: sources, Dials: network, Since: sess.from,
-		Excerpt: sess.detectExcerpt(distinct), Quiet: sess.quiet, Pasted: sess.pasted, Wakings: network.Wakings,
+		History: h, Inventory: h.Inventory, Sources: sources, Dials: h.Dials, Since: sess.from,
+		Excerpt: sess.detectExcerpt(distinct), Quiet: h.Quiet, Pasted: sess.pasted, Wakings: h.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
 	isCopy := func(s diagnosis.Source) bool { return s.Copy }

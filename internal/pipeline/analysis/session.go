@@ -12,8 +12,6 @@ import (
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
 	"zlog/internal/input/survey"
-	"zlog/internal/model/dial"
-	"zlog/internal/model/health"
 	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
@@ -36,9 +34,6 @@ type Session struct {
 	edges   streams.Edges
 	unknown *rules.Unknowns
 	survey  survey.Survey
-	network *dial.Network           // set by buildHistory
-	spans   map[string]health.Spans // the connections of each node; set by buildHistory
-	quiet   map[string]bool         // see markQuietNodes
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	following  bool                    // the lines that were given up had been diagnosed before

@@ -1,4 +1,4 @@
-package analysis
+package history
 
 import (
 	"cmp"
@@ -7,13 +7,12 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
-	"zlog/internal/model/history"
 	"zlog/rules"
 )
 
 // findWakings returns when the clients woke. It needs an hour of logs.
-func findWakings(hist *history.History, set *rules.Set) health.Wakings {
-	if hist.End().Sub(hist.Begin()) <= time.Hour {
+func (hist *History) findWakings(set *rules.Set) health.Wakings {
+	if set == nil || hist.End().Sub(hist.Begin()) <= time.Hour {
 		return nil
 	}
 	until := hist.End()
