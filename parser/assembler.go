@@ -307,7 +307,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s *lineShape, 
 	case torn, s.kind == kindJSON, m.cutBytes > 0 && len(head) > 0 && head[0] == '{':
 		s.kind = kindJSON
 		a.addJSON(st, p, s, wrapperTime, m, torn)
-	case s.kind == kindUnknown && !a.session.ends(head, m) && st.isWordWrapped(head, ident, m):
+	case s.kind == kindUnknown && !a.session.ends(head, m) && st.isWordWrapped(head, ident, m) && !isLastWords(head):
 		a.source.Continuation++
 		st.appendWordWrapped(head, m)
 	case st.isContinuation(s, head, ident):

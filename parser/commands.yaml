@@ -14,15 +14,16 @@
 - command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent (?:cluster )?list|agent stack)\b'
   program: cli
   shows: true
-- command: 'ziti (?:edge|fabric|pki|agent|create|ops) [a-z]'
+- command: 'ziti (?:(?:edge|fabric|pki|agent|create|ops) [a-z]|login\b)'
   program: cli
-  same: {'^(ziti edge login) .*': '$1'}
-  success: '^(?:New [\w -]+ \S+ created with id: |Success$|success, |Saving identity ''|delete of .*: OK$)'
-- command: 'zrok2? (?:enable|disable|share|access|admin|reserve|release)\b'
+  same: {'^ziti (?:edge )?login\b.*': 'ziti edge login'}
+  success: '^ *(?:New [\w -]+ \S+ created with id: |Success$|success, |Saving identity ''|delete of .*: OK$)'
+- command: 'zrok2? (?:enable|disable|share|access|admin|reserve|release|create|delete|modify)\b'
   program: zrok
   success: 'the zrok environment was successfully enabled'
-- command: 'ziti-edge-tunnel (?:enroll|add)\b'
+- command: 'ziti-edge-tunnel (?:enroll|add|delete|ext-jwt-login|on_off_identity|refresh|\w+_mfa|set_log_level)\b'
   program: edge-tunnel
+  success: '"Success": ?true'
 - command: 'helm (?:-.* )?(?:install|upgrade|rollback|uninstall)\b'
   program: deployment
   same: {'^helm install ': 'helm upgrade '}

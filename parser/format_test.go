@@ -267,8 +267,9 @@ func TestRead_EachFormat(t *testing.T) {
 // recognized by mayBeWarning.
 func TestFormat_DetectsEachCase(t *testing.T) {
 	known := map[*format.Format]bool{
-		&format.APIError:  true, // covered by TestRead_APIErrorResponse
-		&format.NodeCrash: true, // has no timestamp; covered by TestNodeCrash_IsOneRecordInEachWrapper
+		&format.APIError:     true, // covered by TestRead_APIErrorResponse
+		&format.CommandReply: true, // covered by TestRead_CommandReply
+		&format.NodeCrash:    true, // has no timestamp; covered by TestNodeCrash_IsOneRecordInEachWrapper
 	}
 	for _, c := range formatCases {
 		line, _, _ := strings.Cut(c.text, "\n")
@@ -446,5 +447,17 @@ func TestSilence_IgnoresForeignRelativeTimestamps(t *testing.T) {
 	text := dated("10:46:31.000") + dated("10:46:31.999") + seconds + dated("10:46:34.500")
 	if events, _ := readText(t, text, Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }}); len(events) != 0 {
 		t.Errorf("a pause of 2.5s was reported as a silence: %+v", events)
+	}
+}
+
+func TestRead_CommandReply(t *testing.T) {
+	for _, text := range []string{
+		`{"Success":false,"Error":"ip dump failed","Code":500}`,
+		"$ ziti-edge-tunnel refresh\n{\n  \"Success\": false,\n  \"Error\": \"ip dump failed\",\n  \"Code\": 500\n}",
+	} {
+		events, _ := readText(t, text+"\n", Options{})
+		if len(events) != 1 || events[0].Msg != "ip dump failed" || events[0].Program != "edge-tunnel" {
+			t.Errorf("%s: %+v", text, events)
+		}
 	}
 }

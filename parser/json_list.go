@@ -56,7 +56,10 @@ func isJSONList(head []byte) bool {
 //
 //	error: … Status code: 401 Unauthorized, Server returned: {
 //	    "error": {
-var trailingObjectStart = textutil.LazyRegexp(`(?m): \{\r?\n[ \t]+"[^"\n]+": \{\r?$`)
+//
+// It also matches a tunneler's reply to a failed command, which follows the command line.
+var trailingObjectStart = textutil.LazyRegexp(
+	`(?m): \{\r?\n[ \t]+"[^"\n]+": \{\r?$|^\{\r?\n[ \t]*"Success": ?false`)
 
 // jsonListReader converts a sequence of JSON values in any layout to one record per line. Text that is not JSON, such
 // as a crash dump between records, passes through unchanged.

@@ -17,6 +17,7 @@ import (
 //	ziti-controller-0 ziti-controller {"file":…}                      stern
 //	logs/ctrl1.log:17:{"file":…}                                      grep -Hn
 //	Dez 22 19:32:09 ctrl1 daemon.info ziti[701]: panic: …
+//	Sun Nov 22 19:32:09 2026 daemon.err ziti[701]: {"file":…}         OpenWrt's logread
 //	2026-11-22T19:32:09Z {container="ziti", pod="ctrl1"} {"file":…}   logcli
 type prefixLearner struct {
 	patterns   [][]byte // most recently used first
@@ -275,6 +276,10 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 			continue
 		}
 		if w.at.clock == event.ClockNone {
+			if at, rest, ok := parseCtime(prefix); ok {
+				w.at, prefix = at, rest
+				continue
+			}
 			if at, rest, ok := parseSyslogTime(prefix); ok {
 				w.at, prefix = at, rest
 				continue

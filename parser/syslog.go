@@ -1,6 +1,11 @@
 package parser
 
-import "bytes"
+import (
+	"bytes"
+	"time"
+
+	"zlog/internal/data/event"
+)
 
 // cutSyslogPriority removes a leading priority such as "<13>".
 func cutSyslogPriority(p []byte) ([]byte, bool) {
@@ -95,4 +100,17 @@ func cutStructuredData(p []byte) (rest []byte, ok bool) {
 		}
 	}
 	return nil, false
+}
+
+// parseCtime parses a leading "Sun Nov 22 19:32:09 2026 ", the local time as C's ctime prints it.
+func parseCtime(p []byte) (at timestamp, rest []byte, ok bool) {
+	const n = len("Sun Nov 22 19:32:09 2026")
+	if len(p) <= n || p[3] != ' ' || p[13] != ':' || p[n-5] != ' ' || isDigit(p[n]) {
+		return at, nil, false
+	}
+	t, err := time.Parse(time.ANSIC, unsafeString(p[:n]))
+	if err != nil {
+		return at, nil, false
+	}
+	return timestamp{sec: t.Unix(), clock: event.ClockLocal}, p[n:], true
 }

@@ -141,7 +141,7 @@ func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapper
 			continue
 		}
 		if k == wrapCompose || k == wrapTimestamp || k == wrapKubectl {
-			if !c.isRecognized(w.payload) {
+			if !c.isRecognized(w.payload) && !isLastWords(w.payload) {
 				continue
 			}
 		}

@@ -43,7 +43,7 @@ type Header struct {
 // equally many lines of two formats, the earlier one is reported.
 var All = []*Format{
 	&SlogText, &Logrus, &LogrusTerminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonCrash,
-	&NodeCrash, &APIError,
+	&NodeCrash, &APIError, &CommandReply,
 }
 
 // CandidatesForFirstByte returns the formats whose lines can start with b.
