@@ -80,6 +80,11 @@ func (c *checker) checkGuard(p position, id string, g *Guard, stage Stage) {
 			c.fail(p, id, "if: invalid platform %q; use linux, windows, macos, docker or kubernetes", name)
 		}
 	}
+	for _, name := range slices.Concat(g.OnlyFor, g.ExceptFor) {
+		if programKinds[name] == nil && platformNames[name] == "" {
+			c.fail(p, id, "if: %q is neither a program nor a platform", name)
+		}
+	}
 	if _, ok := ParseVersionRange(g.Versions); !ok {
 		c.fail(p, id, "if: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", g.Versions)
 	}

@@ -21,6 +21,10 @@ type Guard struct {
 	Versions  string   `yaml:"versions" json:"versions,omitempty"`   // OpenZiti versions, such as "<2.0"
 	Known     []string `yaml:"known" json:"known,omitempty"`         // placeholders, one of which must have a value
 	Unknown   []string `yaml:"unknown" json:"unknown,omitempty"`     // placeholders, none of which may have a value
+	// OnlyFor lists programs and platforms. Unlike Program and Platform, it is not stated if the log does not decide it.
+	OnlyFor []string `yaml:"only-for" json:"only_for,omitempty"`
+	// ExceptFor holds exactly when OnlyFor with the same list does not, so that one of two variants is always given.
+	ExceptFor []string `yaml:"except-for" json:"except_for,omitempty"`
 }
 
 // Stage is a stage of a network request.
@@ -133,6 +137,7 @@ func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage S
 	if g == nil {
 		return a
 	}
+	a.ruledOut = !l.mayBeAnyOf(g.OnlyFor) || len(g.ExceptFor) > 0 && l.mayBeAnyOf(g.ExceptFor)
 	wholeLine := l.Text != "" && !l.partial
 	// decide records the result for one key and returns its values if they remain open.
 	decide := func(values []string, holds, known bool) []string {
@@ -165,6 +170,20 @@ func (l *LineContext) checkApplicability(g *Guard, confirmedBy []string, stage S
 	}
 	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
 	return a
+}
+
+// mayBeAnyOf reports whether the line can come from one of the programs in names, on one of the platforms in names.
+// Without programs any program will do, and likewise for platforms.
+func (l *LineContext) mayBeAnyOf(names []string) bool {
+	var hasProgram, fitsProgram, hasPlatform, fitsPlatform bool
+	for _, name := range names {
+		if platformNames[name] != "" {
+			hasPlatform, fitsPlatform = true, fitsPlatform || compatiblePlatform(l.platforms(), name)
+		} else {
+			hasProgram, fitsProgram = true, fitsProgram || l.mayBeProgram(name)
+		}
+	}
+	return hasProgram == fitsProgram && hasPlatform == fitsPlatform
 }
 
 // isPointless reports whether the logs have answered the question of a step, or contradict its premise.
@@ -238,6 +257,8 @@ func (l *LineContext) platforms() []string {
 	l.platformsOf = &on
 	if l.Installation != "" {
 		on = append(on, l.Installation)
+	} else if l.program == "desktop-win" {
+		on = append(on, "windows")
 	}
 	for _, t := range l.set.clues.Platforms {
 		if l.Installation == "" && cachedExpr(t.Value).matches(l.Text) {
@@ -326,6 +347,9 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 			continue
 		}
 		c.Cause, c.Confirmed, c.If, c.ConfirmedBy = a.open.prefixWithConditions(c.Cause), a.confirmed, nil, nil
+		if !l.canRunCommandsIn(c.Check) {
+			c.Check = ""
+		}
 		switch {
 		case a.ruledOut:
 		case a.confirmed:
@@ -342,6 +366,23 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		}
 	}
 	return confirmed, possible
+}
+
+// canRunCommandsIn reports whether the commands that a check quotes exist on the platform. Only a platform other than
+// Linux rules them out, since the host of a container has what the container lacks.
+func (l *LineContext) canRunCommandsIn(check string) bool {
+	offersAlternative := strings.Contains(check, "Windows")
+	if !strings.Contains(check, "`") || offersAlternative || compatiblePlatform(l.platforms(), "linux") {
+		return true
+	}
+	for i, code := range strings.Split(check, "`") {
+		if i%2 == 1 && slices.ContainsFunc(l.set.installations.Types, func(t InstallationType) bool {
+			return slices.Contains(l.platforms(), t.ID) && t.Unsupported != "" && cachedExpr(t.Unsupported).matches(code)
+		}) {
+			return false
+		}
+	}
+	return true
 }
 
 // filterAndPromoteSteps returns the steps that the log does not rule out, with their conditions resolved, and how many
