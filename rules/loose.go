@@ -16,7 +16,7 @@ import (
 
 // The characters that may precede and follow a standalone message: the end of a log prefix or a path, and the rest of
 // an error chain.
-const standalonePrefixes, standaloneSuffixes = ":|]>()=-/\"'`", ":()[,.;\"'`\\"
+const standalonePrefixes, standaloneSuffixes = ":;|]>()=-/\"'`", ":()[,.;\"'`\\"
 
 // minStandaloneTextLen is the number of literal characters that a message needs to match outside a log record. After a
 // level, as commands print it, fewer are enough:

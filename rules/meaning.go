@@ -152,6 +152,10 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		meaning = cmp.Or(sig.ResolvedMeaning, meaning)
 	}
 	m.Summary = strings.TrimSpace(Fill(meaning, value) + " " + m.Summary)
+	if words := at.wordsOfUnprovenBug(sig); words != "" {
+		m.Title = fmt.Sprintf(`%s logged "%s"`, Capitalize(cmp.Or(componentNouns[sig.Program], "process")), words)
+		m.Summary = "The message does not show its cause. One possibility: " + asSentence(sig.Title) + " " + m.Summary
+	}
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
 	steps, promoted := at.filterAndPromoteSteps(sig.Steps.Get())
 	// A confirmed cause that brings its own fix excludes the steps for the other causes.
@@ -175,6 +179,21 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
 	return m
+}
+
+// wordsOfUnprovenBug returns the message by which the line matches a bug that neither the message nor the version
+// proves, or "" if sig is not such a bug. The bug's title would claim more than the line shows.
+func (l *LineContext) wordsOfUnprovenBug(sig *Signature) string {
+	if sig.Bug == nil || sig.Bug.Explains(l.Version) || len(sig.Frames) > 0 || l.partial {
+		return ""
+	}
+	text := jsonEscapes.Replace(l.Text)
+	for i := range sig.Texts {
+		if parts := sig.Texts[i].literalParts(); containsParts(text, parts, false) {
+			return strings.Trim(strings.Join(parts, "…"), "…:] ")
+		}
+	}
+	return ""
 }
 
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.

@@ -43,6 +43,7 @@ type messagePattern struct {
 	program   string
 	frames    []string // of a known crash; parts is then nil
 	panic     string
+	fatal     bool // the crash ends the process
 }
 
 // minEmbeddedTextLen is the number of literal characters that a text needs to match inside a longer message.
@@ -117,6 +118,7 @@ func (r messageRef) compile(set *Set) *messagePattern {
 		st.short = st.size < minEmbeddedTextLen
 	} else {
 		st.frames, st.size = sig.Frames, len(strings.Join(sig.Frames, ""))
+		st.fatal = sig.Bug != nil && sig.Severity == diagnosis.Critical
 	}
 	return st
 }
@@ -240,7 +242,13 @@ func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 
 // beats reports whether a explains the record better than b. A specific error beats the message that wraps it.
 // Otherwise the higher score wins.
+//
+// In the error with which a command exits, any failure beats a harmless message: a server may shrug off the same words.
 func (s *textSelector) beats(a, b *textMatch) bool {
+	isHarmless := func(m *textMatch) bool { return s.set.Signatures[m.signature].Severity == diagnosis.Info }
+	if isHarmless(a) != isHarmless(b) && HasErrorPrefix(s.Text) {
+		return isHarmless(b)
+	}
 	if inner, outer := s.wraps(b, a), s.wraps(a, b); inner != outer {
 		return inner
 	}
@@ -270,7 +278,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 	}
 	own := set.canAppearIn(p.program, e.Program)
 	if e.Loose {
-		if !own || !p.standsAlone(e.Msg) {
+		if !own || !p.standsAlone(e.Msg) || !strings.Contains(e.Text, p.panic) {
 			return 0
 		}
 		return 4 * p.size
@@ -278,6 +286,9 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 	if p.frames != nil {
 		// A log that starts with a library's lines may be from any program that embeds the library.
 		if !own && !set.canAppearIn(e.Program, p.program) || !p.matchesStack(e.Text) {
+			return 0
+		}
+		if p.fatal && isRecoveredPanic(e.Text) {
 			return 0
 		}
 		return 2 * p.size
@@ -309,6 +320,11 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 // hasCrashHeader reports whether text includes a panic or fatal error line. The stack of a recovered panic does not.
 func hasCrashHeader(text string) bool {
 	return strings.Contains(text, "panic: ") || strings.Contains(text, "fatal error: ")
+}
+
+// isRecoveredPanic reports whether text has the stack that a program logged itself, after it recovered from a panic.
+func isRecoveredPanic(text string) bool {
+	return !hasCrashHeader(text) && strings.Contains(text, "runtime/debug.Stack(")
 }
 
 // stackMarkers finds text that indicates a Go stack trace. Every trace contains at least one marker.
