@@ -31,6 +31,8 @@ func outcomeOf(c parser.Command) string {
 	switch {
 	case c.Failed:
 		return judge.CommandFailed
+	case c.Succeeded:
+		return judge.CommandSucceeded
 	case c.Answered:
 		return judge.CommandReturned
 	}

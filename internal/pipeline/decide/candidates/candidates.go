@@ -52,7 +52,10 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 			continue
 		}
 		c := newCandidate(s, finding.Signature, id)
-		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool { return endsCommand(s, m) })
+		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool {
+			// Any other signature is reported anyway.
+			return endsCommand(s, m) || s.Rules.CanBeHarmless(id) && best[m.Position()].ID == id && endsInput(s, m)
+		})
 		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
 			continue
 		}
@@ -81,6 +84,16 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 // endsCommand reports whether m is the error with which a command in a terminal session failed.
 func endsCommand(s *finding.Scope, m *event.Match) bool {
 	return len(s.Of(judge.CommandFact)) > 0 && rules.HasErrorPrefix(m.Text) && judge.IsCommandOutput(s, m)
+}
+
+// endsInput reports whether m is a command's error and the last line of its source, as when it was pasted without the
+// command line. "ERROR:" is not enough, because applications label their own log lines that way.
+func endsInput(s *finding.Scope, m *event.Match) bool {
+	if len(s.Of(judge.CommandFact)) > 0 || !rules.HasErrorPrefix(m.Text) || strings.HasPrefix(m.Text, "ERROR:") {
+		return false
+	}
+	source := s.Source(m.Source)
+	return m.Line >= source.Lines-source.Blank
 }
 
 // bestSignatures returns the most specific signature of each line. A bug that its build cannot have comes last.

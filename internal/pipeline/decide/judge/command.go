@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -15,8 +16,9 @@ const (
 	CommandEnd     = "end"     // captures the last line of its output
 	CommandOutcome = "outcome" // captures one of the following, or "" if the session ends before the command does
 
-	CommandFailed   = "failed"
-	CommandReturned = "returned"
+	CommandFailed    = "failed"
+	CommandReturned  = "returned"
+	CommandSucceeded = "succeeded"
 )
 
 // IsCommandOutput reports whether a command in a terminal session printed m.
@@ -24,14 +26,32 @@ func IsCommandOutput(s *finding.Scope, m *event.Match) bool {
 	return slices.ContainsFunc(s.Of(CommandFact), func(run *event.Match) bool { return printed(run, m) })
 }
 
-// resolveByLaterRun marks c as resolved if all its lines are output of commands that later ran without them.
+// resolveByLaterRun marks c as resolved if all its lines are output of commands that later ran without them. If
+// the commands that printed them succeeded nevertheless, c is no problem at all.
 func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	runs := j.Of(CommandFact)
-	if len(runs) == 0 || len(c.Lines) == 0 ||
-		slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return !isSuperseded(m, c, runs) }) {
+	if len(runs) == 0 || len(c.Lines) == 0 {
 		return
 	}
-	c.EndOccurrences()
+	all := func(holds func(*event.Match) bool) bool {
+		return !slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return !holds(m) })
+	}
+	hasAllLines := c.Kind == finding.Signature && c.Count <= len(c.Lines) // repetitions have no line numbers
+	switch {
+	case hasAllLines && all(func(m *event.Match) bool { return precedesSuccess(m, runs) }):
+		c.Transient, c.Severity = true, diagnosis.Info
+		c.EndOccurrences()
+	case all(func(m *event.Match) bool { return isSuperseded(m, c, runs) }):
+		c.EndOccurrences()
+	}
+}
+
+// precedesSuccess reports whether the command that printed m went on to succeed.
+func precedesSuccess(m *event.Match, runs []*event.Match) bool {
+	return slices.ContainsFunc(runs, func(run *event.Match) bool {
+		end, _ := strconv.Atoi(run.Capture(CommandEnd))
+		return printed(run, m) && m.Line < end && run.Capture(CommandOutcome) == CommandSucceeded
+	})
 }
 
 // isSuperseded reports whether the command that printed m, a line of c, last ran without a line of c.

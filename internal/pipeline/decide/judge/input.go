@@ -19,7 +19,7 @@ func (j *judge) limitToInput(c *finding.Judged) {
 		return
 	}
 	lines := c.AllLines()
-	brief := c.Last.Sub(c.First.Time) < event.Related
+	brief := c.Last.Sub(c.First.Time) <= health.DefaultLimit // as long as a restart may take
 	conclusive := slices.ContainsFunc(lines, func(m *event.Match) bool { return !j.Rules.CanBeHarmless(m.Signature) })
 	// A critical finding combines messages in a way that no restart does, even if each one is harmless alone.
 	mayBeHarmless := c.Severity != diagnosis.Critical && brief && !conclusive

@@ -36,7 +36,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			continue
 		}
 		isReportable := c.Signature.IsFinding() || c.FailedCommand
-		if isReportable && j.judgeSignature(c, lines, true) {
+		if isReportable && j.judgeSignature(c, lines, !c.FailedCommand) {
 			if c.FailedCommand && c.Severity == diagnosis.Info {
 				c.Severity = diagnosis.Warning
 			}
