@@ -42,12 +42,12 @@ installations:
       pattern: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\]: getaddrinfo\([^)]*\) failed: No such host is known'
       run-on: in PowerShell as administrator
       powershell: true
-      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$[{(]|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env) |/opt/|/var/|/etc/'
+      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$[{(]|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top) |\b(?:dmesg|uptime|resolvectl|firewall-cmd)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
 
     - id: macos
       excludes: PowerShell|Windows
       pattern: '/Library/(?:Group Containers|Application Support)/|"/Users/|\[/Users/'
-      unsupported: 'systemctl|journalctl|nsenter|/var/lib/|/opt/openziti|ziti-edge-tunnel|apt |modprobe|iptables'
+      unsupported: 'systemctl|journalctl|nsenter|/var/lib/|/opt/openziti|ziti-edge-tunnel|apt |modprobe|iptables|dmesg|findmnt|namei|/proc/|free -m'
 
 # A local build reports v0.0.0, so its steps are chosen by what only some versions log.
 clues:

@@ -22,8 +22,7 @@ reasons:
       - do: Stop the duplicate controller or the command.
         run-on: the controller's host
         warning: >-
-          stopping the live controller causes an outage. Identify its PID first with `systemctl status
-          ziti-controller`.
+          stopping the live controller causes an outage. Identify the service's PID first.
 
   - id: database-unusable
     summary: database file is corrupt or invalid
@@ -283,7 +282,7 @@ reasons:
       - raft is already shutdown
     meaning: Pending work was canceled during shutdown. This error is a symptom, not a root cause.
     causes:
-      - cause: An operator or systemd stopped the process.
+      - cause: An operator or the service manager stopped the process.
         check: look for shutdown messages nearby.
       - cause: The controller was removed from the cluster while it was the leader, which stops only Raft.
         check: it logged `removed ourself, shutting down`.

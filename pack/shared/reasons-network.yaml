@@ -39,6 +39,13 @@ reasons:
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
         stage: connect
+        if: {only-for: [controller, router, cli]}
+      - do: If the process is not running, start it.
+        command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
+        run-on: "{.peer|the peer's host}"
+        warning: do not start a process that was stopped on purpose.
+        stage: connect
+        if: {except-for: [controller, router, cli]}
       - do: >-
           If it listens on a different address or port, correct the dialing process's configuration and restart that
           process.
@@ -114,6 +121,7 @@ reasons:
         stage: connect
       - cause: A controller is waiting for the cluster to elect a leader.
         check: run `ziti agent cluster list` on a controller.
+        if: {only-for: [controller, router, cli]}
     steps:
       - do: Check that the peer is reachable.
         command: '@test-port {.host} {.port}'
@@ -340,9 +348,14 @@ reasons:
       - cause: The name belongs to an OpenZiti service, and the local tunneler is stopped or does not intercept it.
         check: review the tunneler's status on this host.
         stage: dns
+        if: {only-for: [controller, router, tunneler, cli]}
+      - cause: This host was offline, or its DNS server is failing or filtering the name.
+        check: the name resolves later, or on another network.
+        stage: dns
       - cause: The name belongs to a container and resolves only inside its Docker network.
         check: run `docker network inspect NETWORK`.
         stage: dns
+        if: {only-for: [docker, kubernetes]}
     steps:
       - do: Check the hostname's spelling and look it up.
         command: '@resolve {.name}'
@@ -350,6 +363,10 @@ reasons:
         stage: dns
       - do: If the name is correct, create or restore its DNS record.
         stage: dns
+        if: {only-for: [controller, router, tunneler, cli]}
+      - do: If the name is correct, check this host's network connection and DNS server, and the name's DNS record.
+        stage: dns
+        if: {except-for: [controller, router, tunneler, cli]}
       - do: Once the name resolves, enroll again with the same token.
         if: {operation: enroll an identity}
         stage: dns
@@ -400,6 +417,7 @@ reasons:
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
         stage: dns
+        if: {only-for: [linux]}
 
   - id: no-route
     summary: no route to host
@@ -478,7 +496,7 @@ reasons:
         check: search the configuration for the port number.
       - cause: On port 53, systemd-resolved or another DNS server is already listening.
         check: run `sudo ss -lunp "sport = :53"`.
-        if: {text: [53]}
+        if: {text: [53], only-for: [linux]}
     steps:
       - do: Find the process that is using the port.
         command: '@show-port {.port}'
@@ -486,7 +504,7 @@ reasons:
       - do: If it is a second instance, stop the one that is not needed.
         run-on: '{.at|the affected host}'
         warning: >-
-          stopping the live instance drops its connections, so identify it first. Never run two controllers on the
+          stopping the live instance drops its connections, so identify it first. Never run two instances on the
           same data.
       - do: If another application needs the port, move one of the two, and update its advertised address and firewall.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
@@ -515,7 +533,7 @@ reasons:
         if: {not-text: [dial, connect to]}
       - cause: The process started at boot before the address was assigned.
         check: restarting the process fixes it.
-      - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled, as in many containers.
+      - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled.
         check: run `ip -6 addr`.
     steps:
       - do: Check the host's addresses and connection counts.

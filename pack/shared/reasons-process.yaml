@@ -9,7 +9,7 @@ reasons:
       - 'open /dev/tty: no such device or address'
       - could not open a new TTY
       - inappropriate ioctl for device
-    meaning: The command needs a terminal, but it was started without one, as under a service manager or in a container.
+    meaning: The command needs a terminal, but it was started without one, as by a service manager.
     causes:
       - cause: '`zrok share` or `zrok access` was started without `--headless`.'
         if: {program: zrok}

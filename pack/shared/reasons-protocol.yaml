@@ -173,17 +173,22 @@ reasons:
     causes:
       - cause: The cluster has no leader and cannot accept writes.
         check: run `ziti agent cluster list` on a controller.
-      - cause: The controller is overloaded, and the request timed out.
-        check: the controller logs `timeout for request hit`.
+        if: {only-for: [controller, router, cli]}
+      - cause: The server is overloaded, and the request timed out.
+        check: a controller logs `timeout for request hit`.
       - cause: The load balancer has no healthy backend.
         check: review the load balancer's status page or log.
     steps:
       - do: Check that the cluster has a leader and all controllers are connected.
         command: '@cluster list'
         run-on: a controller's host
+        if: {only-for: [controller, router, cli]}
       - do: If there is a leader, check the controller's load and its log at that time.
         command: 'uptime; @log-since ziti-controller "{.time}"'
         run-on: the controller's host
+        if: {only-for: [controller, router, cli]}
+      - do: Retry in a minute. If the error persists, check the server's load and its log, or ask its operator to.
+        if: {except-for: [controller, router, cli]}
 
   - id: token-expired
     summary: token is expired
@@ -301,7 +306,7 @@ reasons:
       - 'signal: killed'
     meaning: A helper command such as `iptables` or `resolvectl` exited with an error.
     causes:
-      - cause: The command lacks privileges, for example because it runs without root or in a container.
+      - cause: The command lacks privileges, for example because it runs without root or a required capability.
         check: read its output after the exit status or in the preceding line.
       - cause: The command is incompatible with this system.
         check: run it manually.

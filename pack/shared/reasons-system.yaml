@@ -14,10 +14,10 @@ reasons:
     causes:
       - cause: Another user owns the file or a parent directory, often because a command was run as root.
         check: run `namei -l PATH` and `systemctl show SERVICE -p User`.
-        if: {text: [open, mkdir]}
+        if: {text: [open, mkdir], only-for: [linux, macos]}
       - cause: The process lacks the capability to bind a port below 1024.
         check: run `systemctl show SERVICE -p AmbientCapabilities`.
-        if: {text: [listen]}
+        if: {text: [listen], only-for: [linux]}
       - cause: Configuring a tun device, routes or DNS requires administrator privileges.
         check: >-
           it works when started as a service. Avoid running it manually as root, which leaves files that the service
@@ -25,24 +25,27 @@ reasons:
         if: {not-text: [mkdir, listen]}
       - cause: SELinux or AppArmor blocked the operation.
         check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
+        if: {only-for: [linux]}
     steps:
       - do: Compare the ownership of the path with the service's user and capabilities.
         command: sudo namei -l {.path}; systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
-        if: {not-text: [listen tcp, listen udp]}
+        if: {not-text: [listen tcp, listen udp], only-for: [linux, macos]}
+      - do: Check that the user who runs the process has access to the path, or run the command as administrator.
+        if: {platform: windows, text: [Access is denied]}
       - do: If a file has the wrong owner, give it the owner of the service's data directory.
         command: sudo chown --reference={.datadir|the data directory}/ {.path}
         run-on: '{.at|the affected host}'
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
-        if: {not-text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}
+        if: {not-text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/], only-for: [linux, macos]}
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
         command: 'sudo systemctl edit {.unit|the systemd unit, such as ziti-router} && @restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
-        if: {text: [listen, bind]}
+        if: {text: [listen, bind], only-for: [linux]}
 
   - id: no-such-file
     summary: no such file or directory
@@ -61,6 +64,7 @@ reasons:
         check: run `ls -l DIR`.
       - cause: In a container, the volume is not mounted at that path.
         check: run `docker inspect CONTAINER`.
+        if: {only-for: [docker, kubernetes]}
     steps:
       - do: List the directory, and check the service's working directory.
         command: sudo ls -laH {.dir|the directory}; systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory
@@ -84,11 +88,12 @@ reasons:
     causes:
       - cause: Docker created an empty directory because the bind-mounted file did not exist on the host.
         check: run `ls -ld PATH` on the Docker host.
+        if: {only-for: [docker, kubernetes]}
       - cause: The setting names a directory instead of a file inside it.
     steps:
-      - do: Check what exists at the path.
+      - do: Check what exists at the path, on the host itself.
         command: ls -ld {.path}; ls -la {.path}
-        run-on: the affected host (outside any container)
+        run-on: the affected host
       - do: >-
           If Docker created an empty directory, stop the container, replace the directory with the file and recreate
           the container.
@@ -97,6 +102,7 @@ reasons:
         warning: >-
           use `rmdir`, not `rm -r`, so that only an empty directory is removed. Recreating the container destroys any
           data outside its volumes.
+        if: {only-for: [docker, kubernetes]}
       - do: If the setting is wrong, correct the path in the configuration.
 
   - id: already-exists
@@ -120,7 +126,7 @@ reasons:
       - do: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
         run-on: '{.at|the affected host}'
-        warning: do not delete or overwrite it; it may be a database or the only copy of a private key.
+        warning: do not delete or overwrite it; it may be the only copy of a private key or of other data.
 
   - id: program-missing
     summary: executable not found in PATH
@@ -130,14 +136,14 @@ reasons:
       - executable file not found in %PATH%
     meaning: A required helper command is not installed or is not on the service's PATH.
     causes:
-      - cause: The command is not installed, which is common in minimal containers.
+      - cause: The command is not installed.
         check: run `command -v NAME`.
       - cause: The service's PATH is shorter than your shell's.
         check: run `systemctl show SERVICE -p Environment`.
     steps:
       - do: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
-        run-on: the affected host or container
+        run-on: where the program runs
       - do: If it is missing, install its package and restart the process.
         warning: restarting drops all connections through this process.
 
@@ -181,8 +187,13 @@ reasons:
     causes:
       - cause: Logs, event files or database snapshots have filled the disk.
         check: run `df -h PATH` and `du -xsh DIR/* | sort -h`.
+        if: {only-for: [controller]}
+      - cause: Logs or other files have filled the disk.
+        check: run `df -h PATH` and `du -xsh DIR/* | sort -h`.
+        if: {except-for: [controller]}
       - cause: The file system has run out of inodes.
         check: run `df -i PATH`.
+        if: {only-for: [linux]}
     steps:
       - do: Find the full file system and its largest directories.
         command: df -h {.path}; df -i {.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
@@ -193,6 +204,11 @@ reasons:
         warning: >-
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
+        if: {only-for: [controller]}
+      - do: Free space by deleting old logs and other files that you no longer need.
+        run-on: '{.at|the affected host}'
+        warning: never delete an identity file or a private key.
+        if: {except-for: [controller]}
       - do: Check that the process has recovered and that the files it was writing are intact.
         command: '@status {.unit|the systemd unit, such as ziti-router}; @log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: '{.at|the affected host}'
@@ -208,19 +224,22 @@ reasons:
     causes:
       - cause: A container mount or systemd sandbox makes the path read-only.
         check: run `findmnt -T PATH` and `systemctl show SERVICE -p ProtectSystem -p ReadWritePaths`.
+        if: {only-for: [linux]}
       - cause: The kernel remounted the volume read-only after disk errors.
         check: run `dmesg | grep -i "remount\|i/o error"`.
+        if: {only-for: [linux]}
     steps:
       - do: Check the kernel log for disk errors and remounts.
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
         run-on: '{.at|the affected host}'
+        if: {only-for: [linux]}
       - do: If there are disk errors, stop the process, copy its data elsewhere, replace the disk and start it again.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
-      - do: If there are no disk errors, configure a path that the service or container is allowed to write to.
+      - do: If there are no disk errors, configure a path that the process is allowed to write to.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p ProtectSystem -p ReadWritePaths
         run-on: '{.at|the affected host}'
 
@@ -243,7 +262,7 @@ reasons:
       - cause: A network file system was disconnected or remounted.
         check: run `findmnt -T PATH`.
     steps:
-      - do: Check the kernel log for disk errors.
+      - do: Check the system log for disk errors.
         command: sudo dmesg | tail -50; findmnt -T {.path}
         run-on: '{.at|the affected host}'
       - do: Stop the process.
@@ -251,12 +270,18 @@ reasons:
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
+        if: {only-for: [controller]}
+      - do: Stop the process.
+        command: '@stop {.unit|the systemd unit, such as ziti-router}'
+        run-on: '{.at|the affected host}'
+        warning: stopping drops its connections.
+        if: {except-for: [controller]}
       - do: Copy its data to a healthy disk.
         command: sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: do not repair the file system before making this copy; a repair can delete corrupt files.
       - do: >-
-          Test the disk and replace it if it is failing. Then start the process, keeping its database off network file
+          Test the disk and replace it if it is failing. Then start the process, keeping its data off network file
           systems.
 
   - id: too-many-open-files
@@ -277,10 +302,12 @@ reasons:
         check: run `ss -tnp | grep PID`.
       - cause: If the error is about file watches, `fs.inotify.max_user_instances` is too low.
         check: run `sysctl fs.inotify`.
+        if: {only-for: [linux]}
     steps:
       - do: "Raise the limit: set `LimitNOFILE=262144` under `[Service]`, or a container's `nofile` ulimit."
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
+        if: {only-for: [linux]}
       - do: Restart the process to apply it.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
@@ -301,6 +328,7 @@ reasons:
       - do: Check the inotify limits, and raise them with `sysctl -w`.
         command: sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches
         run-on: '{.at|the affected host}'
+        if: {only-for: [linux]}
 
   - id: no-memory
     summary: out of memory or system resources
@@ -316,23 +344,24 @@ reasons:
       - An operation on a socket could not be performed because the system lacked sufficient buffer space or because a queue was full.
     meaning: The system has run out of memory, network buffers or process slots.
     causes:
-      - cause: The host or container is low on memory.
+      - cause: The host is low on memory, or the process has reached its memory limit.
         check: run `free -m` and `journalctl -k | grep -i oom`.
       - cause: Traffic exceeds what the network interface or tun device can buffer.
         check: the errors come in bursts.
         if: {text: [buffer space]}
       - cause: On Windows, the ephemeral ports are exhausted.
         check: run `netstat -ano | find /c "TCP"`.
-        if: {text: [connectex]}
+        if: {text: [connectex], only-for: [windows]}
       - cause: The user or container has reached its process limit.
         check: run `systemctl show SERVICE -p TasksMax -p TasksCurrent`.
-        if: {text: [fork/exec … resource temporarily unavailable]}
+        if: {text: [fork/exec … resource temporarily unavailable], only-for: [linux]}
     steps:
       - do: Check free memory, the largest processes and any OOM kills.
         command: free -m; ps aux --sort=-rss | head; sudo journalctl -k | grep -i oom
         run-on: '{.at|the affected host}'
-      - do: Add memory to the host or container, or stop unneeded processes.
-        warning: stopping a process disconnects its users. Do not stop a controller or router just because it is large.
+        if: {only-for: [linux]}
+      - do: Add memory, raise the memory limit, or stop unneeded processes.
+        warning: stopping a process disconnects its users. Do not stop a process just because it is large.
 
   - id: message-too-long
     summary: UDP message too long
