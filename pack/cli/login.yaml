@@ -295,6 +295,7 @@ signatures:
     operation: call the controller's API
     texts:
       - no identities found in CLI config. Please log in using 'ziti edge login' command # ziti/util/identities.go, from 1.1.15
+      - no identity '%s' found in cli config %s # ziti/util/identities.go, in older versions
       - no identity '%s' found in CLI config %s. You can select an existing identity using 'ziti edge use <identity_name>' # ziti/util/identities.go, from 1.1.15
     meaning: The current user has no matching saved login on this host.
     causes:

@@ -173,6 +173,21 @@ signatures:
           with `--allow-overwrite`, this replaces any key named like the certificate, and other certificates for that
           key stop working.
 
+  - id: pki-not-saved
+    title: ziti pki cannot save a certificate
+    category: commands
+    severity: error
+    symptom: true
+    program: cli
+    operation: initialize a controller
+    texts:
+      - 'failed writing bundle %s within CA %s to the local filesystem: %s' # ziti/pki/store/local.go
+    meaning: The certificate and its key could not be written under the PKI root, so the command exited.
+    steps:
+      - do: Fix the error at the end of the message, then repeat the command.
+    samples:
+      match: ['{"level":"error","msg":"failed writing bundle web within CA lab to the local filesystem: mkdir /srv/pki: read-only file system"}']
+
   - id: pki-no-names
     title: ziti pki server certificate requires a DNS or IP SAN
     category: commands

@@ -241,6 +241,9 @@ signatures:
       - {msg: {regex: 'unable to dial .*x509: (certificate is (valid|not valid) for|cannot validate certificate for) '}, hint: unable to dial tls}
       - {msg: identity is not valid for provided host}
       - {error: identity is not valid for provided host}
+    unless:
+      - {msg: {prefix: identity is not valid for provided host}, program: {is: router}}
+      - {msg: {prefix: identity is not valid for provided host}, level: {not: [warning, error, fatal, panic]}}
     effect: unreachable
     capture:
       peer: {shared: peer}

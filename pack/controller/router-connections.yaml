@@ -303,6 +303,8 @@ signatures:
     when:
       - {error: 'out of order event detected, currentIndex'}
       - {msg: 'out of order event detected, currentIndex'}
+    unless:
+      - {type: DataState_Event_PublicKey, error: 'receivedIndex: 0,'} # router-skipped-known-keys
     harmless-note: >-
       A few are expected when a reconnect replays old events. Routers on 1.1 also log a few with `receivedIndex` 0 on
       every connect.

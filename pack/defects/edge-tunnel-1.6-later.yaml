@@ -112,12 +112,21 @@ signatures:
     program: edge-tunnel
     texts:
       - BUS_ADRALN
+      - signal 7 (SIGBUS), code 1 (BUS_ADRALN) # Android's bionic/debuggerd
+      - Fatal signal 7 (SIGBUS), code 1 (BUS_ADRALN)
+    unless:
+      - {text: {regex: 'fault addr 0x[0-9a-f]{9}'}} # a 64-bit address
     bug: {issue: openziti/ziti-tunnel-android#484, fixed: [1.17.1]}
     meaning: >-
       The crash occurs when the tunnel starts or an identity is added. The fixed version refers to ziti-tunnel, whose
       version the app shows next to its own.
     steps:
-      - do: Update the app.
+      - do: Update the app to a build with ziti-tunnel 1.17.1 or later.
+    samples:
+      match:
+        - '03-02 08:00:01.250  4100  4122 F libc    : Fatal signal 7 (SIGBUS), code 1 (BUS_ADRALN), fault addr 0xd10c4a21 in tid 4122 (worker), pid 4100 (openziti.mobile)'
+      no-match:
+        - '03-02 08:00:01.250  4100  4122 F libc    : Fatal signal 7 (SIGBUS), code 1 (BUS_ADRALN), fault addr 0x7bd10c4a21 in tid 4122 (worker), pid 4100 (openziti.mobile)'
 
   - id: defect-ziti-sdk-c-1024
     title: Connections drop after a router rejects a token update

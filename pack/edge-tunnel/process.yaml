@@ -180,14 +180,19 @@ signatures:
       means that an identity was not restored.
     causes:
       - cause: A Windows feature update moved the service's profile.
+        if: {not-text: [no such file or directory]}
+      - cause: The backup is intact, but the destination directory does not exist.
+        if: {text: [no such file or directory]}
+        headline: 'Tunneler cannot restore its identities after a Windows upgrade: the destination directory is missing'
     steps:
       - do: If every message is `Restored` or `keeping existing file`, ignore them.
+        if: {not-text: [failed to copy]}
       - do: If a copy failed, back up the named file immediately, for example to C:\ziti-saved.
         run-on: the client, as administrator
         warning: Windows deletes Windows.old after a few days, and it holds the only copy of the key.
       - do: >-
           Copy the file, with its original name, to
-          C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry.
+          C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry. Create that directory if it is missing.
         run-on: the client, as administrator
         warning: do not overwrite an existing file there; it is newer.
       - do: Restart the tunneler.

@@ -144,6 +144,9 @@ signatures:
       - 'open /ziti-controller/%s: permission denied' # Go
       - 'open /ziti-router/%s: permission denied' # Go
       - 'open /persistent/%s: permission denied' # Go
+      - 'mkdir /ziti%s: permission denied' # Go; /ziti-controller, /ziti-router or a volume at /ziti
+      - 'mkdir /persistent/%s: permission denied' # Go
+      - 'mkdir /home/ziggy/%s: permission denied' # Go; the images' user
     meaning: >-
       The data directory is not writable by the container's user. The controller and router images run as UID 2171,
       and `ziti-host` as 65534.

@@ -50,6 +50,21 @@ signatures:
         versions: '>=1.3'
     see-also: With `gap detected`, the `error` field shows the indexes involved.
 
+  - id: router-skipped-known-keys
+    title: Router skipped public keys that it already has
+    category: routers
+    severity: info
+    program: router
+    when:
+      - {type: DataState_Event_PublicKey, error: 'receivedIndex: 0,'}
+    harmless-note: This is expected before 1.6.0 (openziti/ziti#2932).
+    meaning: After each sync, the controller sends its signing keys once more, without an index. Nothing is lost.
+    samples:
+      match:
+        - '{"error":"out of order event detected, currentIndex: 7, receivedIndex: 0, type :*common.ForgetfulEventCache","level":"error","msg":"could not apply change set","type":"*edge_ctrl_pb.DataState_Event_PublicKey"}'
+      no-match:
+        - '{"error":"out of order event detected, currentIndex: 7, receivedIndex: 5, type :*common.ForgetfulEventCache","level":"error","msg":"could not apply change set","type":"*edge_ctrl_pb.DataState_Event_PublicKey"}'
+
   - id: policy-copy-file-unreadable
     title: Router cannot load its saved router data model
     category: routers
@@ -59,7 +74,10 @@ signatures:
     texts:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
-    harmless-note: This is harmless if `{quote:data-model-loaded}` follows.
+    harmless-note: This is harmless if `{quote:data-model-loaded}` follows. A new router has no such file yet.
+    harmless:
+      - {when: {error: no such file or directory}} # logged as an error until 1.1.5
+      - {when: {error: The system cannot find the file}}
     retried: {limit: 10m, once: true}
     meaning: >-
       The router started with an empty data model. Clients cannot use this router until a controller sends it the full
@@ -287,15 +305,22 @@ signatures:
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: router/posture/process.go, level: panic} # from 0.32.0-alpha-1
     capture: [postureCheckId, postureCheckName]
     meaning: >-
-      In 1.6.20, and in 2.0.3 and later, the router treats the check as failed and denies any access that depends on
-      it. Other versions crash, dropping all connections through the router.
+      In 1.6.20, and in 2.0.3 and later, the router keeps running, treats the check as failed and denies any access
+      that depends on it. Older versions crash instead.
     causes:
       - cause: A multi-process posture check has a semantic other than AllOf or AnyOf.
         check: run `ziti edge list posture-checks 'id="ID"' -j`.
         if: {text: [invalid semantic]}
+      - cause: The client has not reported the MAC address or domain that the check requires.
+        if: {text: [MacCheck, DomainCheck]}
+        headline: 'Router denied access: the client has not reported the MAC address or domain for a posture check'
       - cause: A particular posture response from a client triggers a bug.
         check: read the logged stack trace.
     steps:
+      - do: Find out why the client has not reported its MAC address or domain. It may be outdated or lack permission.
+        if: {text: [MacCheck, DomainCheck]}
+      - do: To stop the stack traces, upgrade the router to 2.0.5 or 2.1.0 (openziti/ziti#4318). The denial is correct.
+        if: {text: [MacCheck, DomainCheck]}
       - do: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
       - do: >-
@@ -405,6 +430,8 @@ signatures:
       - identity not found when updating service policy # common/router_data_model.go, from 2.0.0
       - identity not found while checking for subscription initialization # common/router_data_model.go, from 2.0.0
     capture: [identityId, serviceId, policyId, servicePolicyId, postureCheckId, configId]
+    unless:
+      - {type: DataState_Event_PublicKey, error: 'receivedIndex: 0,'} # router-skipped-known-keys
     harmless-note: Isolated occurrences are expected while services, policies or configs are being deleted.
     retried: {noise: 5}
     meaning: >-

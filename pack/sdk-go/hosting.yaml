@@ -47,6 +47,33 @@ signatures:
         warning: restarting drops the application's connections.
     see-also: If no other identity hosts the service, dials fail with `has no terminators`.
 
+  - id: go-host-session-invalid
+    title: 'Application cannot bind a service: its session is invalid'
+    category: tunnel
+    severity: warning
+    program: sdk
+    operation: host a service
+    texts:
+      - 'bind request resulted in disconnect. msg: (invalid session)' # sdk-golang/ziti/edge/network/conn.go
+      - 'creating listener failed after %sms: attempt to use closed connection: invalid session' # sdk-golang/ziti/ziti.go
+      - {text: 'attempt to use closed connection: invalid session'} # sdk-golang/ziti/edge/network/conn.go
+    capture: [service, serviceName, router]
+    harmless-note: This is expected for a moment when zrok stops a share, because it deletes the service first.
+    retried: {}
+    meaning: >-
+      The router rejected the bind because the service session no longer exists. zrok logs a burst of these when it
+      stops a share, which is harmless.
+    causes:
+      - cause: The service was deleted.
+      - cause: The identity lost Bind access to the service, or its API session ended.
+    steps:
+      - do: If the service should still be available, check that it exists and has a terminator.
+        command: ziti edge list service terminators {.service}
+      - do: If it has none, restart the hosting application.
+        warning: restarting drops all connections through this application.
+    samples:
+      match: ['{"level":"error","msg":"creating listener failed after 2ms: attempt to use closed connection: invalid session"}']
+
   - id: go-host-offer-trouble
     title: Application failed to bind a service
     category: tunnel

@@ -13,7 +13,7 @@ clues:
   stages: # a match proves that this stage and all earlier stages succeeded
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'
-    response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
+    response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|the zrok controller answered|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
   routine: # functions and messages that are no clue to an incident, although they are rare and have no rule
     raft-housekeeping: 'raft already bootstrapped|acting as leader|\(\*Raft\)\.(?:takeSnapshot|compactLogs)|\(\*FileSnapshot(?:Store|Sink)\)|\(\*BoltDbFsm\)\.Snapshot'
     connections: '(?i)\bdialing\b|\breconnect|\bconnecting\b| (?:dis)?connected$'

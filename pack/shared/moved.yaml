@@ -854,7 +854,39 @@ moved:
     texts:
       - 'error getting automation client'
       - 'error getting edge client'
-  - {from: zrok-service-refused, to: zrok-command-failed, texts: ['unable to create private access']}
+  - from: zrok-service-refused
+    to: zrok-command-failed
+    texts:
+      - 'unable to create private access'
+      - 'unable to create share'
+      - 'unable to create access'
+      - 'the zrok service returned an error'
+  - from: zrok-service-refused
+    to: zrok-controller-unreachable
+    texts: ['unable to create share', 'unable to create access', 'the zrok service returned an error']
+  - from: zrok-service-refused
+    to: zrok-service-busy
+    texts: ['unable to create share', 'unable to create access', 'the zrok service returned an error']
+  - from: zrok-service-refused
+    to: zrok-service-failed-inside
+    texts: ['the zrok controller answered']
+  - {from: zrok-service-refused, to: zrok-name-in-use}
+  - {from: zrok-service-refused, to: zrok-name-unusable}
+  - {from: zrok-request-not-allowed, to: zrok-name-in-use, texts: ['is already in use by another share']}
+  - {from: zrok-not-enabled, to: zrok-enable-refused-before-use}
+  - {from: zrok-enable-refused, to: zrok-enable-refused-before-use}
+  - {from: policy-copy-incomplete, to: router-skipped-known-keys}
+  - {from: rdm-out-of-order, to: router-skipped-known-keys}
+  - {from: zrok-request-not-allowed, to: zrok-name-unusable, texts: ['is not granted access to namespace']}
+  - {from: defect-ziti-sdk-c-1005, to: native-abort, texts: ['double free detected']}
+  - {from: disk-io-error, to: pki-not-saved, texts: ['read-only file system', 'input/output error']}
+  - {from: restart-loop, to: zrok-restart-loop}
+  - {from: dial-session-unknown-to-controller, to: go-host-session-invalid}
+  - {from: go-host-offer-trouble, to: go-host-session-invalid}
+  - {from: peer-cert-wrong-name, to: address-not-in-own-certificate}
+  - {from: certificate-hostname-mismatch, to: address-not-in-own-certificate}
+  - {from: web-address-not-in-certificate, to: address-not-in-own-certificate}
+  - {from: defect-ziti-4260, to: posture-check-crashed-at-router, texts: ['MacCheck.Evaluate']}
   - {from: zrok-visitor-login-failed, to: zrok-oauth-listener-failed, texts: ['oauth server error']}
   - {from: zrok-visitor-login-failed, to: zrok-share-asked-for-not-open, texts: ['no auth scheme for']}
   - {from: router-certificate-expired, to: router-certificate-not-renewed-here, texts: ['error while running certchecker']}

@@ -82,7 +82,13 @@ signatures:
     program: tunnel
     operation: intercept a service
     texts:
-      - Adding rule iptables -t %s -A %s %s # tunnel/intercept/tproxy/tproxy_linux.go
+      - {text: 'Adding rule iptables -t %s -A %s %s', level: info} # tunnel/intercept/tproxy/tproxy_linux.go
+    capture:
+      port: {field: msg, regex: '--on-port=(\d+)'}
+    samples:
+      match:
+        - '{"level":"info","msg":"Adding rule iptables -t mangle -A NF-INTERCEPT [-j TPROXY --on-port=40001]","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"level":"info","msg":"Removing rule iptables -t mangle","time":"2026-04-02T08:00:00.000Z"}']
     meaning: >-
       This is expected. In `tproxy` mode an intercepted IP address or subnet becomes local, so connections to its
       other ports are refused even if the real server is reachable without OpenZiti.

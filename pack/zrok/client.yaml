@@ -10,6 +10,7 @@ signatures:
     operation: share with zrok
     texts:
       - '[POST /enable][401] enableUnauthorized' # zrok, rest_client_zrok
+      - 'the zrok service returned an error: [POST /enable][401] enableUnauthorized' # zrok/cmd/zrok2/enable.go
     meaning: The zrok controller refused to create an environment. Nothing was changed locally.
     causes:
       - cause: The account token is mistyped or was regenerated, or the account has reached its environment limit.
@@ -192,6 +193,7 @@ signatures:
     program: zrok
     texts: # zrok/tui/error.go exits after it prints the label
       - '[ERROR]: unable to create share'
+      - '[ERROR]: unable to create private access'
     effect: start-failed
     meaning: The error in parentheses is the reason.
     samples:
@@ -265,20 +267,24 @@ signatures:
     program: zrok
     operation: share with zrok
     texts:
-      - 'the zrok service returned an error: %s' # zrok/cmd/zrok2/enable.go
-      - unable to create share # zrok/cmd/zrok2/createShare.go
-      - unable to create access # zrok/sdk/golang/sdk/access.go
+      - retrying will not change the answer # zrok/cmd/zrok2/failure.go, after 2.0.4
+      - the zrok controller answered '400 bad request' # zrok/cmd/zrok2/failure.go
+      - the zrok controller answered '401 unauthorized' # zrok/cmd/zrok2/failure.go
+      - the zrok controller answered '404 not found' # zrok/cmd/zrok2/failure.go
+      - the zrok controller answered '409 conflict' # zrok/cmd/zrok2/failure.go
+      - the zrok controller answered '422 unprocessable entity' # zrok/cmd/zrok2/failure.go
+      - '[POST /share][422] shareUnprocessableEntity' # zrok/rest_client_zrok
       - '[POST /access][401] accessUnauthorized' # zrok/rest_client_zrok
       - '[POST /access][404] accessNotFound' # zrok/rest_client_zrok
       - '[POST /share][401] shareUnauthorized' # zrok/rest_client_zrok
       - '[POST /share][409] shareConflict' # zrok/rest_client_zrok
       - '[DELETE /unshare][404] unshareNotFound' # zrok/rest_client_zrok
     capture: [error]
-    meaning: The command exited.
+    meaning: The zrok controller is reachable, but refused the request. The command exited.
     causes:
       - cause: The instance is older than this client and does not support an option, such as the backend mode.
         check: run `zrok2 version`.
-        if: {text: ['[422]']}
+        if: {text: ['[422]', 422 unprocessable]}
       - cause: >-
           The environment was deleted in the web console, the account token is wrong or an account limit was reached.
         check: run `zrok2 overview`.
@@ -292,14 +298,13 @@ signatures:
         if: {text: [accessNotFound]}
       - cause: The share was already deleted, or belongs to a different environment.
         if: {text: [unshareNotFound]}
-      - cause: The `apiEndpoint` is wrong, or the instance is down.
-        check: run `zrok2 status`.
-        stage: connect
+      - cause: The share, name or environment in the request does not exist, or belongs to a different account.
+        if: {text: [404 not found]}
     steps:
       - do: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
         command: zrok2 version
         run-on: the zrok host
-        if: {text: ['[422]']}
+        if: {text: ['[422]', 422 unprocessable]}
       - do: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
         command: zrok2 modify share {.share|the share token} --add-access-grant {.your-email|your email address}
         run-on: the share owner's host
@@ -326,6 +331,121 @@ signatures:
         command: zrok2 status; zrok2 overview
         run-on: the zrok host
         if: {not-text: ['[401]', Unauthorized]}
+
+  - id: zrok-name-in-use
+    title: zrok name is in use by another share
+    category: commands
+    severity: error
+    program: zrok
+    operation: share with zrok
+    texts: # the controller logs the same words; see zrok-request-not-allowed
+      - name '%s' in namespace '%s' is in use by share '%s'; run 'zrok2 delete share %s' to release it # zrok/controller, after 2.0.4
+      - unable to create share (name '%s' in namespace '%s' is already in use by another share) # zrok/cmd/zrok2/failure.go
+      - shareConflict "name '%s' in namespace '%s' is already in use by another share # zrok/rest_client_zrok
+    unless:
+      - {func: controller.}
+    capture:
+      name: {field: text, regex: 'name ''([^'']+)'' in namespace'}
+      share: {field: text, regex: "in use by share '([^']+)'"}
+    meaning: A name can belong to only one share at a time, so no share was created for {name|this name}.
+    causes:
+      - cause: An earlier zrok process was killed or lost its connection, and did not delete its share.
+        check: '`zrok2 list shares` shows the share, but no zrok process is serving it.'
+      - cause: The share is still running, under the agent, in a container or on another host.
+        check: run `zrok2 agent status`.
+    steps:
+      - do: Find the share that holds the name, and its environment.
+        command: zrok2 list names; zrok2 list shares
+        run-on: the zrok host
+      - do: If that share is stale, delete it from the environment that created it, and share again.
+        command: zrok2 delete share {share|the share token}
+        run-on: the zrok host
+        warning: if the share is running, its visitors lose access.
+      - do: If it cannot be deleted, use a different name, or ask the instance's operator to release this one.
+    samples:
+      match:
+        - '{"level":"error","msg":"unable to create share (name ''shop'' in namespace ''public'' is in use by share ''a1b2c3''; run ''zrok2 delete share a1b2c3'' to release it)"}'
+        - '{"level":"error","msg":"unable to create share (name ''shop'' in namespace ''public'' is already in use by another share); retrying will not change the answer"}'
+      no-match:
+        - '{"level":"error","msg":"namespace selection processing failed: name ''shop'' in namespace ''public'' is already in use by another share"}'
+
+  - id: zrok-name-unusable
+    title: zrok name does not exist or is not available to this account
+    category: commands
+    severity: error
+    program: zrok
+    operation: share with zrok
+    texts: # zrok/controller/share.go, as the client prints them
+      - unable to create share (%sname '%s' not found in namespace '%s'
+      - unable to create share (%serror finding name '%s' in namespace '%s'
+      - unable to create share (%serror finding namespace with token '%s'
+      - unable to create share (%suser '%s' does not own name '%s' in namespace '%s'
+      - unable to create share (%saccount '%s' is not granted access to namespace '%s'
+    capture:
+      name: {field: text, regex: "name '([^']+)'"}
+    meaning: In zrok 2, an account must create a name, in a namespace that it has access to, before a share can use it.
+    steps:
+      - do: List the account's names and namespaces, and compare them with the `-n NAMESPACE:NAME` option.
+        command: zrok2 list names; zrok2 list namespaces
+        run-on: the zrok host
+      - do: If the name is not listed, create it. If another account owns it, choose a different name.
+        command: zrok2 create name -n {.namespace-token|the namespace} {name|the name}
+        run-on: the zrok host
+    samples:
+      match:
+        - '{"level":"error","msg":"unable to create share (name ''shop'' not found in namespace ''public''); retrying will not change the answer"}'
+
+  - id: zrok-service-busy
+    title: zrok service is busy or is rate limiting this client
+    category: commands
+    severity: error
+    program: zrok
+    operation: share with zrok
+    texts:
+      - the zrok service is busy, retry in %s second # zrok/cmd/zrok2/failure.go, after 2.0.4
+      - the zrok service is busy, retry in %s seconds # zrok/cmd/zrok2/failure.go
+      - the zrok service is busy, retry shortly # zrok/cmd/zrok2/failure.go
+    meaning: The zrok controller responded with status 429 or 503, and the command exited. A later attempt may succeed.
+    causes:
+      - cause: A supervisor or script restarts the command too quickly, which keeps the rate limit in effect.
+        check: the same error repeats every few seconds.
+      - cause: The zrok instance is overloaded or is being restarted.
+    steps:
+      - do: Wait at least as long as the message says, or a minute, then retry.
+      - do: If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
+      - do: If the error persists after a pause, contact the instance's operator.
+    samples:
+      match: ['{"level":"error","msg":"unable to create share (the zrok service is busy, retry in 7 seconds)"}']
+
+  - id: zrok-controller-unreachable
+    title: zrok cannot reach the zrok controller
+    category: commands
+    severity: error
+    program: zrok
+    operation: share with zrok
+    texts:
+      - 'unable to reach the zrok controller: %s' # zrok/cmd/zrok2/failure.go, after 2.0.4
+    capture: [error]
+    meaning: The request got no response, and the command exited.
+    steps:
+      - do: Check that the API endpoint is the intended one.
+        command: zrok2 status
+        run-on: the zrok host
+    samples:
+      match:
+        - '{"level":"error","msg":"unable to create share (unable to reach the zrok controller: dial tcp 192.0.2.8:443: i/o timeout)"}'
+
+  - id: zrok-nothing-to-disable
+    title: zrok had no environment to disable
+    category: commands
+    severity: info
+    program: zrok
+    texts:
+      - no environment found; nothing to disable! # zrok/cmd/zrok2/disable.go
+    harmless-note: This is expected when a setup script runs `zrok disable` before `zrok enable`.
+    meaning: This user has no zrok environment on this host, so nothing was changed.
+    samples:
+      match: ['{"level":"error","msg":"no environment found; nothing to disable!"}']
 
   - id: zrok-reserved-share-missing
     title: 'zrok exited: the reserved share does not exist'

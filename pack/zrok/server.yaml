@@ -10,6 +10,7 @@ signatures:
     operation: share with zrok
     texts:
       - '%s][500] %sInternalServerError' # zrok/rest_client_zrok
+      - the zrok controller answered '500 internal server error' # zrok/cmd/zrok2/failure.go, after 2.0.4
     meaning: The request reached the zrok controller and failed there. The client is not at fault.
     causes:
       - cause: The zrok instance is having an outage.
@@ -326,6 +327,9 @@ signatures:
       - error loading controller config '%s' # zrok/controller/config/config.go
       - unable to create http frontend # zrok/cmd/zrok2/accessPublic.go
       - unable to run http frontend # zrok/cmd/zrok2/accessPublic.go
+      - unable to create share # zrok/cmd/zrok2/createShare.go
+      - unable to create access # zrok/sdk/golang/sdk/access.go
+      - 'the zrok service returned an error: %s' # zrok/cmd/zrok2/enable.go
       - error creating share # zrok/cmd/zrok2/sharePublic.go
       - error creating access # zrok/cmd/zrok2/accessPrivate.go
       - unable to start share # zrok/agent/sharePublic.go
@@ -576,6 +580,7 @@ signatures:
       - requested private share token '%s' has invalid unique name # zrok/controller/share.go
       - name '%s' already exists in namespace '%s' # zrok/controller/createName.go
       - name '%s' in namespace '%s' is already in use by another share # zrok/controller/share.go
+      - "namespace selection processing failed: name '%s' in namespace '%s' is in use by share '%s'; run 'zrok2 delete share %s' to release it" # zrok/controller/share.go, after 2.0.4
       - environment validation failed for '%s' # zrok/controller/unshare.go
       - not accepting invites; attempt from '%s' # zrok/controller/invite.go
       - password not valid for request '%s' # zrok/controller/register.go

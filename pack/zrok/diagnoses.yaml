@@ -1,0 +1,64 @@
+# What several errors of a zrok client mean together.
+version: 1
+
+diagnoses:
+  - id: zrok-enable-refused-before-use
+    title: zrok has no environment because zrok enable was refused
+    layer: process
+    program: any
+    kind: fault
+    severity: error
+    summary: The zrok controller refused to create an environment, so the next command found none.
+    cause: The account token is wrong or belongs to a different instance, or the account has reached its environment limit.
+    remedy:
+      - do: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
+        command: zrok2 status
+        run-on: the zrok host
+      - do: In the zrok web console, copy the account token, and delete unused environments if the limit is reached.
+        warning: deleting an environment removes all of its shares.
+      - do: Enable zrok with that token (`zrok enable TOKEN` in 1.x).
+        command: zrok2 enable {.token|the account token}
+        run-on: the zrok host
+    confirm:
+      - {command: ls ~/.zrok2 ~/.zrok, expect: no `environment.json`}
+    alternatives:
+      - cause: The second command ran as a different user.
+        check: that user's home directory would have no `.zrok2` or `.zrok` even after `zrok enable` succeeds.
+    references: ["https://github.com/openziti/zrok"]
+    evidence: [zrok-enable-failed]
+    resolved-by:
+      - {see: zrok-started, at: node}
+    when:
+      - confidence: likely
+        steps:
+          - {see: zrok-enable-refused, at: node, as: refusal}
+          - {see: zrok-not-enabled, at: node, after: refusal}
+
+  # A symptom, so that the error with which zrok exits is reported instead, if it is known.
+  - id: zrok-restart-loop
+    title: zrok is in a restart loop
+    layer: process
+    program: any
+    symptom: true
+    kind: fault
+    severity: error
+    summary: zrok exits soon after each startup and is restarted automatically.
+    cause: Its share is unavailable, and quick retries can trigger the instance's rate limit.
+    remedy:
+      - do: Fix the error that zrok prints before each exit.
+      - do: Delay each restart by a minute, or let `zrok2 agent` run the share.
+    confirm:
+      - {command: "systemctl status 'zrok*'", expect: 'a recent start, if systemd runs zrok'}
+    alternatives:
+      - cause: The restarts were planned.
+        check: zrok would print no error before each of them.
+    references: ["https://github.com/openziti/zrok"]
+    suppresses: [restart-loop, killed-without-trace]
+    evidence: [service-restarts-endlessly, service-start-limit, service-ended-with-error, service-not-running]
+    resolved-by:
+      - {see: zrok-started, at: node}
+    when:
+      - confidence: certain
+        steps:
+          - {see: fact:restart-loop, at: node, as: loop}
+          - {see: [zrok-start-failed, zrok-no-terminal, zrok-reserved-share-missing, zrok-starting, zrok-started], at: node}
