@@ -21,7 +21,7 @@ type Guard struct {
 	Versions  string   `yaml:"versions" json:"versions,omitempty"`   // OpenZiti versions, such as "<2.0"
 	Known     []string `yaml:"known" json:"known,omitempty"`         // placeholders, one of which must have a value
 	Unknown   []string `yaml:"unknown" json:"unknown,omitempty"`     // placeholders, none of which may have a value
-	// OnlyFor lists programs and platforms. Unlike Program and Platform, it is not stated if the log does not decide it.
+	// OnlyFor lists programs and platforms. Unlike Program and Platform, it is never printed.
 	OnlyFor []string `yaml:"only-for" json:"only_for,omitempty"`
 	// ExceptFor holds exactly when OnlyFor with the same list does not, so that one of two variants is always given.
 	ExceptFor []string `yaml:"except-for" json:"except_for,omitempty"`
@@ -377,7 +377,8 @@ func (l *LineContext) canRunCommandsIn(check string) bool {
 	}
 	for i, code := range strings.Split(check, "`") {
 		if i%2 == 1 && slices.ContainsFunc(l.set.installations.Types, func(t InstallationType) bool {
-			return slices.Contains(l.platforms(), t.ID) && t.Unsupported != "" && cachedExpr(t.Unsupported).matches(code)
+			applies := slices.Contains(l.platforms(), t.ID) && t.Unsupported != ""
+			return applies && cachedExpr(t.Unsupported).matches(code)
 		}) {
 			return false
 		}
