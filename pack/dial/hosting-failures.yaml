@@ -102,6 +102,8 @@ diagnoses:
       - do: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
+      - do: If it is running and has access, restart the hosting tunneler or application.
+        warning: restarting drops the connections to its other services.
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     confirm:

@@ -349,9 +349,11 @@ diagnoses:
         warning: do not delete anything in the data directory; you could lose data.
         impact: stop
         member: '{node}'
+        if: {only-for: [controller]}
       - do: Start the controller once the cause is fixed.
         command: '@start ziti-controller'
         run-on: '{node}'
+        if: {only-for: [controller]}
     confirm:
       - command: systemctl show ziti-controller -p NRestarts
         expect: an increasing restart count

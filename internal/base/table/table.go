@@ -6,8 +6,16 @@ import "slices"
 
 // A Rule is the part of a row that a user sees.
 type Rule struct {
-	Name string // unique among all tables
-	Says string // one sentence for an operator
+	Name string `json:"rule"` // unique among all tables
+	Says string `json:"says"` // one sentence for an operator
+}
+
+// AddTo appends r to a list, unless r is zero or the list has it.
+func (r Rule) AddTo(list []Rule) []Rule {
+	if r.Name == "" || slices.Contains(list, r) {
+		return list
+	}
+	return append(list, r)
 }
 
 // A Row decides one kind of case.

@@ -3,6 +3,8 @@ package diagnosis
 import (
 	"slices"
 	"time"
+
+	"zlog/internal/base/table"
 )
 
 // DialSchema identifies the JSON format of a Dial.
@@ -192,6 +194,8 @@ type DialIncident struct {
 	Dials    int      `json:"dials"` // from the first failure to the last
 	Path     []Hop    `json:"path"`
 	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
+
+	DecidedBy table.Rule `json:"-"` // the row that traced the error to its origin
 }
 
 // DialSummary is a row in the list of dialed services. Its fields mean the same as in Dial.

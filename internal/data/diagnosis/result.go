@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"zlog/internal/base/table"
 )
 
 // Schema identifies the JSON format of a Result.
@@ -315,6 +317,8 @@ type Diagnosis struct {
 	Fault string `json:"fault,omitempty"`
 	// Reasoning lists what was observed, inferred, ruled out and not checked.
 	Reasoning []Argument `json:"reasoning,omitempty"`
+	// DecidedBy lists the rows of the decision tables that gave the incident its failures, its origin and its status.
+	DecidedBy []table.Rule `json:"decided_by,omitempty"`
 	// Changes are the restarts and edits shortly before the incident. Those that are related to it have Key set.
 	Changes []Evidence `json:"changes,omitempty"`
 	// Clues are the lines that may explain it, the best first. Each has a Note. One that is its cause has Key set.

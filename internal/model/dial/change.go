@@ -120,9 +120,8 @@ func (n *Network) findChanges(d *Dial) {
 // refineReason uses the changes before an incident to make its reason more specific.
 func (n *Network) refineReason(d *Dial) {
 	traced := d.captures["egress"] != ""
-	lost := slices.ContainsFunc(d.changes, func(c *change) bool { return c.match.Capture("link") != "" })
 	for _, c := range d.changes {
-		if was, is, _ := strings.Cut(c.refinement, " "); was != "" && was == d.Why && !lost {
+		if was, is, _ := strings.Cut(c.refinement, " "); was != "" && was == d.Why {
 			d.Why = is
 			d.originLines = append(d.originLines, c.match)
 			d.captures["router"] = c.router

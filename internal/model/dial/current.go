@@ -101,25 +101,3 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	}
 	return s
 }
-
-// isInterlude reports whether the failures with one reason are a burst, before and after which the same logs gave
-// another. A restart during an outage has that effect, and does not explain the outage.
-func isInterlude(some, all []*observation) bool {
-	times := timesOf(some, false, (*observation).firstTime)
-	from, last := times[0], times[len(times)-1]
-	if last.Sub(from) > maxBurst {
-		return false
-	}
-	logs := map[*processLog]bool{}
-	for _, k := range some {
-		logs[k.log] = true
-	}
-	var before, after bool
-	for _, k := range all {
-		if logs[k.log] {
-			before = before || from.Sub(k.firstTime()) > event.Nearby
-			after = after || k.lastTime().Sub(last) > event.Nearby
-		}
-	}
-	return before && after
-}

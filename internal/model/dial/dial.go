@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/event"
 )
 
@@ -34,6 +35,7 @@ type Dial struct {
 	failing     []*observation    // failures in the current incident
 	decisive    []*observation    // the failures that show Step and Why
 	originLines []*event.Match    // other lines that show them
+	decidedBy   table.Rule        // the row of origins that found the root cause
 	changes     []*change         // between the last success and the first failure
 	scope       string            // a sentence on who is affected, if not everyone is
 	client      *processLog       // the client's log, if no dial reached the network
@@ -229,13 +231,10 @@ func (n *Network) classifyFailures(d *Dial) {
 	d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
 		return k.step != d.Step || k.reason != d.Why
 	})
-	unsure := slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool { return k.step != stepUnsure })
-	if best == "" || isInterlude(d.decisive, unsure) {
-		d.Step = ""
-		n.classifyWithoutKnownStep(d, unsure)
+	if best == "" {
+		n.classifyWithoutKnownStep(d, recent)
 	}
 	n.traceRootCause(d)
-	n.dropEarlierFailures(d)
 	n.findChanges(d)
 	n.recordAffectedScope(d)
 }

@@ -108,7 +108,10 @@ func (n *Network) dialFailsFact(group []*Dial) *event.Match {
 		}
 	})
 	first := group[0]
-	about := diagnosis.DialIncident{Service: first.Service, Path: n.path(first), Missing: first.Missing}
+	about := diagnosis.DialIncident{
+		Service: first.Service, Path: n.path(first), Missing: first.Missing,
+		DecidedBy: first.decidedBy,
+	}
 	var services []string
 	dials := 0
 	for _, d := range group {

@@ -4,350 +4,242 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/connection"
-	"zlog/internal/model/health"
 )
 
-// traceRootCause follows a symptom back to what caused it. "No terminators", for example, is what the controller
+// An origin is what lies behind the error with which dials fail. "No terminators", for example, is what the controller
 // reports whether the hosting tunneler stopped, lost its router or lost its Bind policy.
-func (n *Network) traceRootCause(d *Dial) {
-	switch d.Why {
-	case "nobody-hosts", "host-left":
-		if !n.blameHostingSide(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
-			d.Step = ""
-			d.Missing = append(d.Missing, hostLogRequest(d))
-		}
-	case "host-silent":
-		n.blameHostingSide(d)
-	case "routers-silent", "route-timeout":
-		n.blameRouters(d, true)
-	case "router-gone":
-		n.blameRouters(d, false)
-	case "no-router":
-		if l := d.decisive[0].log; l.steps["client"] && n.isLoggedOut(d, l) {
-			d.blame("client-login", "not-logged-in", l.authFailure)
-		}
-	case "no-answer", "no-controller":
-		if k := d.decisive[0]; k.controllerUnreachable() && k.log.router != "" {
-			o := n.outageOf(d, n.names.Routers.Name(k.log.router), []*processLog{k.log})
-			d.blame(d.Step, d.Why, o.disconnected, cmp.Or(o.retry, o.lost))
-		}
-	case "unanswered":
-		n.blameInitiatingRouter(d)
-	}
+type origin struct {
+	step, why string
+	proof     []*event.Match    // may contain nil
+	captures  map[string]string // for the text of the diagnosis
+	missing   string            // the log that would say more
 }
 
-// blame sets d's failing step to step and its reason to why, and adds the lines in proof as evidence of the root cause.
-func (d *Dial) blame(step, why string, proof ...*event.Match) {
-	d.Step = step
-	d.Why = why
-	d.Missing = nil
-	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
+// An inquiry is the search for the origin of some failing dials.
+type inquiry struct {
+	*Network
+	*Dial
 }
 
-// isLoggedOut reports whether a tunneler's failure to authenticate can explain d. A log of warnings has no line for the
-// next login. There, a brief failure explains only the dials that began to fail soon after it.
-func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
-	if l.authFailure == nil {
-		return false
-	}
-	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
-	holds := l.verbose || first.IsZero()
-	lasted := last.Sub(first) > maxBurst
-	if len(d.failing) == 0 {
-		isOld := slices.ContainsFunc(n.orderedLogs,
-			func(o *processLog) bool { return n.commonTime(o, o.latest).Sub(last) > event.Settled })
-		return holds || !isOld && (lasted || len(d.successes) == 0)
-	}
-	beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
-	holds = holds || d.Since().IsZero() || lasted || beganTogether
-	return holds && n.stillApplies(d, l.authFailure)
-}
+// The reasons with which dials fail if something is wrong on the side of their host.
+var (
+	noTerminator = []string{"nobody-hosts", "host-left"}
+	hostIsGone   = []string{"nobody-hosts", "host-left", "host-silent"}
+)
 
-// stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
-// clocks cannot be compared. In a log that would not show the recovery, the line must be recent.
-func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
-	last := d.lastFailure()
-	l := n.logOf(m)
-	if last.firstTime().IsZero() || l != last.log && !l.aligned {
-		return true
-	}
-	if !l.verbose && d.Since().Sub(n.timeOf(m)) > event.Settled {
-		return false
-	}
-	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
-}
-
-// connectionsDuring returns the connections of a kind that the process of l had at the time of the last failure, or at
-// the end of its log if the two clocks cannot be compared.
-func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
-	at := l.latest
-	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.aligned) {
-		at = last.lastTime().Add(l.clockOffset)
-	}
-	return n.spans[n.nodeOf(l)].At(at.Add(-l.nodeOffset)).OfKind(kind)
-}
-
-// lastLost returns the connection that was lost last if all of some are down, and nil otherwise.
-func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
-	for _, last = range all {
-		if last.State != connection.Down || last.Until.IsZero() && !n.stillApplies(d, last.Match) {
+// origins follows the error of some dials back to its cause. A host loses its router connection whether it stops or its
+// router does, so that row comes after both.
+var origins = table.New([]table.Row[inquiry, *origin]{
+	// The hosting tunneler logs its shutdown at 09:00, and dials find no terminator from 09:01.
+	{Name: "host-stopped", Says: "The hosting tunneler had stopped.",
+		Try: inHostLogs(hostIsGone, func(q inquiry, l *processLog) *origin {
+			if l.router != "" || l.exit == nil || !q.stillApplies(q.Dial, l.exit) {
+				return nil
+			}
+			return &origin{step: "host", why: "host-stopped", proof: []*event.Match{l.exit},
+				captures: map[string]string{"stopped": q.timeOfDay(l.exit)}}
+		})},
+	// The hosting tunneler has failed to authenticate since 09:00.
+	{Name: "host-logged-out", Says: "The hosting tunneler was not authenticated.",
+		Try: inHostLogs(hostIsGone, func(q inquiry, l *processLog) *origin {
+			return atHost("host-not-logged-in", l.authFailure, l.router == "" && q.isLoggedOut(q.Dial, l))
+		})},
+	// The only router with a terminator disconnects from the controllers at 09:00.
+	{Name: "terminating-routers-offline", Says: "The routers through which the service is hosted were offline.",
+		Try: forReasons(slices.Concat(hostIsGone, []string{"routers-silent", "route-timeout", "router-gone"}),
+			inquiry.offlineTerminatingRouter)},
+	// The hosting tunneler loses its only edge router at 09:00.
+	{Name: "host-lost-routers", Says: "The hosting tunneler had lost all of its edge routers.",
+		Try: inHostLogs(hostIsGone, inquiry.lostEdgeRouters)},
+	// A router rejects a tunneler's bind at 09:00.
+	{Name: "bind-rejected", Says: "A tunneler's bind was rejected.",
+		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
+			return atHost("host-barred", l.bindRejected[q.Service], true)
+		})},
+	// The hosting tunneler logs at 09:00 that the service was removed.
+	{Name: "host-lost-access", Says: "The hosting tunneler had lost access to the service.",
+		Try: inHostLogs(noTerminator, func(q inquiry, l *processLog) *origin {
+			return atHost("host-barred", l.removed[q.Service], !l.hasAccess[q.Service])
+		})},
+	// The log of a tunneler that dials nothing has only failed logins.
+	{Name: "likely-host-logged-out", Says: "No log shows a host, and a tunneler that never dials was not authenticated.",
+		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
+			return atHost("host-not-logged-in", l.authFailure, q.lacksHost() && !l.steps["client"] && q.isLoggedOut(q.Dial, l))
+		})},
+	// A tunneler hosts "wiki", and logs that it starts to intercept "billing".
+	{Name: "host-intercepts-instead", Says: "A tunneler that hosts other services intercepts this one instead.",
+		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
+			return atHost("host-may-not", l.intercepted[q.Service], q.lacksHost() && l.isHost() && !l.dialed(q.Dial))
+		})},
+	// A tunneler receives "wiki" and "billing" at its start, and hosts only "wiki".
+	{Name: "host-lacks-config", Says: "A tunneler that hosts other services received this one, and did nothing with it.",
+		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
+			ignoresIt := l.hasAccess[q.Service] && l.started && !l.intercepts
+			return atHost("no-host-config", l.offered[q.Service], q.lacksHost() && l.isHost() && ignoresIt)
+		})},
+	// Only the client's log is provided.
+	{Name: "host-log-missing", Says: "Only the log of the hosting tunneler can show why the service has no terminator.",
+		Try: forReasons(noTerminator, func(q inquiry) *origin {
+			if q.mayHaveHostLog(q.Dial) {
+				return nil
+			}
+			return &origin{why: q.Why, missing: hostLogRequest(q.Dial)}
+		})},
+	// A client has failed to authenticate since 09:00, and its dials find no edge router.
+	{Name: "client-logged-out", Says: "The client has no edge router because it is not authenticated.",
+		Try: forReasons([]string{"no-router"}, func(q inquiry) *origin {
+			if l := q.decisive[0].log; l.steps["client"] && q.isLoggedOut(q.Dial, l) {
+				return &origin{step: "client-login", why: "not-logged-in", proof: []*event.Match{l.authFailure}}
+			}
 			return nil
-		}
+		})},
+	// A router loses its control channel at 09:00, and its circuit requests time out.
+	{Name: "router-without-controller", Says: "The client's edge router could not reach a controller.",
+		Try: forReasons([]string{"no-answer", "no-controller"}, func(q inquiry) *origin {
+			k := q.decisive[0]
+			if !k.controllerUnreachable() || k.log.router == "" {
+				return nil
+			}
+			o := q.outageOf(q.Dial, q.names.Routers.Name(k.log.router), []*processLog{k.log})
+			return &origin{step: q.Step, why: q.Why, proof: o.disconnection()}
+		})},
+	// The client's router logs its shutdown at 09:00, and the client's dials get no answer.
+	{Name: "client-router-offline", Says: "The client's edge router had stopped or lost its controllers.",
+		Try: forReasons([]string{"unanswered"}, inquiry.offlineInitiatingRouter)},
+})
+
+// traceRootCause replaces the step and the reason of d by those of its origin, if the logs show one.
+func (n *Network) traceRootCause(d *Dial) {
+	o, rule := origins.Decide(inquiry{n, d})
+	if o == nil {
+		return
 	}
-	return last
+	d.Step, d.Why, d.decidedBy = o.step, o.why, rule
+	d.originLines = slices.DeleteFunc(o.proof, func(m *event.Match) bool { return m == nil })
+	maps.Copy(d.captures, o.captures)
+	if d.Missing = nil; o.missing != "" {
+		d.Missing = []string{o.missing}
+	}
 }
 
-// blameHostingSide reports whether the hosting tunneler or its routers are down and, if so, records that in d as the
-// root cause. A host loses its router connection in either case, so that is checked last.
-func (n *Network) blameHostingSide(d *Dial) bool {
-	return n.blameHost(d) || n.blameRouters(d, true) || n.blameHostConnection(d)
+// forReasons returns a row that applies if the dials fail for one of some reasons, and find returns an origin.
+func forReasons(reasons []string, find func(inquiry) *origin) func(inquiry) (*origin, bool) {
+	return func(q inquiry) (*origin, bool) {
+		if !slices.Contains(reasons, q.Why) {
+			return nil, false
+		}
+		o := find(q)
+		return o, o != nil
+	}
 }
 
-// blameHost reports whether a hosting tunneler is stopped or not authenticated and, if so, records that in d as the
-// root cause.
-func (n *Network) blameHost(d *Dial) bool {
-	for _, host := range n.hostLogs(d.Service) {
-		switch {
-		case host.router != "": // a router that hosts the service itself; see blameRouters
-			continue
-		case host.exit != nil && n.stillApplies(d, host.exit):
-			d.blame("host", "host-stopped", host.exit)
-			d.captures["stopped"] = n.timeOfDay(host.exit)
-		case n.isLoggedOut(d, host):
-			d.blame("host", "host-not-logged-in", host.authFailure)
-		default:
-			continue
-		}
-		d.captures["host"] = n.nameOf(host)
-		return true
-	}
-	return false
+// inHostLogs is forReasons for an origin in the log of a process that hosts the service.
+func inHostLogs(reasons []string, find func(inquiry, *processLog) *origin) func(inquiry) (*origin, bool) {
+	return forReasons(reasons, func(q inquiry) *origin { return q.firstOrigin(q.hostLogs(q.Service), find) })
 }
 
-// blameHostConnection reports whether a hosting tunneler has lost all its edge routers and, if so, records that in d as
-// the root cause.
-func (n *Network) blameHostConnection(d *Dial) bool {
-	for _, host := range n.hostLogs(d.Service) {
-		all := n.connectionsDuring(d, host, diagnosis.EdgeRouter)
-		c := n.lastLost(d, all)
-		if c == nil || len(all) < len(host.connections.EdgeRouters()) {
-			continue
-		}
-		d.blame("egress-router", "host-lost-router", c.Match, c.Retry())
-		d.captures["host"] = n.nameOf(host)
-		d.captures["egress"] = c.Peer
-		d.captures["lost"] = n.timeOfDay(c.Match)
-		if len(n.logsOfRouter(c.Peer)) == 0 {
-			d.Missing = append(d.Missing, routerLogRequest(c.Peer, "the terminating router"))
-		}
-		return true
-	}
-	return false
+// inAnyLog is forReasons for an origin in the log of a process that should host the service.
+func inAnyLog(reasons []string, find func(inquiry, *processLog) *origin) func(inquiry) (*origin, bool) {
+	return forReasons(reasons, func(q inquiry) *origin { return q.firstOrigin(q.orderedLogs, find) })
 }
 
-// blameBind reports whether a tunneler is not allowed to host the service and, if so, records that in d as the root
-// cause.
-func (n *Network) blameBind(d *Dial) bool {
-	hosts := n.hostLogs(d.Service)
-	for _, l := range n.orderedLogs {
-		mayBeHost := len(hosts) == 0 && !l.steps["client"]
-		switch {
-		case l.bindRejected[d.Service] != nil:
-			d.blame("host", "host-barred", l.bindRejected[d.Service])
-		case slices.Contains(hosts, l) && l.removed[d.Service] != nil && !l.hasAccess[d.Service]:
-			d.blame("host", "host-barred", l.removed[d.Service])
-		case mayBeHost && n.isLoggedOut(d, l):
-			d.blame("host", "host-not-logged-in", l.authFailure)
-		default:
-			continue
-		}
-		d.captures["host"] = n.nameOf(l)
-		return true
-	}
-	for _, l := range n.orderedLogs { // a host of other services that intercepts this one instead
-		hostsOthers := len(l.hosts) > 0 || l.steps["host"]
-		interceptsInstead := hostsOthers && l.intercepted[d.Service] != nil
-		if interceptsInstead && len(hosts) == 0 && !l.dialed(d) {
-			d.blame("host", "host-may-not", l.intercepted[d.Service])
-			d.captures["host"] = n.nameOf(l)
-			return true
-		}
-		if hostsOthers && len(hosts) == 0 && l.hasAccess[d.Service] && l.started && !l.intercepts {
-			d.blame("host", "no-host-config", l.offered[d.Service])
-			d.captures["host"] = n.nameOf(l)
-			return true
+// firstOrigin returns the origin in the first of some logs that has one, and names its process as the host.
+func (q inquiry) firstOrigin(logs []*processLog, find func(inquiry, *processLog) *origin) *origin {
+	for _, l := range logs {
+		if o := find(q, l); o != nil {
+			q.Dial.captures["host"] = q.nameOf(l)
+			return o
 		}
 	}
-	return false
+	return nil
 }
 
-// dialed reports whether l is the log of a client that dialed the service.
-func (l *processLog) dialed(d *Dial) bool {
-	return slices.ContainsFunc(d.all, func(k *observation) bool { return k.log == l && k.loggedBy == "client" })
+// atHost returns an origin at the hosting tunneler if a line exists and a condition holds.
+func atHost(why string, proof *event.Match, holds bool) *origin {
+	if proof == nil || !holds {
+		return nil
+	}
+	return &origin{step: "host", why: why, proof: []*event.Match{proof}}
 }
 
-// mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
-func (n *Network) mayHaveHostLog(d *Dial) bool {
-	return n.firstHostLog(d.Service) != nil || slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
-		isTunneler := l.client != "" || l.started || len(l.hasAccess) > 0
-		isClient := l.intercepted[d.Service] != nil || l.dialed(d)
-		mayHost := l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts
-		return isTunneler && !isClient && mayHost
-	})
+// lacksHost reports whether no log shows a process that hosts the service.
+func (q inquiry) lacksHost() bool { return q.firstHostLog(q.Service) == nil }
+
+// isHost reports whether l is the log of a process that hosts any service.
+func (l *processLog) isHost() bool { return len(l.hosts) > 0 || l.steps["host"] }
+
+func (q inquiry) lostEdgeRouters(host *processLog) *origin {
+	all := q.connectionsDuring(q.Dial, host, diagnosis.EdgeRouter)
+	c := q.lastLost(q.Dial, all)
+	if c == nil || len(all) < len(host.connections.EdgeRouters()) {
+		return nil
+	}
+	return &origin{
+		step: "egress-router", why: "host-lost-router", proof: []*event.Match{c.Match, c.Retry()},
+		captures: map[string]string{"egress": c.Peer, "lost": q.timeOfDay(c.Match)},
+		missing:  terminatingLogRequest(c.Peer, len(q.logsOfRouter(c.Peer)) > 0),
+	}
 }
 
-// terminatingRouters returns the names of the routers through which a service was hosted.
-func (n *Network) terminatingRouters(d *Dial) []string {
-	all := map[string]bool{}
-	add := func(router string) { all[n.names.Routers.Name(router)] = true }
-	for _, service := range []string{d.Service, n.names.Services.IDOf[d.Service]} {
-		for router := range n.terminators[service] {
-			add(router)
-		}
-	}
-	for _, k := range d.all {
-		if add(k.capture("egress")); k.loggedBy == "egress-router" {
-			add(k.log.router)
-		}
-	}
-	delete(all, "")
-	if len(all) > 0 {
-		return slices.Sorted(maps.Keys(all))
-	}
-	for _, host := range n.hostLogs(d.Service) {
-		add(host.router)
-		for _, router := range host.connections.EdgeRouters() {
-			add(router)
-		}
-	}
-	delete(all, "")
-	return slices.Sorted(maps.Keys(all))
-}
-
-// logsOfRouter returns the logs that a router wrote.
-func (n *Network) logsOfRouter(name string) []*processLog {
-	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
-		return l.router == "" || n.names.Routers.Name(l.router) != name
-	})
-}
-
-// routerOutage is the evidence that a router was stopped or had no controller.
-type routerOutage struct {
-	name         string
-	stopped      *event.Match // from its own log
-	lost, retry  *event.Match // from its own log
-	disconnected *event.Match // from a controller's log
-	logged       bool         // its own log is available
-}
-
-func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.disconnected) != nil }
-
-// outageOf returns the state of a router at the time of the last failure. A router that any controller still has a
-// connection to is not disconnected.
-func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
-	o := routerOutage{name: name, logged: len(logs) > 0}
-	connected := false
-	node := n.nodeOfRouter(name)
-	for _, l := range n.orderedLogs {
-		all := slices.DeleteFunc(n.connectionsDuring(d, l, diagnosis.ControlChannel),
-			func(s *health.Span) bool { return s.Peer != node || node == "" })
-		if c := n.lastLost(d, all); c == nil {
-			connected = connected || len(all) > 0
-		} else if o.disconnected == nil || n.timeOf(c.Match).Before(n.timeOf(o.disconnected)) {
-			o.disconnected = c.Match
-		}
-	}
-	if len(logs) > 0 {
-		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
-		if l.exit != nil && n.stillApplies(d, l.exit) {
-			o.stopped = l.exit
-		} else if c := n.lastLost(d, n.connectionsDuring(d, l, diagnosis.ControlChannel)); c != nil {
-			o.lost = c.Match
-			o.retry = c.Retry()
-		}
-	}
-	if o.lost != nil && o.disconnected != nil && o.disconnected.Time.Sub(o.lost.Time).Abs() > 24*time.Hour {
-		// The router's clock is wrong, and would misdate the outage.
-		o.lost = nil
-		o.retry = nil
-	}
-	if connected && d.Why != "router-gone" {
-		o.lost = nil
-		o.retry = nil
-		o.disconnected = nil
-	}
-	return o
-}
-
-// blameRouters reports whether a terminating router is offline and, if so, records that in d as the root cause. With
-// requireAll, every terminating router must be offline.
-func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
+// offlineTerminatingRouter finds the first terminating router that is offline. All of them must be, unless the
+// controller has said that one is.
+func (q inquiry) offlineTerminatingRouter() *origin {
 	var outages []routerOutage
-	for _, name := range n.terminatingRouters(d) {
-		outages = append(outages, n.outageOf(d, name, n.logsOfRouter(name)))
+	for _, name := range q.terminatingRouters(q.Dial) {
+		outages = append(outages, q.outageOf(q.Dial, name, q.logsOfRouter(name)))
 	}
-	for _, l := range n.orderedLogs {
+	for _, l := range q.orderedLogs {
 		terminates := func(k *observation) bool { return k.log == l && k.loggedBy == "egress-router" }
-		if l.router == "" && slices.ContainsFunc(d.all, terminates) { // a router whose ID is unknown
-			if o := n.outageOf(d, n.nameOf(l), []*processLog{l}); o.offline() {
+		if l.router == "" && slices.ContainsFunc(q.all, terminates) { // a router whose ID is unknown
+			if o := q.outageOf(q.Dial, q.nameOf(l), []*processLog{l}); o.offline() {
 				outages = append(outages, o)
 			}
 		}
 	}
-	i := slices.IndexFunc(outages, routerOutage.offline)
-	if i < 0 || requireAll && slices.ContainsFunc(outages, func(o routerOutage) bool { return !o.offline() }) {
-		return false
+	offline := slices.DeleteFunc(slices.Clone(outages), func(o routerOutage) bool { return !o.offline() })
+	if len(offline) == 0 || len(offline) < len(outages) && q.Why != "router-gone" {
+		return nil
 	}
-	o := outages[i]
+	o := offline[0]
+	found := &origin{
+		step: "egress-router", why: "router-gone", proof: o.disconnection(),
+		captures: map[string]string{"egress": o.name}, missing: terminatingLogRequest(o.name, o.logged),
+	}
 	if o.stopped != nil {
-		d.blame("egress-router", "router-stopped", o.stopped, o.disconnected)
-		d.captures["stopped"] = n.timeOfDay(o.stopped)
+		found.why, found.proof = "router-stopped", []*event.Match{o.stopped, o.disconnected}
+		found.captures["stopped"] = q.timeOfDay(o.stopped)
 	} else {
-		d.blame("egress-router", "router-gone", o.disconnected, cmp.Or(o.retry, o.lost))
-		d.captures["lost"] = n.timeOfDay(cmp.Or(o.disconnected, o.lost))
+		found.captures["lost"] = q.timeOfDay(cmp.Or(o.disconnected, o.lost))
 	}
-	d.captures["egress"] = o.name
-	if !o.logged {
-		d.Missing = append(d.Missing, routerLogRequest(o.name, "the terminating router"))
-	}
-	return true
+	return found
 }
 
-// blameInitiatingRouter explains dials that got no response by an outage of the client's router. A controller's log is
-// not enough for that, because it cannot tell a stopped router from one that lost its control channel.
-func (n *Network) blameInitiatingRouter(d *Dial) {
-	name := d.decisive[len(d.decisive)-1].log.ingress
-	switch o := n.outageOf(d, name, n.logsOfRouter(name)); {
+// offlineInitiatingRouter needs the log of the client's router. A controller's cannot tell a stopped router from one
+// that lost its control channel.
+func (q inquiry) offlineInitiatingRouter() *origin {
+	name := q.decisive[len(q.decisive)-1].log.ingress
+	switch o := q.outageOf(q.Dial, name, q.logsOfRouter(name)); {
 	case o.stopped != nil:
-		d.blame("ingress-router", "no-router", o.stopped)
+		return &origin{step: "ingress-router", why: "no-router", proof: []*event.Match{o.stopped}}
 	case o.lost != nil:
-		d.blame("controller", "no-controller", o.disconnected, cmp.Or(o.retry, o.lost))
-		d.captures["router"] = name
+		return &origin{step: "controller", why: "no-controller", proof: o.disconnection(),
+			captures: map[string]string{"router": name}}
 	}
+	return nil
 }
 
-// dropEarlierFailures removes the failures that cannot be due to the root cause, because the service still worked after
-// them and before the cause appeared.
-func (n *Network) dropEarlierFailures(d *Dial) {
-	if len(d.originLines) == 0 {
-		return
+// disconnection returns the lines in which a controller and the router itself say that their connection is down.
+func (o routerOutage) disconnection() []*event.Match {
+	return []*event.Match{o.disconnected, cmp.Or(o.retry, o.lost)}
+}
+
+func terminatingLogRequest(router string, isProvided bool) string {
+	if isProvided {
+		return ""
 	}
-	origin := n.timeOf(slices.MinFunc(d.originLines,
-		func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) }))
-	var worked time.Time
-	for _, k := range d.successes {
-		if k.lastTime().Before(origin) {
-			worked = event.Later(worked, k.lastTime())
-		}
-	}
-	earlier := func(k *observation) bool { return !k.firstTime().IsZero() && k.lastTime().Before(worked) }
-	if decisive := slices.DeleteFunc(slices.Clone(d.decisive), earlier); len(decisive) > 0 {
-		d.decisive = decisive
-		d.failing = slices.DeleteFunc(slices.Clone(d.failing), earlier)
-	}
+	return routerLogRequest(router, "the terminating router")
 }

@@ -54,62 +54,6 @@ const (
 	missedTurns = 10 // after which failures at a steady pace have stopped
 )
 
-// An Outcome is how an incident went.
-type Outcome struct {
-	diagnosis.Occurrence
-	Stale bool // the logs continue for so long without the awaited recovery that it is no longer a problem
-}
-
-// Outcome decides whether an incident is over, and when it ended.
-func (in *Incident) Outcome() (o Outcome) {
-	o.From.Time, o.Last.Time = in.From, in.Last
-	o.Status, o.Until.Time = in.status()
-	o.Stale = o.Status == diagnosis.UnknownStatus && in.AwaitsRecovery && in.ObservedUntil.Sub(in.Last) >= staleAfter
-	return o
-}
-
-func (in *Incident) status() (diagnosis.Status, time.Time) {
-	if in.ClockCorrected {
-		return diagnosis.Resolved, in.Last
-	}
-	status, until := in.outcomeOfSymptoms()
-	hasOnlyStopped := status == diagnosis.Resolved && !until.After(in.Last) &&
-		in.Reconnected.IsZero() && in.Recovered.IsZero() && !in.CauseRestored
-	if hasOnlyStopped && in.AwaitsRecovery {
-		return diagnosis.UnknownStatus, time.Time{}
-	}
-	return status, until
-}
-
-func (in *Incident) outcomeOfSymptoms() (diagnosis.Status, time.Time) {
-	lead := &in.Lead
-	leadPersists := lead.Concluded && lead.Status == diagnosis.Ongoing && !lead.Repeats
-	switch {
-	case in.any(in.isLooping), in.any(func(s Symptom) bool { return s.StillDown && in.mayStillRetry(s) }):
-		return diagnosis.Ongoing, time.Time{}
-	case lead.Concluded && lead.Status == diagnosis.Resolved:
-		return lead.Status, lead.Until.Time
-	case leadPersists && !in.hasCauseEnded(),
-		in.any(func(s Symptom) bool { return s.AwaitsSuccess }):
-		return diagnosis.Ongoing, time.Time{}
-	case lead.Status == diagnosis.Resolved && in.Last.Sub(lead.Until.Time) <= lateFailure:
-		return diagnosis.Resolved, event.Later(lead.Until.Time, in.Last)
-	case !in.any(func(s Symptom) bool { return s.Status != diagnosis.Resolved }):
-		return diagnosis.Resolved, in.end()
-	case !in.Recovered.IsZero():
-		return diagnosis.Resolved, in.Recovered
-	case !in.Reconnected.IsZero() && !in.any(in.mayStillRetry):
-		return diagnosis.Resolved, event.Later(in.Reconnected, in.Last)
-	case (!lead.Concluded || lead.Repeats) && in.hasFallenSilent(), in.hasCauseEnded():
-		return diagnosis.Resolved, in.Last
-	case lead.Status == diagnosis.Ongoing || in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing }):
-		return diagnosis.Ongoing, time.Time{}
-	case lead.Status == diagnosis.Resolved:
-		return diagnosis.Resolved, in.end()
-	}
-	return lead.Status, time.Time{}
-}
-
 func (in *Incident) any(holds func(Symptom) bool) bool {
 	return slices.ContainsFunc(in.Symptoms, holds)
 }

@@ -55,8 +55,8 @@ func TestIncident_Outcome(t *testing.T) {
 	} {
 		in := tc.in
 		in.Lead, in.Last, in.ObservedUntil = in.Symptoms[0], last, last.Add(time.Duration(tc.minutes)*time.Minute)
-		if status, until := in.status(); (status == diagnosis.Resolved) != tc.resolved || until.IsZero() == tc.resolved {
-			t.Errorf("%s: %s until %v", tc.name, status, until)
+		if o := in.Outcome(); (o.Status == diagnosis.Resolved) != tc.resolved || o.Until.IsZero() == tc.resolved {
+			t.Errorf("%s: %s until %v", tc.name, o.Status, o.Until)
 		}
 	}
 }
@@ -65,8 +65,8 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 	// The last failure is at minute 0, and the logs end at end.
 	outcome := func(in Incident, end float64, symptoms ...Symptom) any {
 		in.Lead, in.Symptoms, in.Last, in.ObservedUntil = symptoms[0], symptoms, minute(0), minute(end)
-		status, until := in.status()
-		return show(status, since(until))
+		o := in.Outcome()
+		return show(o.Status, since(o.Until.Time))
 	}
 	over := func(s Symptom, until float64) Symptom {
 		s.Status, s.Last, s.Until = diagnosis.Resolved, stamp(min(0, until)), stamp(until)

@@ -5,6 +5,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/event"
 )
 
@@ -12,7 +13,7 @@ import (
 // pause is often the only sign that it ended.
 const MaxLull = 2 * time.Hour
 
-// A Series is the failures of one operation on all nodes.
+// A Series is the failed attempts of one operation on all nodes.
 type Series struct {
 	Attempts []time.Time // see Attempts
 	End      time.Time   // of the logs
@@ -24,6 +25,9 @@ type Series struct {
 	Successes func(service string, from, to time.Time) []time.Time
 	// Restored reports whether a service got a terminator or a router back as some failures stopped.
 	Restored func(service string, failures Outage) bool
+
+	// DecidedBy lists the rows that Isolated has used.
+	DecidedBy []table.Rule
 }
 
 // A Source is what sets the pace of a Series.
@@ -31,10 +35,10 @@ type Source int
 
 // The sources.
 const (
-	OwnRetries  Source = iota // of the node that logs them
-	PeerRetries               // as a server sees them, among the failures of strangers
-	Requests
-	Logins // the requests of all users, as a controller sees them
+	OwnRetries  Source = iota // the node that logs the failures retries on its own
+	PeerRetries               // a server logs the retries of its peers, mixed with the failures of strangers
+	Requests                  // an application dials a service
+	Logins                    // a controller logs the requests of all users
 )
 
 // A Failure is what tells one failed attempt from another. Either field may be empty.
@@ -108,7 +112,6 @@ func (s *Series) isolatedAmong(runs []*run) (found Periods) {
 	if !slices.ContainsFunc(runs, (*run).isSteady) {
 		return nil
 	}
-	runs = s.splitCoincidences(runs)
 	isolated := map[*run]bool{}
 	for i, outage := range runs {
 		if !outage.isSteady() {
@@ -145,49 +148,4 @@ func neighbors(runs []*run, i, step int) (found []*run) {
 		found = append(found, runs[k])
 	}
 	return found
-}
-
-// belongs reports whether a burst may be part of an outage, of a pattern among the runs near it, or of a new outage.
-func (s *Series) belongs(burst, outage *run, near []*run) bool {
-	const minPattern, maxEarlyRetries = 3, 3
-	alike := slices.DeleteFunc(slices.Clone(near), func(r *run) bool { return r == burst || !burst.resembles(r) })
-	follows := burst.From.After(outage.From)
-	pause, silence := burst.distance(outage), s.End.Sub(burst.Last)
-	recovered, awaited := s.recoveredBetween(burst, outage)
-	restored := func(r *run) bool { return s.Restored != nil && s.Restored(burst.service(), r.Outage) }
-	patience := missedTurns * outage.mean
-	switch {
-	case !recovered && pause <= patience:
-		return true
-	case s.Source == PeerRetries:
-		return burst.attempts >= minAttempts
-	case 1+len(alike) >= minPattern:
-		return true
-	case restored(burst) && (!follows || restored(outage)): // as after a restart
-		return false
-	case silence <= event.Settled && (s.OneUser || burst.attempts >= minAttempts):
-		return true
-	case s.Source == OwnRetries: // they back off, and may begin only after a TCP timeout
-		return follows || burst.attempts > maxEarlyRetries || pause <= 2*event.Related
-	case recovered || !burst.resembles(outage):
-		return false
-	}
-	hasStopped := s.isFew(burst) && silence > max(patience, RetryGap)
-	patience = max(patience, event.Settled) // demand comes and goes
-	mayGoOn := follows && silence <= patience && !hasStopped
-	recurs := len(alike) > 0 && alike[0].From.After(outage.From) == follows
-	mayHavePaused := follows && awaited || recurs || s.OneUser || pause <= outage.overdue()
-	return mayGoOn || mayHavePaused && (!follows || !restored(outage))
-}
-
-// recoveredBetween reports whether a service of a burst worked between it and an outage and, if not, whether that would
-// have been logged.
-func (s *Series) recoveredBetween(burst, outage *run) (recovered, awaited bool) {
-	if burst.service() == "" || s.Successes == nil {
-		return false, false
-	}
-	from, to := event.Earlier(burst.Last, outage.Last), event.Later(burst.From, outage.From)
-	times := s.Successes(burst.service(), from, to)
-	_, recovered = FirstBetween(times, from, to)
-	return recovered, !recovered && len(times) > 0
 }

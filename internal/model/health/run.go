@@ -15,44 +15,17 @@ type run struct {
 	failures []Failure // cache for sample
 }
 
-func (s *Series) runs(gap time.Duration) []*run { return s.split(s.Attempts, gap) }
-
-// split divides some attempts wherever they pause for longer than gap.
-func (s *Series) split(attempts []time.Time, gap time.Duration) (runs []*run) {
+// runs divides the attempts wherever they pause for longer than gap.
+func (s *Series) runs(gap time.Duration) (runs []*run) {
 	start := 0
-	for i, at := range attempts {
-		if i+1 == len(attempts) || attempts[i+1].Sub(at) > gap {
-			runs = append(runs, s.newRun(attempts[start:i+1]))
+	for i, at := range s.Attempts {
+		if i+1 == len(s.Attempts) || s.Attempts[i+1].Sub(at) > gap {
+			period := Outage{From: s.Attempts[start], Last: at.Add(event.Simultaneous)}
+			runs = append(runs, &run{Outage: period, pace: paceAt(s.Attempts[start : i+1]), series: s})
 			start = i + 1
 		}
 	}
 	return runs
-}
-
-func (s *Series) newRun(attempts []time.Time) *run {
-	period := Outage{From: attempts[0], Last: attempts[len(attempts)-1].Add(event.Simultaneous)}
-	return &run{Outage: period, pace: paceAt(attempts), series: s}
-}
-
-// splitCoincidences divides each run that is no steady outage where its error changes after a pause. A stray request
-// may follow a restart by chance, and the two must not pass for a longer failure.
-func (s *Series) splitCoincidences(runs []*run) (parts []*run) {
-	for _, r := range runs {
-		if r.isSteady() {
-			parts = append(parts, r)
-			continue
-		}
-		bursts := s.split(r.within(s.Attempts), event.Nearby)
-		part := r.Outage
-		for i, b := range bursts {
-			if i+1 == len(bursts) || !b.hasErrorsOf(bursts[i+1]) && !bursts[i+1].hasErrorsOf(b) {
-				part.Last = b.Last
-				parts = append(parts, s.newRun(part.within(s.Attempts)))
-				part.From = b.Last.Add(1)
-			}
-		}
-	}
-	return parts
 }
 
 func (r *run) sample() []Failure {

@@ -16,6 +16,9 @@ func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 		}
 		arguments.add(item)
 	}
+	for _, rule := range d.DecidedBy {
+		arguments.add(Item{Label: "Row " + rule.Name, Text: rule.Says})
+	}
 	changes := Section{Kind: KindQuotes, Title: "Changes shortly before", Label: "Change"}
 	for _, e := range d.Changes {
 		changes.add(Item{Text: c.DescribeChange(&e), Source: e.Source, Line: e.Line})

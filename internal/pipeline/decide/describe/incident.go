@@ -51,6 +51,7 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 	describeShape(d, c)
 	describeChanges(d, c)
 	describeReasoning(d, c)
+	d.DecidedBy = decidingRows(d, c)
 	narrowFault(d, c)
 	describeClues(d, c)
 	if d.Impact != nil {

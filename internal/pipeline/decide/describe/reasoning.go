@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -60,6 +61,19 @@ func describeReasoning(d *diagnosis.Diagnosis, c *finding.Linked) {
 			add(diagnosis.Unchecked, "whether its own log agrees, because "+f.Text+".", nil)
 		}
 	}
+}
+
+// decidingRows returns the rows that decided which failures count, which belong together, what lies behind the failing
+// dials, and whether the incident is over.
+func decidingRows(d *diagnosis.Diagnosis, c *finding.Linked) []table.Rule {
+	rows := slices.Clone(c.DecidedBy)
+	for _, f := range c.Incident.Members {
+		rows = f.JoinedBy.AddTo(rows)
+	}
+	if d.Dial != nil {
+		rows = d.Dial.DecidedBy.AddTo(rows)
+	}
+	return c.Incident.DecidedBy.AddTo(rows)
 }
 
 // observation says who logged the first message of a failure, how often and about whom. It is "" without a rule.

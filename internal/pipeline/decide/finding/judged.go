@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -40,6 +41,7 @@ type Judged struct {
 	Conditional  bool            // it is a finding only if it explains another one
 	Unconfirmed  bool            // the input is too short to tell it from a brief disruption
 	Stray        bool            // it is one failure that was not retried, and no problem unless others join it
+	DecidedBy    []table.Rule    // the rows that decided which of its bursts count
 	Bugs         Bugs
 	JudgedOthers []*Judged // Others, judged
 }

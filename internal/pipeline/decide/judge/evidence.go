@@ -34,7 +34,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	if c.Rule.Retried != nil {
 		source = health.PeerRetries
 	}
-	isolated := j.findIsolated(slices.SortedStableFunc(slices.Values(lines), event.ByTime), source)
+	isolated := j.findIsolated(slices.SortedStableFunc(slices.Values(lines), event.ByTime), source).contains
 	endsIsolated := func(a *solve.Solution) bool {
 		return len(a.Required) > 0 && isolated(a.Required[len(a.Required)-1])
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -13,9 +14,14 @@ import (
 	"zlog/rules"
 )
 
-// findIsolated returns a function that reports whether one of some lines, which must be in order, is an isolated
-// failure: that of a waking client, or of a burst apart from their outages.
-func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*event.Match) bool {
+// An isolation says which failures are isolated: those of a waking client, and the bursts apart from an outage.
+type isolation struct {
+	contains  func(*event.Match) bool
+	decidedBy []table.Rule
+}
+
+// findIsolated finds the isolated failures among some lines, which must be in order.
+func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolation {
 	s := health.Series{
 		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
 		Sample: func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
@@ -37,14 +43,14 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) func(*e
 		return slices.ContainsFunc(j.sustained,
 			func(o health.Outage) bool { return e.From.After(o.From) && e.From.Before(o.Last) })
 	})
-	return func(m *event.Match) bool {
+	return isolation{decidedBy: s.DecidedBy, contains: func(m *event.Match) bool {
 		return bursts.Contain(m.At, m.LastAt) || j.Wakings[m.Node].Contain(m.At, m.LastAt)
-	}
+	}}
 }
 
 // findIsolatedDials is findIsolated for all failed dials together. One dial leaves several messages, of which some say
 // too little to tell it from another.
-func (j *judge) findIsolatedDials(all []*finding.Judged) func(*event.Match) bool {
+func (j *judge) findIsolatedDials(all []*finding.Judged) isolation {
 	var lines []*event.Match
 	for _, c := range all {
 		if j.isDial(c.Signature) {
@@ -75,9 +81,9 @@ func (j *judge) sourceOf(sig *rules.Signature) health.Source {
 }
 
 // findIsolatedOf is findIsolated for the lines of a signature.
-func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) func(*event.Match) bool {
+func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) isolation {
 	if j.isDial(sig) {
-		return j.isIsolatedDial
+		return j.isolatedDials
 	}
 	return j.findIsolated(lines, j.sourceOf(sig))
 }

@@ -24,10 +24,10 @@ type judge struct {
 	restarts []time.Time                   // cache for restartTimes
 	bugs     map[event.Position][]bugMatch // cache for bugMatches
 
-	networkEnd     time.Time // when most logs end; zero if there are too few
-	isFull         bool      // see hasFullLogs
-	sustained      []health.Outage
-	isIsolatedDial func(*event.Match) bool
+	networkEnd    time.Time // when most logs end; zero if there are too few
+	isFull        bool      // see hasFullLogs
+	sustained     []health.Outage
+	isolatedDials isolation
 }
 
 // A Result is the judgment of the logs of one cluster.
@@ -47,7 +47,7 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	if s.Dials != nil {
 		j.sustained = s.Dials.SustainedOutages(j.longestLog())
 	}
-	j.isIsolatedDial = j.findIsolatedDials(finding.OfKind(all, finding.Signature))
+	j.isolatedDials = j.findIsolatedDials(finding.OfKind(all, finding.Signature))
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.isFull = j.hasFullLogs(found)
 	j.expected = newExpectedEventWindows(j, found)

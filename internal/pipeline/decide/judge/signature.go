@@ -82,7 +82,8 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	if policy != nil && mayBeHarmless {
 		policy.IsDial = j.isDial(sig)
 		policy.sustained = j.sustainedOutagesOf(sig)
-		policy.isolated = j.findIsolatedOf(sig, lines)
+		isolated := j.findIsolatedOf(sig, lines)
+		policy.isolated, c.DecidedBy = isolated.contains, isolated.decidedBy
 		policy.stray = sync.OnceValue(func() health.Periods { return j.findStray(c, lines) })
 	}
 	for _, node := range textutil.SortedKeys(byNode) {

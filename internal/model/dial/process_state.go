@@ -1,0 +1,160 @@
+package dial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+)
+
+// isLoggedOut reports whether a tunneler's failure to authenticate can explain d. A log of warnings has no line for the
+// next login, so there the failure must have lasted, or be recent.
+func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
+	if l.authFailure == nil {
+		return false
+	}
+	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
+	holds := l.verbose || first.IsZero() || last.Sub(first) > maxBurst
+	if len(d.failing) == 0 {
+		return l.verbose || first.IsZero() || n.lastLine.Sub(last) <= event.Settled && (holds || len(d.successes) == 0)
+	}
+	beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
+	return (holds || d.Since().IsZero() || beganTogether) && n.stillApplies(d, l.authFailure)
+}
+
+// stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
+// clocks cannot be compared. In a log that would not show the recovery, the line must be recent.
+func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
+	last := d.lastFailure()
+	l := n.logOf(m)
+	if last.firstTime().IsZero() || l != last.log && !l.aligned {
+		return true
+	}
+	if !l.verbose && d.Since().Sub(n.timeOf(m)) > event.Settled {
+		return false
+	}
+	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
+}
+
+// connectionsDuring returns the connections of a kind that the process of l had at the time of the last failure, or at
+// the end of its log if the two clocks cannot be compared.
+func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
+	at := l.latest
+	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.aligned) {
+		at = last.lastTime().Add(l.clockOffset)
+	}
+	return n.spans[n.nodeOf(l)].At(at.Add(-l.nodeOffset)).OfKind(kind)
+}
+
+// lastLost returns the connection that was lost last if all of some are down, and nil otherwise.
+func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
+	for _, last = range all {
+		if last.State != connection.Down || last.Until.IsZero() && !n.stillApplies(d, last.Match) {
+			return nil
+		}
+	}
+	return last
+}
+
+// dialed reports whether l is the log of a client that dialed the service.
+func (l *processLog) dialed(d *Dial) bool {
+	return slices.ContainsFunc(d.all, func(k *observation) bool { return k.log == l && k.loggedBy == "client" })
+}
+
+// mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
+func (n *Network) mayHaveHostLog(d *Dial) bool {
+	return n.firstHostLog(d.Service) != nil || slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
+		isTunneler := l.client != "" || l.started || len(l.hasAccess) > 0
+		isClient := l.intercepted[d.Service] != nil || l.dialed(d)
+		mayHost := l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts
+		return isTunneler && !isClient && mayHost
+	})
+}
+
+// terminatingRouters returns the names of the routers through which a service was hosted.
+func (n *Network) terminatingRouters(d *Dial) []string {
+	all := map[string]bool{}
+	add := func(router string) { all[n.names.Routers.Name(router)] = true }
+	for _, service := range []string{d.Service, n.names.Services.IDOf[d.Service]} {
+		for router := range n.terminators[service] {
+			add(router)
+		}
+	}
+	for _, k := range d.all {
+		if add(k.capture("egress")); k.loggedBy == "egress-router" {
+			add(k.log.router)
+		}
+	}
+	delete(all, "")
+	if len(all) > 0 {
+		return slices.Sorted(maps.Keys(all))
+	}
+	for _, host := range n.hostLogs(d.Service) {
+		add(host.router)
+		for _, router := range host.connections.EdgeRouters() {
+			add(router)
+		}
+	}
+	delete(all, "")
+	return slices.Sorted(maps.Keys(all))
+}
+
+// logsOfRouter returns the logs that a router wrote.
+func (n *Network) logsOfRouter(name string) []*processLog {
+	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
+		return l.router == "" || n.names.Routers.Name(l.router) != name
+	})
+}
+
+// routerOutage is the evidence that a router was stopped or had no controller.
+type routerOutage struct {
+	name         string
+	stopped      *event.Match // from its own log
+	lost, retry  *event.Match // from its own log
+	disconnected *event.Match // from a controller's log
+	logged       bool         // its own log is available
+}
+
+func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.disconnected) != nil }
+
+// outageOf returns the state of a router at the time of the last failure. A router that any controller still has a
+// connection to is not disconnected.
+func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
+	o := routerOutage{name: name, logged: len(logs) > 0}
+	connected := false
+	node := n.nodeOfRouter(name)
+	for _, l := range n.orderedLogs {
+		all := slices.DeleteFunc(n.connectionsDuring(d, l, diagnosis.ControlChannel),
+			func(s *health.Span) bool { return s.Peer != node || node == "" })
+		if c := n.lastLost(d, all); c == nil {
+			connected = connected || len(all) > 0
+		} else if o.disconnected == nil || n.timeOf(c.Match).Before(n.timeOf(o.disconnected)) {
+			o.disconnected = c.Match
+		}
+	}
+	if len(logs) > 0 {
+		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
+		if l.exit != nil && n.stillApplies(d, l.exit) {
+			o.stopped = l.exit
+		} else if c := n.lastLost(d, n.connectionsDuring(d, l, diagnosis.ControlChannel)); c != nil {
+			o.lost = c.Match
+			o.retry = c.Retry()
+		}
+	}
+	if o.lost != nil && o.disconnected != nil && o.disconnected.Time.Sub(o.lost.Time).Abs() > 24*time.Hour {
+		// The router's clock is wrong, and would misdate the outage.
+		o.lost = nil
+		o.retry = nil
+	}
+	if connected && d.Why != "router-gone" {
+		o.lost = nil
+		o.retry = nil
+		o.disconnected = nil
+	}
+	return o
+}
