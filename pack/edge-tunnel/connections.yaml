@@ -191,7 +191,7 @@ signatures:
     severity: warning
     program: edge-tunnel
     operation: connect to a backend server
-    when: [{msg: {regex: '^br\[[\d.]+\] err = -\d+$'}, hint: '] err = -'}] # ziti-sdk-c/library/conn_bridge.c
+    when: [{msg: {regex: '^br\[[\d.]+\] err = -\d+$'}, level: [warning], hint: '] err = -'}] # ziti-sdk-c/library/conn_bridge.c
     finding: true
     harmless-note: A few are expected, because some servers end a connection with a reset.
     retried: {noise: 30}

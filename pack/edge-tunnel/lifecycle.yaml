@@ -32,7 +32,7 @@ signatures:
     title: Tunneler loaded an identity
     category: clients
     severity: info
-    when: [{msg: '{quote:identity-loaded}'}]
+    when: [{msg: '{quote:identity-loaded}', hint: load_id_cb()}]
     harmless-note: This is a routine message.
     meaning: The identity file is valid. Authentication follows.
     samples:

@@ -267,7 +267,7 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    when: [{msg: {regex: '^ch\[\d+\] closing\[.*\]$'}, hint: '] closing['}] # ziti-sdk-c/library/channel.c
+    when: [{msg: {regex: '^ch\[\d+\] closing\[.*\]$'}, hint: 'ziti-sdk:channel.c'}] # ziti-sdk-c/library/channel.c
     capture: {channel: {field: msg, regex: '\bch\[(\d+)\]'}}
     meaning: The router is no longer on the identity's list, so the client stops reconnecting to it.
     samples:
