@@ -3,7 +3,6 @@ package cmd
 import (
 	"context"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"zlog/internal/base/panics"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
@@ -26,7 +26,7 @@ const (
 
 // completableName matches the names that are safe to offer. Anyone who can enroll an identity chooses names in the
 // logs, and shells do not quote everything that they insert or list, so other names are left out.
-var completableName = regexp.MustCompile(`^[\pL\pN][\pL\pN ._@+:,/-]{0,99}$`)
+var completableName = textutil.LazyRegexp(`^[\pL\pN][\pL\pN ._@+:,/-]{0,99}$`)
 
 // completeNodes completes the value of --node.
 func (e *env) completeNodes(
@@ -82,7 +82,7 @@ func (e *env) completeNames(
 	case names := <-found:
 		slices.Sort(names)
 		return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
-			return !strings.HasPrefix(name, typed) || !completableName.MatchString(name)
+			return !strings.HasPrefix(name, typed) || !completableName().MatchString(name)
 		})
 	}
 }
