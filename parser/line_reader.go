@@ -319,7 +319,9 @@ func (l *lineReader) deliverBlock(b *block) {
 func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]event.Mark, int) {
 	for i := range b.lines {
 		x := &b.lines[i]
-		skippable := x.skippable && !l.assembler.hasNovel(x.at, b.text[pos:x.end])
+		// A single line after a pause is never skipped, so its kind would be computed twice.
+		skippable := x.skippable && (x.extraLines > 0 || x.at.isSameOrNextSecondAfter(l.assembler.root.clock.last)) &&
+			!l.assembler.hasNovel(x.at, b.text[pos:x.end])
 		if skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:x.end]) {
 			pos = x.next
 			continue

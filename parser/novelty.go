@@ -48,10 +48,10 @@ func kindOf(record string) uint64 {
 	if !strings.HasPrefix(record, "{") {
 		return hashTextKind(seed, record)
 	}
-	// The keys are searched for by their rarer letters.
+	// A search stops at each occurrence of its first byte, so the keys lack their opening quotes.
 	hash := uint64(seed)
-	if _, rest, found := strings.Cut(record, `unc":"`); found {
-		site, _, _ := strings.Cut(rest, `"`)
+	if _, rest, found := strings.Cut(record, `func":"`); found {
+		site := beforeQuote(rest)
 		hash = event.HashLetters(hash, lastBytes(site))
 		if _, message, found := strings.Cut(rest[len(site):], `msg":"`); found {
 			return hashMessage(hash, message)
@@ -88,6 +88,12 @@ func hashTextKind(hash uint64, line string) uint64 {
 func lastBytes(site string) string { return site[max(0, len(site)-kindBytes):] }
 
 func hashMessage(hash uint64, message string) uint64 {
-	start, _, _ := strings.Cut(message[:min(len(message), kindBytes)], `"`)
-	return event.HashLetters(hash, start)
+	return event.HashLetters(hash, beforeQuote(message[:min(len(message), kindBytes)]))
+}
+
+func beforeQuote(s string) string {
+	if i := strings.IndexByte(s, '"'); i >= 0 {
+		return s[:i]
+	}
+	return s
 }
