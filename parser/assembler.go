@@ -63,7 +63,7 @@ type recordAssembler struct {
 	pieces            pieceSet
 	wrapper           wrapperKind // of the current line
 	times             timeRange
-	formatCounts      map[string]int
+	formatCounts      formatCounts
 	wrapperCounts     [wrapCount]int
 	omitted           int                // lines whose text the collector left out
 	pfxlogCount       int                // count of pfxlog JSON records, kept out of formats for speed
@@ -89,7 +89,6 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 		reuseBuffers:     opt.ReuseBuffers,
 		hasFilter:        opt.Filter != nil,
 		minSilence:       opt.Silence,
-		formatCounts:     map[string]int{},
 		programCache:     map[string]int{},
 		streams:          map[pieceKey]*stream{},
 	}

@@ -6,10 +6,29 @@ import (
 	"zlog/parser/format"
 )
 
+// formatCounts holds the number of records of each format. A log has so few formats that a list is faster than a map.
+type formatCounts []formatCount
+
+type formatCount struct {
+	format  string
+	records int
+}
+
+// of returns the counter of a format. It is valid until the next call.
+func (c *formatCounts) of(format string) *int {
+	for i := range *c {
+		if count := &(*c)[i]; count.format == format {
+			return &count.records
+		}
+	}
+	*c = append(*c, formatCount{format: format})
+	return &(*c)[len(*c)-1].records
+}
+
 // countFormat counts a record of the given format. Crash dumps have no format and are not counted.
 func (a *recordAssembler) countFormat(format string) {
 	if format != "" {
-		a.formatCounts[format]++
+		*a.formatCounts.of(format)++
 	}
 }
 
@@ -47,14 +66,14 @@ func (a *recordAssembler) countMajorityJSON(n int) {
 // dominantFormat returns the names of the most common format and wrapper in the source.
 func (a *recordAssembler) dominantFormat() (name, wrap string) {
 	best := 0
-	a.formatCounts[formatPfxlogJSON] += a.pfxlogCount
-	a.formatCounts[formatSlogJSON] += a.slogCount
+	*a.formatCounts.of(formatPfxlogJSON) += a.pfxlogCount
+	*a.formatCounts.of(formatSlogJSON) += a.slogCount
 	names := []string{formatPfxlogJSON, formatSlogJSON}
 	for _, f := range format.All {
 		names = append(names, f.Name)
 	}
 	for _, f := range append(names, FormatEvents, FormatSession) {
-		if n := a.formatCounts[f]; n > best {
+		if n := *a.formatCounts.of(f); n > best {
 			best, name = n, f
 		}
 	}

@@ -52,7 +52,7 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	case formatSlogJSON:
 		l.assembler.slogCount = src.Events // so that further records count as slog too
 	default:
-		l.assembler.formatCounts[src.Format] = src.Events
+		*l.assembler.formatCounts.of(src.Format) = src.Events
 	}
 	l.assembler.pieces.restore(src.Streams)
 	l.assembler.switchFile(l.assembler.pieces.file)

@@ -89,7 +89,7 @@ func isDotNetClass(s string) bool {
 func parseClient(ev *event.Event, s, more string) string {
 	h, _ := cutClient(s)
 	header := s[:h.End]
-	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " \t")
+	ev.Level, s = h.Level, trimBlanks(s[h.End:])
 	// In 2021, the Windows client added this prefix to lines from the C SDK.
 	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
 		s = s[6:]
@@ -100,7 +100,7 @@ func parseClient(ev *event.Event, s, more string) string {
 		ev.Msg = s[end:]
 		return more
 	}
-	place, rest, _ := strings.Cut(s, " ")
+	place, rest := cutWord(s)
 	rest = strings.TrimLeft(rest, " ")
 	place, short := strings.CutSuffix(place, ":")
 	if !IsSourceLocation(place) {
@@ -109,11 +109,27 @@ func parseClient(ev *event.Event, s, more string) string {
 	}
 	ev.Msg = rest
 	setLocation(ev, place)
-	name, text, _ := strings.Cut(rest, " ")
+	name, text := cutWord(rest)
 	if open := strings.IndexByte(name, '('); !short && open >= 0 && strings.HasSuffix(name, ")") {
 		ev.Func, ev.Msg = name[:open], text
 	}
 	return more
+}
+
+// trimBlanks removes leading spaces and tabs. strings.TrimLeft would build a set of the two for every line.
+func trimBlanks(s string) string {
+	for s != "" && (s[0] == ' ' || s[0] == '\t') {
+		s = s[1:]
+	}
+	return s
+}
+
+// cutWord is strings.Cut at the first space, with fewer function calls.
+func cutWord(s string) (word, rest string) {
+	if i := strings.IndexByte(s, ' '); i >= 0 {
+		return s[:i], s[i+1:]
+	}
+	return s, ""
 }
 
 // parseNLog parses the tab-separated class, text and exception that the Windows client logs. Any other text becomes the
