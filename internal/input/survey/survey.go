@@ -26,6 +26,7 @@ type Survey struct {
 	warnings *event.RecentKinds
 	logs     []*log
 	byKey    map[streams.Key]*log
+	last     *log // the one that received the previous event
 }
 
 // A log is the survey of one stream.
@@ -95,8 +96,13 @@ func (s *Survey) typeOf(e *event.Event) uint32 {
 
 // includes reports whether a line at some time belongs to a. That is never the case if the time has stepped back.
 func (a *Appearance) includes(at time.Time) bool {
-	follows := at.Truncate(period).Sub(a.Until) <= period && !at.Before(a.Line.Time.Truncate(period))
-	return follows || a.ordinal == maxAppearances
+	if a.ordinal == maxAppearances {
+		return true
+	}
+	if at.Before(a.Until) {
+		return !at.Before(a.Line.Time.Truncate(period))
+	}
+	return at.Truncate(period).Sub(a.Until) <= period
 }
 
 // hasNovelError reports whether a warning or a line of text ends with an error that its call site has not had in this hour.
@@ -115,7 +121,10 @@ func (s *Survey) hasNovelError(e *event.Event) bool {
 }
 
 func (s *Survey) logOf(e *event.Event) *log {
-	l := s.byKey[streams.Key{Source: e.Source, Stream: e.Stream}]
+	l := s.last
+	if key := (streams.Key{Source: e.Source, Stream: e.Stream}); l == nil || l.Key != key {
+		l = s.byKey[key]
+	}
 	if l == nil {
 		key := streams.Key{Source: strings.Clone(e.Source), Stream: strings.Clone(e.Stream)}
 		l = &log{Key: key, begin: e.Time, latest: map[uint32]*Appearance{}}
@@ -124,7 +133,7 @@ func (s *Survey) logOf(e *event.Event) *log {
 		}
 		s.byKey[key], s.logs = l, append(s.logs, l)
 	}
-	l.begin = event.Earlier(l.begin, e.Time)
+	l.begin, s.last = event.Earlier(l.begin, e.Time), l
 	return l
 }
 
