@@ -1,5 +1,6 @@
-# The release: make release, from a tag. Builds are the same bytes wherever they are made (-trimpath, no C, times of the commit);
-# check.sh proves that for the machine it runs on. ADDRESS and CONTACT come from public.env.
+# "make release" builds a tagged commit with this configuration. ADDRESS and CONTACT come from public.env.
+# Builds are reproducible, because they use -trimpath, no C code and the commit's timestamp. "./check.sh reproducible"
+# checks that builds in two directories are identical.
 version: 2
 project_name: zlog
 
@@ -38,16 +39,17 @@ archives:
       - {src: .release/completions/*, dst: completions, strip_parent: true}
       - {src: .release/man/*, dst: man, strip_parent: true}
 
-# The command is zlog. Homebrew, MacPorts and Nix call a C library so; the packages have a name that is free everywhere.
+# The packages are named ziti-zlog, because Homebrew, MacPorts and Nix already have a C library named zlog.
 nfpms:
   - formats: [deb, rpm, apk]
     package_name: ziti-zlog
     description: |-
-      root cause of trouble in an OpenZiti cluster
-      zlog reads the logs of OpenZiti's controllers and routers, says what is
-      wrong, proves it with log lines, and says what to do. It changes nothing.
+      diagnose OpenZiti problems from logs
+      zlog reads the logs of OpenZiti controllers, routers and tunnelers. It
+      reports the root cause of a problem, the log lines that support it and the
+      steps to fix it. It works offline and never changes the network.
     homepage: '{{ envOrDefault "ADDRESS" "" }}'
-    # A package must name an address; public.env may have an empty one.
+    # A package must have a maintainer's address, so a placeholder is used if CONTACT is empty.
     maintainer: 'The zlog authors <{{ with index .Env "CONTACT" }}{{ . }}{{ else }}zlog@example.org{{ end }}>'
     license: Apache-2.0
     section: admin
@@ -73,7 +75,7 @@ checksum:
   name_template: checksums.txt
   algorithm: sha256
 
-sboms: # made by syft; make release does without them where it is not there
+sboms: # "make release" skips these if syft is not installed
   - artifacts: archive
   - id: packages
     artifacts: package
@@ -82,7 +84,7 @@ source:
   enabled: true
 
 changelog:
-  disable: true # CHANGELOG.md is written by hand, in the words of those who run zlog
+  disable: true # CHANGELOG.md is written for users, not generated from commits
 
 release:
-  disable: true # dist/ is what is released; where it is put up is for whoever puts it up
+  disable: true # nothing is uploaded; publish the files in dist/ yourself

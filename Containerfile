@@ -1,10 +1,11 @@
-# zlog and nothing else: docker logs ziti-controller 2>&1 | docker run -i --rm zlog
+# Builds an image that contains only zlog.
 #
 #   docker build -f Containerfile -t zlog .
+#   docker logs ziti-controller 2>&1 | docker run -i --rm zlog
 FROM docker.io/library/golang:1.26 AS build
 WORKDIR /src
 COPY . .
-# /tmp is where standard input is kept if it must be read twice, and the certificates are for log stores.
+# zlog needs /tmp to buffer standard input that it reads twice, and the CA certificates to connect to log stores.
 ARG VERSION=
 RUN go generate ./... \
  && CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags "-X zlog/cmd.releaseVersion=$VERSION" -o /root-of-image/zlog . \

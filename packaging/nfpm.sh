@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints what nfpm needs to make one package as the release does: the part `nfpms` of .goreleaser.yaml, which has all that the packages
-# hold, in nfpm's own words.
+# Converts the nfpms section of .goreleaser.yaml into a configuration for nfpm, so that one package can be built with the
+# same contents as in a release.
 #
 #   packaging/nfpm.sh PROGRAM ARCHITECTURE >nfpm.yaml
 set -eu
