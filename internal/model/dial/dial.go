@@ -29,16 +29,15 @@ type Dial struct {
 	Why     string
 	Missing []string // logs that would narrow down the cause
 
-	all           []*observation    // in time order
-	successes     []*observation    // successes
-	failing       []*observation    // failures in the current incident
-	decisive      []*observation    // the failures that show Step and Why
-	originLines   []*event.Match    // other lines that show them
-	changes       []*change         // between the last success and the first failure
-	scope         string            // a sentence on who is affected, if not everyone is
-	incidentDials int               // dials since the incident began, including successes
-	client        *processLog       // the client's log, if no dial reached the network
-	captures      map[string]string // values for the diagnosis, in addition to the captures of decisive
+	all         []*observation    // in time order
+	successes   []*observation    // successes
+	failing     []*observation    // failures in the current incident
+	decisive    []*observation    // the failures that show Step and Why
+	originLines []*event.Match    // other lines that show them
+	changes     []*change         // between the last success and the first failure
+	scope       string            // a sentence on who is affected, if not everyone is
+	client      *processLog       // the client's log, if no dial reached the network
+	captures    map[string]string // values for the diagnosis, in addition to the captures of decisive
 }
 
 // AnalyzeService analyzes the dials of a service, given by name or ID.
@@ -46,7 +45,6 @@ func (n *Network) AnalyzeService(service string) *Dial { return n.analyzeSince(s
 
 // analyzeSince is AnalyzeService for a service whose failures before a time are known to be over.
 func (n *Network) analyzeSince(service string, since time.Time) *Dial {
-	n.correlate()
 	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
 	var failures []*observation
@@ -73,7 +71,6 @@ func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 
 // AnalyzeAllServices analyzes every service that was dialed, in order of name.
 func (n *Network) AnalyzeAllServices() []*Dial {
-	n.correlate()
 	var out []*Dial
 	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
 		out = append(out, n.AnalyzeService(service))
@@ -83,7 +80,6 @@ func (n *Network) AnalyzeAllServices() []*Dial {
 
 // knownServices returns the name of every service that the input mentions, or its ID if the name is unknown.
 func (n *Network) knownServices() []string {
-	n.correlate()
 	all := slices.Collect(maps.Keys(n.byService))
 	all = slices.AppendSeq(all, maps.Keys(n.names.Services.IDOf))
 	for _, l := range n.orderedLogs {
@@ -105,10 +101,10 @@ func (o *observation) vantagePoint() string {
 }
 
 // countDials returns the number of dials that observations represent. Each kind of log (client, router, controller)
-// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry, and is used only if
-// no other log shows a dial.
+// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry of a failed dial, so
+// its failures are used only if no other log shows one.
 func countDials(observations []*observation) int {
-	counts := map[string]int{}
+	counts, accepted := map[string]int{}, 0
 	seen := map[sighting]bool{}
 	for _, k := range observations {
 		if k.circuit != 0 {
@@ -118,10 +114,13 @@ func countDials(observations []*observation) int {
 			}
 			seen[key] = true
 		}
+		if k.ok && k.loggedBy == "host" {
+			accepted += k.dials
+		}
 		counts[k.vantagePoint()] += k.dials
 	}
 	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
-		counts["egress-router"])
+		counts["egress-router"], accepted)
 	if n == 0 {
 		return max(counts["host"], counts["server"])
 	}

@@ -27,13 +27,13 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
-	out := &Outcome{Result: res, History: history, Network: sess.network, Rules: a.Rules, commands: sess.commands}
+	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules, commands: sess.commands}
 	out.record, out.Survey = sess.History.Record, sess.survey.ByNode(history)
 	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	if a.Node != "" {
-		filter.selectClient(sess.network)
+		filter.selectClient(history.Dials)
 	}
-	clusters, whole := sess.buildScopes(history, all, unknown, filter.client)
+	clusters, whole := sess.buildScopes(history, all, unknown, filter.failingClient())
 	res.Excerpt = whole.Excerpt
 	out.scopes = clusters
 	out.Network = out.networkOf(a.Service)
@@ -71,6 +71,9 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Unrecovered = unrecoveredDials(clusters, filter.client)
 		res.Disconnected = out.Views.Disconnected()
 		res.Stopped = stoppedNodes(clusters, a.Node)
+	}
+	if filter.client != nil && a.ClipDials {
+		out.Network.KeepDialsOf(filter.client)
 	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
