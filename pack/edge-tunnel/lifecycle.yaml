@@ -8,7 +8,7 @@ signatures:
     severity: info
     program: edge-tunnel
     texts:
-      - {text: service event (removed) - %s:%s, quote: service-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
+      - {text: service event (removed) - %s:%s, level: info, quote: service-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     meaning: >-
       Every edit of a service is logged as `(removed)` and then `(added)`. An actual removal also logs
       `{quote:service-unavailable}`.

@@ -24,7 +24,7 @@ func TestSharedSeries_BoundsPairsAndFindsOffset(t *testing.T) {
 			}
 		}
 	}
-	n, offsets := Trace(store), map[string]time.Duration{}
+	n, offsets := Trace(store, nil), map[string]time.Duration{}
 	n.SharedEvents(func(a, _ streams.Key, ahead time.Duration, _ bool) { offsets[a.Source] = ahead })
 	if len(offsets) != 1 || offsets["router0"] != 2*time.Hour {
 		t.Errorf("offsets %v", offsets)

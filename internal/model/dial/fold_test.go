@@ -33,7 +33,7 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 			}
 		}
 	}
-	n := Trace(store)
+	n := Trace(store, nil)
 	if kept := len(n.orderedLogs[0].observations); kept > maxRecentLines {
 		t.Errorf("%d observations were kept", kept)
 	}
@@ -61,7 +61,7 @@ func TestFold_SuccessInsideARunEndsOnlyTheFailuresBeforeIt(t *testing.T) {
 		store.Add(failedDial("ctrl", i, timeOf(i), "controller", "server refused", "service billing"))
 	}
 	store.Add(successfulDial("other", 1, timeOf(before).Add(-time.Second), "client", "service billing"))
-	if got := Trace(store).ServiceReport("billing", &diagnosis.Result{}).IncidentFailures; got != failures-before {
+	if got := Trace(store, nil).ServiceReport("billing", &diagnosis.Result{}).IncidentFailures; got != failures-before {
 		t.Errorf("%d failures since the success, want %d", got, failures-before)
 	}
 }

@@ -45,7 +45,7 @@ func newNetwork(ms ...*event.Match) *Network {
 	for _, m := range ms {
 		store.Add(m)
 	}
-	n := Trace(store)
+	n := Trace(store, nil)
 	return n
 }
 
@@ -116,7 +116,7 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 		store.Add(successfulDial("host", i, when.Add(2*time.Hour), "host", "service billing", "client anna"))
 	}
 	offsets := map[string]time.Duration{}
-	n := Trace(store)
+	n := Trace(store, nil)
 	n.SharedEvents(func(_, b streams.Key, ahead time.Duration, _ bool) { offsets[b.Source] = ahead })
 	n.UseClocks(func(source, _ string) time.Duration { return offsets[source] })
 	n.correlate()
@@ -134,7 +134,7 @@ func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
 		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
 		store.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
 	}
-	n := Trace(store)
+	n := Trace(store, nil)
 	n.correlate()
 	for _, l := range n.orderedLogs {
 		if l.clockOffset != 0 || !l.aligned {
@@ -184,7 +184,7 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 			}
 		}
 		got := ""
-		n := Trace(store)
+		n := Trace(store, nil)
 		n.SetNodeNameLookup(func(source, _ string) string { return source })
 		spans := map[string]health.Spans{}
 		for _, l := range n.orderedLogs {

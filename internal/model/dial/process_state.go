@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -145,11 +144,6 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 			o.lost = c.Match
 			o.retry = c.Retry()
 		}
-	}
-	if o.lost != nil && o.disconnected != nil && o.disconnected.Time.Sub(o.lost.Time).Abs() > 24*time.Hour {
-		// The router's clock is wrong, and would misdate the outage.
-		o.lost = nil
-		o.retry = nil
 	}
 	if connected && d.Why != "router-gone" {
 		o.lost = nil

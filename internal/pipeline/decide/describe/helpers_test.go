@@ -57,7 +57,7 @@ func traceDials(log string) *dial.Network {
 		m.Effect, m.Clock = effect.Dial, event.ClockZoned
 		store.Add(m)
 	}
-	n := dial.Trace(store)
+	n := dial.Trace(store, nil)
 	n.SetNodeNameLookup(func(source, _ string) string { return source })
 	return n
 }

@@ -106,7 +106,7 @@ func withDials(log string) option {
 			m.Effect, m.Clock = effect.Dial, event.ClockZoned
 			store.Add(m)
 		}
-		s.Dials = dial.Trace(store)
+		s.Dials = dial.Trace(store, nil)
 		s.Dials.SetNodeNameLookup(func(source, _ string) string { return source })
 	}
 }

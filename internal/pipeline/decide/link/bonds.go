@@ -174,17 +174,10 @@ func (g *group) fits(effect *finding.Failure) bool {
 	case rules.DialLayer: // a server outside the network fails only its own service, which would have been shared
 		return (effect.OnDemand || effect.Vague) &&
 			len(cause.Targets.OfKind(inventory.Backend, inventory.IdentityProvider)) == 0
-	case rules.TrustLayer: // one more node rejects a certificate, and does not say whose
-		return cause.Layer == rules.TrustLayer && !effect.Own && len(effect.Targets) == 0
 	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer: // these need a working controller
 		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
 		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
-		// Sessions expire while the controller cannot be reached, and routers then reject their clients.
-		unreachable := slices.ContainsFunc(g.Members,
-			func(f *finding.Failure) bool { return f.Class != "" && f.Layer.Depth() <= rules.APILayer.Depth() })
-		expired := unexplained && unreachable && len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
-		unserved := isDown && (effect.OnDemand || unexplained)
-		return (unserved || expired) && len(g.core.OfKind(inventory.Controller)) > 0
+		return isDown && (effect.OnDemand || unexplained) && len(g.core.OfKind(inventory.Controller)) > 0
 	}
 	return false
 }

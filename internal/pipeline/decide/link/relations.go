@@ -29,7 +29,6 @@ var relations = []relation{
 	{holds: includes, replaces: true},
 	{holds: failsDependencyOfSymptom},
 	{holds: coincidesWithSymptom},
-	{holds: coincidesThroughSymptom},
 	{holds: accountsForUnknown, replaces: true},
 	{holds: precedesVagueSymptom},
 	{holds: spansClusterOf, declared: true, crossesClusters: true},
@@ -126,12 +125,6 @@ func areOtherRequests(a, b *finding.Linked) bool {
 	x, y := a.Scope.Rules.LayerOf(a.Signature), b.Scope.Rules.LayerOf(b.Signature)
 	onController := a.Signature.Program == "controller" && b.Signature.Program == "controller"
 	return onController && x.IsConnection() && y.IsConnection() && x != y && x != rules.RaftLayer
-}
-
-// coincidesThroughSymptom holds if a symptom always coincides with another symptom, whose cause is known.
-func coincidesThroughSymptom(cause, effect *finding.Linked) bool {
-	isExplainedSymptom := cause.Origin != nil && cause.Symptom
-	return isExplainedSymptom && isSymptomOf(cause.Origin, effect) && alwaysCoincide(cause, effect, false)
 }
 
 // alwaysCoincide reports whether each line of effect coincides with one of cause. Lines that were too brief to be part

@@ -299,7 +299,7 @@ func (s *scenario) buildScope() {
 		distinct.Signature = fmt.Sprint("line-", i) // so that the store folds no repeats
 		builder.Add(&distinct)
 	}
-	s.History, s.Dials = history.Build(builder), dial.Trace(store)
+	s.History, s.Dials = history.Build(builder), dial.Trace(store, nil)
 	in, spans := solve.Input{Matches: s.lines, End: s.History.EndOf}, map[string]health.Spans{}
 	for _, n := range s.History.Nodes {
 		n.Connections = health.Replay(s.connections[n.Name], nil)
