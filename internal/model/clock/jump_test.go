@@ -5,34 +5,34 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestClockJump_DiffersFromSilence(t *testing.T) {
 	paced := func(node string, at, step, from, to int) []string { // one entry every step seconds
 		var out []string
 		for i := from; i <= to; i++ {
-			out = append(out, fmt.Sprintf("%s %d applied index=%d type=Update", node, at+step*(i-from), i))
+			out = append(out, fmt.Sprintf("applied@%s %ds index=%d type=Update", node, at+step*(i-from), i))
 		}
 		return out
 	}
-	end := []string{"ctrl1 300 stopping", "ctrl2 300 stopping"}
-	third := slices.Concat([]string{"ctrl3 0 started id=ctrl3"}, paced("ctrl3", 10, 3, 5, 20), []string{"ctrl3 300 stopping"})
+	end := []string{"stopping@ctrl1 300s", "stopping@ctrl2 300s"}
+	third := slices.Concat([]string{"started@ctrl3 0s id=ctrl3"}, paced("ctrl3", 10, 3, 5, 20), []string{"stopping@ctrl3 300s"})
 	for _, x := range []struct {
 		name, limits string
 		lines        []string
 	}{
-		{"set ahead by a minute", "log-jumps-ahead-in-time", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 3, 13, 20), end)},
-		{"confirmed by a third node", "log-jumps-ahead-in-time", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 3, 13, 20), third, end)},
-		{"both idle", "", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 12), paced("ctrl1", 94, 3, 13, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 3, 13, 20), end)},
-		{"stall and catch-up", "", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 0, 13, 16), paced("ctrl2", 94, 3, 17, 20), end)},
-		{"stall, then the rest in a burst", "", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 1, 5, 20), paced("ctrl2", 10, 1, 5, 12), paced("ctrl2", 94, 0, 13, 20), end)},
-		{"restart", "", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12),
-			[]string{"ctrl2 40 stopping", "ctrl2 90 started id=ctrl2", "ctrl2 91 storage-opened"}, paced("ctrl2", 94, 3, 13, 20), end)},
-		{"constant offset", "", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 70, 3, 5, 20), end)},
-		{"too few entries", "", slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 17), paced("ctrl2", 109, 3, 18, 20), end)},
+		{"set ahead by a minute", "log-jumps-ahead-in-time", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 3, 13, 20), end)},
+		{"confirmed by a third node", "log-jumps-ahead-in-time", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 3, 13, 20), third, end)},
+		{"both idle", "", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 12), paced("ctrl1", 94, 3, 13, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 3, 13, 20), end)},
+		{"stall and catch-up", "", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12), paced("ctrl2", 94, 0, 13, 16), paced("ctrl2", 94, 3, 17, 20), end)},
+		{"stall, then the rest in a burst", "", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 1, 5, 20), paced("ctrl2", 10, 1, 5, 12), paced("ctrl2", 94, 0, 13, 20), end)},
+		{"restart", "", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 12),
+			[]string{"stopping@ctrl2 40s", "started@ctrl2 90s id=ctrl2", "storage-opened@ctrl2 91s"}, paced("ctrl2", 94, 3, 13, 20), end)},
+		{"constant offset", "", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 70, 3, 5, 20), end)},
+		{"too few entries", "", slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 10, 3, 5, 20), paced("ctrl2", 10, 3, 5, 17), paced("ctrl2", 109, 3, 18, 20), end)},
 	} {
-		if got := historytest.LimitIDs(historytest.Build(x.lines...).Coverage.MissingLogLimitations()); got != x.limits {
+		if got := logtest.LimitIDs(logtest.Build(x.lines...).Coverage.MissingLogLimitations()); got != x.limits {
 			t.Errorf("%s: limits %q, want %q", x.name, got, x.limits)
 		}
 	}
@@ -43,11 +43,11 @@ func TestClockJump_ReportedAsSkew(t *testing.T) {
 	paced := func(node string, at, step, from, to int) []string { // one entry and one other line every step seconds
 		var out []string
 		for i := from; i <= to; i++ {
-			out = append(out, fmt.Sprintf("%s %d applied index=%d type=Update", node, at+step*(i-from), i), fmt.Sprintf("%s %d sees-leader leader=ctrl1", node, at+step*(i-from)))
+			out = append(out, fmt.Sprintf("applied@%s %ds index=%d type=Update", node, at+step*(i-from), i), fmt.Sprintf("sees-leader@%s %ds leader=ctrl1", node, at+step*(i-from)))
 		}
 		return out
 	}
-	begin := slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 60, 3, 5, 20))
+	begin := slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 60, 3, 5, 20))
 	for _, x := range []struct {
 		name  string
 		skew  bool
@@ -55,10 +55,10 @@ func TestClockJump_ReportedAsSkew(t *testing.T) {
 	}{
 		{"ahead by an hour, not on the hour", true, slices.Concat(begin, paced("ctrl2", 60, 3, 5, 12), paced("ctrl2", 84+hour, 3, 13, 20))},
 		{"back by 50 seconds", true, slices.Concat(begin, paced("ctrl2", 60, 3, 5, 12), paced("ctrl2", 34, 3, 13, 20))},
-		{"daylight saving time starts", false, slices.Concat(historytest.ConnectedPair(), paced("ctrl1", 3578, 3, 5, 20), paced("ctrl2", 3578, 3, 5, 12), paced("ctrl2", 3602+hour, 3, 13, 20))},
+		{"daylight saving time starts", false, slices.Concat(logtest.ConnectedPair(), paced("ctrl1", 3578, 3, 5, 20), paced("ctrl2", 3578, 3, 5, 12), paced("ctrl2", 3602+hour, 3, 13, 20))},
 		{"earlier lines repeated in the file", false, slices.Concat(begin, paced("ctrl2", 60, 3, 5, 20), paced("ctrl2", 60, 3, 5, 20))},
 	} {
-		if got := historytest.FactNodes(historytest.Build(x.lines...), "clock-skew") != ""; got != x.skew {
+		if got := logtest.FactNodes(logtest.Build(x.lines...), "clock-skew") != ""; got != x.skew {
 			t.Errorf("%s: clock skew = %v, want %v", x.name, got, x.skew)
 		}
 	}

@@ -3,23 +3,23 @@ package cluster_test
 import (
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestQuorumLost_NotReportedForColdStart(t *testing.T) {
 	for _, x := range []struct {
 		name, before, after, want string
 	}{
-		{"it stopped cleanly and finds a leader", "stopping", "ctrl1 50 became-follower leader=ctrl2", ""},
-		{"it applies an entry and no line names the leader", "stopping", "ctrl1 50 applied index=9 type=1", ""},
-		{"it was killed", "peer-connected", "ctrl1 50 became-follower leader=ctrl2", "ctrl1"},
-		{"it finds none", "stopping", "ctrl1 50 waiting", "ctrl1"},
-		{"it finds one too late", "stopping", "ctrl1 150 became-follower leader=ctrl2", "ctrl1"},
+		{"it stopped cleanly and finds a leader", "stopping", "became-follower@ctrl1 50s leader=ctrl2", ""},
+		{"it applies an entry and no line names the leader", "stopping", "applied@ctrl1 50s index=9 type=1", ""},
+		{"it was killed", "peer-connected", "became-follower@ctrl1 50s leader=ctrl2", "ctrl1"},
+		{"it finds none", "stopping", "waiting@ctrl1 50s", "ctrl1"},
+		{"it finds one too late", "stopping", "became-follower@ctrl1 150s leader=ctrl2", "ctrl1"},
 	} {
-		s := historytest.Build("ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=["+historytest.ThreeVoters+"]", "ctrl1 10 "+x.before,
-			"ctrl1 20 started id=ctrl1", "ctrl1 25 lost-leader", "ctrl1 26 became-candidate",
-			"ctrl1 27 unreachable peer=ctrl2 why=refused", "ctrl1 27 unreachable peer=ctrl3 why=refused", "ctrl1 40 became-candidate", x.after)
-		if got := historytest.FactNodes(s, "quorum-lost"); got != x.want {
+		s := logtest.Build("started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=["+logtest.ThreeVoters+"]", x.before+"@ctrl1 10s",
+			"started@ctrl1 20s id=ctrl1", "lost-leader@ctrl1 25s", "became-candidate@ctrl1 26s",
+			"unreachable@ctrl1 27s peer=ctrl2 why=refused", "unreachable@ctrl1 27s peer=ctrl3 why=refused", "became-candidate@ctrl1 40s", x.after)
+		if got := logtest.FactNodes(s, "quorum-lost"); got != x.want {
 			t.Errorf("%s: quorum-lost on %q, want %q", x.name, got, x.want)
 		}
 	}

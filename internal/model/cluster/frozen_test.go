@@ -3,29 +3,29 @@ package cluster_test
 import (
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestFrozen_IdleNodeIsNotStalled(t *testing.T) {
-	quiet := []string{"ctrl1 0 started id=ctrl1", "ctrl1 2 became-leader", "ctrl2 0 started id=ctrl2", "ctrl2 5 became-follower leader=ctrl1"}
+	quiet := []string{"started@ctrl1 0s id=ctrl1", "became-leader@ctrl1 2s", "started@ctrl2 0s id=ctrl2", "became-follower@ctrl2 5s leader=ctrl1"}
 	for _, x := range []struct {
 		name, want, back string
 		lines            []string
 	}{
-		{"both log the disconnect simultaneously", "", "", []string{"ctrl2 50 peer-disconnected peer=ctrl1", "ctrl1 50.1 connection-broke silence=30s"}},
-		{"peer lost contact long before", "ctrl1", "", []string{"ctrl2 28 peer-disconnected peer=ctrl1", "ctrl1 50.1 connection-broke silence=30s"}},
-		{"peer lost contact briefly", "", "", []string{"ctrl2 49 contact-missed peer=ctrl1", "ctrl1 50.1 stepped-down silence=30s"}},
-		{"both stall and resume together", "ctrl1", "", []string{"ctrl2 50 lost-leader leader=ctrl1 silence=30s", "ctrl1 50.1 stepped-down silence=30s"}},
-		{"both idle, with a very short leader timeout", "", "", []string{"ctrl2 50 lost-leader leader=ctrl1 silence=30s",
-			"ctrl1 50.1 contact-missed peer=ctrl2 elapsed=44 silence=30s", "ctrl1 50.1 stepped-down"}},
-		{"both idle, link down for a while", "", "ctrl1 62 peer-connected peer=ctrl2", []string{"ctrl2 50 lost-leader leader=ctrl1 silence=30s", "ctrl1 50.1 stepped-down silence=30s"}},
+		{"both log the disconnect simultaneously", "", "", []string{"peer-disconnected@ctrl2 50s peer=ctrl1", "connection-broke@ctrl1 50.1s silence=30s"}},
+		{"peer lost contact long before", "ctrl1", "", []string{"peer-disconnected@ctrl2 28s peer=ctrl1", "connection-broke@ctrl1 50.1s silence=30s"}},
+		{"peer lost contact briefly", "", "", []string{"contact-missed@ctrl2 49s peer=ctrl1", "stepped-down@ctrl1 50.1s silence=30s"}},
+		{"both stall and resume together", "ctrl1", "", []string{"lost-leader@ctrl2 50s leader=ctrl1 silence=30s", "stepped-down@ctrl1 50.1s silence=30s"}},
+		{"both idle, with a very short leader timeout", "", "", []string{"lost-leader@ctrl2 50s leader=ctrl1 silence=30s",
+			"contact-missed@ctrl1 50.1s peer=ctrl2 elapsed=44 silence=30s", "stepped-down@ctrl1 50.1s"}},
+		{"both idle, link down for a while", "", "peer-connected@ctrl1 62s peer=ctrl2", []string{"lost-leader@ctrl2 50s leader=ctrl1 silence=30s", "stepped-down@ctrl1 50.1s silence=30s"}},
 	} {
-		back := "ctrl1 51 peer-connected peer=ctrl2"
+		back := "peer-connected@ctrl1 51s peer=ctrl2"
 		if x.back != "" {
 			back = x.back
 		}
 		lines := append(append(append([]string{}, quiet...), x.lines...), back)
-		if got := historytest.FactNodes(historytest.Build(lines...), "frozen"); got != x.want {
+		if got := logtest.FactNodes(logtest.Build(lines...), "frozen"); got != x.want {
 			t.Errorf("%s: frozen on %q, want %q", x.name, got, x.want)
 		}
 	}

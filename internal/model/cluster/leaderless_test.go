@@ -4,42 +4,42 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // The leader and one other of three voters are killed. The logs are from the survivor and the old leader.
 func TestQuorumLost_KilledLeaderReturns(t *testing.T) {
-	old := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + historytest.ThreeVoters + "]", "ctrl1 2 became-leader", "ctrl1 10 waiting"}
-	survivor := []string{"ctrl2 0 started id=ctrl2", "ctrl2 1 configured servers=[" + historytest.ThreeVoters + "]", "ctrl2 3 became-follower leader=ctrl1", "ctrl2 15 lost-leader",
-		"ctrl2 15 became-candidate", "ctrl2 16 unreachable peer=ctrl1 why=refused", "ctrl2 16 unreachable peer=ctrl3 why=refused", "ctrl2 70 became-candidate"}
+	old := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "became-leader@ctrl1 2s", "waiting@ctrl1 10s"}
+	survivor := []string{"started@ctrl2 0s id=ctrl2", "configured@ctrl2 1s servers=[" + logtest.ThreeVoters + "]", "became-follower@ctrl2 3s leader=ctrl1", "lost-leader@ctrl2 15s",
+		"became-candidate@ctrl2 15s", "unreachable@ctrl2 16s peer=ctrl1 why=refused", "unreachable@ctrl2 16s peer=ctrl3 why=refused", "became-candidate@ctrl2 70s"}
 	for _, x := range []struct {
 		name, lost, shut string
 		lines            []string
 	}{
-		{"survivor is elected", "ctrl2", "", []string{"ctrl1 80 started id=ctrl1", "ctrl2 85 became-leader"}},
+		{"survivor is elected", "ctrl2", "", []string{"started@ctrl1 80s id=ctrl1", "became-leader@ctrl2 85s"}},
 		{"old leader is elected, survivor names no leader", "ctrl2", "",
-			[]string{"ctrl1 80 started id=ctrl1", "ctrl2 83 peer-connected peer=ctrl1", "ctrl2 84 became-follower", "ctrl1 84 became-leader", "ctrl2 110 stopping"}},
-		{"old leader never stopped", "", "ctrl2", []string{"ctrl1 85 waiting", "ctrl2 85 became-follower"}},
+			[]string{"started@ctrl1 80s id=ctrl1", "peer-connected@ctrl2 83s peer=ctrl1", "became-follower@ctrl2 84s", "became-leader@ctrl1 84s", "stopping@ctrl2 110s"}},
+		{"old leader never stopped", "", "ctrl2", []string{"waiting@ctrl1 85s", "became-follower@ctrl2 85s"}},
 	} {
-		s := historytest.Build(append(append(append([]string{}, old...), survivor...), x.lines...)...)
-		if got := historytest.FactNodes(s, "quorum-lost"); got != x.lost {
+		s := logtest.Build(append(append(append([]string{}, old...), survivor...), x.lines...)...)
+		if got := logtest.FactNodes(s, "quorum-lost"); got != x.lost {
 			t.Errorf("%s: quorum-lost on %q, want %q", x.name, got, x.lost)
 		}
-		if got := historytest.FactNodes(s, "shut-out"); got != x.shut {
+		if got := logtest.FactNodes(s, "shut-out"); got != x.shut {
 			t.Errorf("%s: shut-out on %q, want %q", x.name, got, x.shut)
 		}
 	}
 }
 
 func TestQuorumLost_IgnoresLeaderOfOtherCluster(t *testing.T) {
-	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + historytest.ThreeVoters + "]", "ctrl1 20 stepped-down", "ctrl1 23 became-candidate",
-		"ctrl1 24 unreachable peer=ctrl2 why=refused", "ctrl1 24 unreachable peer=ctrl3 why=refused", "ctrl1 60 became-candidate", "ctrl4 0 started id=ctrl4"}
+	lines := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "stepped-down@ctrl1 20s", "became-candidate@ctrl1 23s",
+		"unreachable@ctrl1 24s peer=ctrl2 why=refused", "unreachable@ctrl1 24s peer=ctrl3 why=refused", "became-candidate@ctrl1 60s", "started@ctrl4 0s id=ctrl4"}
 	for _, x := range []struct{ name, servers, lost string }{
 		{"a non-member", "{Suffrage:Voter~ID:ctrl4~Address:tls:10.0.0.4:6262}", "ctrl1"},
-		{"a member", historytest.ThreeVoters + "~{Suffrage:Voter~ID:ctrl4~Address:tls:10.0.0.4:6262}", ""},
+		{"a member", logtest.ThreeVoters + "~{Suffrage:Voter~ID:ctrl4~Address:tls:10.0.0.4:6262}", ""},
 	} {
-		s := historytest.Build(append(append([]string{}, lines...), "ctrl4 1 configured servers=["+x.servers+"]", "ctrl4 30 became-leader", "ctrl4 70 waiting")...)
-		if got := historytest.FactNodes(s, "quorum-lost"); got != x.lost {
+		s := logtest.Build(append(append([]string{}, lines...), "configured@ctrl4 1s servers=["+x.servers+"]", "became-leader@ctrl4 30s", "waiting@ctrl4 70s")...)
+		if got := logtest.FactNodes(s, "quorum-lost"); got != x.lost {
 			t.Errorf("%s leads: quorum-lost on %q, want %q", x.name, got, x.lost)
 		}
 	}
@@ -47,13 +47,13 @@ func TestQuorumLost_IgnoresLeaderOfOtherCluster(t *testing.T) {
 
 func TestFrozen_ReconnectsInSameSecond(t *testing.T) {
 	for _, x := range []struct{ name, back, want string }{
-		{"in the same second", "ctrl1 50 peer-connected peer=ctrl2", "ctrl1"},
-		{"later", "ctrl1 55 peer-connected peer=ctrl2", "ctrl1"},
-		{"never", "ctrl1 70 waiting", ""},
+		{"in the same second", "peer-connected@ctrl1 50s peer=ctrl2", "ctrl1"},
+		{"later", "peer-connected@ctrl1 55s peer=ctrl2", "ctrl1"},
+		{"never", "waiting@ctrl1 70s", ""},
 	} {
-		s := historytest.Build("ctrl1 0 started id=ctrl1", "ctrl1 2 became-leader", "ctrl2 0 started id=ctrl2", "ctrl2 5 became-follower leader=ctrl1",
-			"ctrl2 28 lost-leader leader=ctrl1", "ctrl1 50 connection-broke silence=30s", x.back)
-		if got := historytest.FactNodes(s, "frozen"); got != x.want {
+		s := logtest.Build("started@ctrl1 0s id=ctrl1", "became-leader@ctrl1 2s", "started@ctrl2 0s id=ctrl2", "became-follower@ctrl2 5s leader=ctrl1",
+			"lost-leader@ctrl2 28s leader=ctrl1", "connection-broke@ctrl1 50s silence=30s", x.back)
+		if got := logtest.FactNodes(s, "frozen"); got != x.want {
 			t.Errorf("%s: frozen on %q, want %q", x.name, got, x.want)
 		}
 	}
@@ -61,16 +61,17 @@ func TestFrozen_ReconnectsInSameSecond(t *testing.T) {
 
 // A connection just before the failure is not a reconnect.
 func TestQuorumLost_RightAfterConnecting(t *testing.T) {
-	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + historytest.ThreeVoters + "]", "ctrl1 2 became-leader"}
-	fall := []string{"ctrl1 24 stepped-down", "ctrl1 24 unreachable peer=ctrl2 why=refused", "ctrl1 24 unreachable peer=ctrl3 why=refused"}
+	lines := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "became-leader@ctrl1 2s"}
+	fall := []string{"stepped-down@ctrl1 24s", "unreachable@ctrl1 24s peer=ctrl2 why=refused", "unreachable@ctrl1 24s peer=ctrl3 why=refused"}
 	for _, x := range []struct {
-		name, met, lost string
+		name, lost string
+		then       []string
 	}{
-		{"connected before", "ctrl1 22 peer-connected peer=ctrl2", "ctrl1"},
-		{"connected again", "ctrl1 28 peer-connected peer=ctrl2", ""},
+		{"connected before", "ctrl1", append([]string{"peer-connected@ctrl1 22s peer=ctrl2"}, fall...)},
+		{"connected again", "", append(fall, "peer-connected@ctrl1 28s peer=ctrl2")},
 	} {
-		s := historytest.Build(append(append(append([]string{}, lines...), slices.Sorted(slices.Values(append([]string{x.met}, fall...)))...), "ctrl1 60 became-candidate")...)
-		if got := historytest.FactNodes(s, "quorum-lost"); got != x.lost {
+		s := logtest.Build(slices.Concat(lines, x.then, []string{"became-candidate@ctrl1 60s"})...)
+		if got := logtest.FactNodes(s, "quorum-lost"); got != x.lost {
 			t.Errorf("%s: quorum-lost on %q, want %q", x.name, got, x.lost)
 		}
 	}
@@ -79,33 +80,33 @@ func TestQuorumLost_RightAfterConnecting(t *testing.T) {
 func TestTenures_MergeFollowerReports(t *testing.T) {
 	var lines []string
 	for _, n := range []string{"ctrl2", "ctrl3"} {
-		lines = append(lines, n+" 0 started id="+n, n+" 0 configured servers=["+historytest.ThreeVoters+"]", n+" 1 became-follower")
+		lines = append(lines, "started@"+n+" 0s id="+n, "configured@"+n+" 0s servers=["+logtest.ThreeVoters+"]", "became-follower@"+n+" 1s")
 	}
-	lines = append(lines, "ctrl2 30 stopping", "ctrl2 31 started id=ctrl2", "ctrl2 33 became-follower leader=ctrl1", "ctrl3 60 lost-leader leader=ctrl1",
-		"ctrl2 61 lost-leader leader=ctrl1", "ctrl3 62 became-leader")
-	s := historytest.Build(lines...)
-	if got := historytest.FactNodes(s, "leader"); got != "ctrl1 ctrl3" {
+	lines = append(lines, "stopping@ctrl2 30s", "started@ctrl2 31s id=ctrl2", "became-follower@ctrl2 33s leader=ctrl1", "lost-leader@ctrl3 60s leader=ctrl1",
+		"lost-leader@ctrl2 61s leader=ctrl1", "became-leader@ctrl3 62s")
+	s := logtest.Build(lines...)
+	if got := logtest.FactNodes(s, "leader"); got != "ctrl1 ctrl3" {
 		t.Errorf("leaders %q, want ctrl1 once and ctrl3", got)
 	}
-	if got := historytest.FactNodes(s, "flapping"); got != "" {
+	if got := logtest.FactNodes(s, "flapping"); got != "" {
 		t.Errorf("flapping on %q", got)
 	}
 	// A log without a startup line is identified by its file name.
-	s = historytest.Build("ctrl1 5 became-leader", "ctrl2 0 started id=ctrl2", "ctrl2 6 became-follower leader=ctrl1", "ctrl1 20 stepped-down", "ctrl2 21 lost-leader leader=ctrl1")
-	if got := historytest.FactNodes(s, "leader"); got != "ctrl1" {
+	s = logtest.Build("became-leader@ctrl1 5s", "started@ctrl2 0s id=ctrl2", "became-follower@ctrl2 6s leader=ctrl1", "stepped-down@ctrl1 20s", "lost-leader@ctrl2 21s leader=ctrl1")
+	if got := logtest.FactNodes(s, "leader"); got != "ctrl1" {
 		t.Errorf("leaders %q, want ctrl1 once", got)
 	}
 }
 
 func TestQuorumUnreachable_RequiresContinuedElections(t *testing.T) {
-	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 configured servers=[" + historytest.ThreeVoters + "]", "ctrl1 2 became-leader",
-		"ctrl1 20 contact-missed peer=ctrl2", "ctrl1 20 contact-missed peer=ctrl3", "ctrl1 20 stepped-down"}
+	lines := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "became-leader@ctrl1 2s",
+		"contact-missed@ctrl1 20s peer=ctrl2", "contact-missed@ctrl1 20s peer=ctrl3", "stepped-down@ctrl1 20s"}
 	for _, x := range []struct{ name, line, lost string }{
-		{"stops seeking a leader", "ctrl1 60 stopping", ""},
-		{"starts another election", "ctrl1 26 became-candidate", "ctrl1"},
-		{"its log ends", "ctrl1 28 other", "ctrl1"},
+		{"stops seeking a leader", "stopping@ctrl1 60s", ""},
+		{"starts another election", "became-candidate@ctrl1 26s", "ctrl1"},
+		{"its log ends", "other@ctrl1 28s", "ctrl1"},
 	} {
-		if got := historytest.FactNodes(historytest.Build(append(append([]string{}, lines...), x.line, x.line)...), "quorum-unreachable"); got != x.lost {
+		if got := logtest.FactNodes(logtest.Build(append(append([]string{}, lines...), x.line, x.line)...), "quorum-unreachable"); got != x.lost {
 			t.Errorf("%s: quorum-unreachable on %q, want %q", x.name, got, x.lost)
 		}
 	}

@@ -1,13 +1,13 @@
 package cluster_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func factsNamed(s *history.History, name string) (facts []*event.Match) {
@@ -21,18 +21,15 @@ func factsNamed(s *history.History, name string) (facts []*event.Match) {
 
 func TestSlowFlapping(t *testing.T) {
 	for every, want := range map[time.Duration]bool{time.Hour: true, 3 * time.Hour: true, 12 * time.Hour: false} {
-		b := historytest.NewCollector()
 		nodes := []string{"ctrl1", "ctrl2"}
-		for _, node := range nodes {
-			historytest.AddLine(b, node, 0, effect.Started, "id", node)
-		}
+		log := []string{"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2"}
 		for i := range 20 {
 			at, winner, loser := time.Minute+time.Duration(i)*every, nodes[i%2], nodes[(i+1)%2]
-			historytest.AddLine(b, winner, at, effect.LostLeader, "leader", loser)
-			historytest.AddLine(b, winner, at+time.Second, effect.BecameLeader)
-			historytest.AddLine(b, loser, at+2*time.Second, effect.SteppedDown)
+			log = append(log, fmt.Sprintf("lost-leader@%s %v leader=%s", winner, at, loser),
+				fmt.Sprintf("became-leader@%s %v", winner, at+time.Second),
+				fmt.Sprintf("stepped-down@%s %v", loser, at+2*time.Second))
 		}
-		facts := factsNamed(history.Build(b), "flapping")
+		facts := factsNamed(logtest.Build(log...), "flapping")
 		if got := len(facts) > 0; got != want {
 			t.Fatalf("an election every %v: flapping = %v, want %v", every, got, want)
 		}
@@ -43,15 +40,10 @@ func TestSlowFlapping(t *testing.T) {
 }
 
 func TestOutages_StallEndsWithoutRecoveryLine(t *testing.T) {
-	const day = 24 * time.Hour
-	b := historytest.NewCollector()
-	historytest.AddLine(b, "ctrl1", 0, effect.Started, "id", "ctrl1")
-	for _, stall := range []time.Duration{day, 5 * day} {
-		historytest.AddLine(b, "ctrl1", stall, effect.ContactMissed, "peer", "ctrl2")
-		historytest.AddLine(b, "ctrl1", stall+9*time.Second, effect.ContactMissed, "peer", "ctrl2")
-	}
-	historytest.AddLine(b, "ctrl1", 14*day, effect.PeerConnected, "peer", "ctrl2")
-	facts := factsNamed(history.Build(b), "link-down")
+	facts := factsNamed(logtest.Build("started@ctrl1 0s id=ctrl1",
+		"contact-missed@ctrl1 24h peer=ctrl2", "contact-missed@ctrl1 24h9s peer=ctrl2",
+		"contact-missed@ctrl1 120h peer=ctrl2", "contact-missed@ctrl1 120h9s peer=ctrl2",
+		"peer-connected@ctrl1 336h peer=ctrl2"), "link-down")
 	if len(facts) != 2 {
 		t.Fatalf("%d outages, want 2", len(facts))
 	}

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 	bootstrapped := func(log, id, at string) []string {
-		return []string{log + " 0 started id=" + id + " address=tls:" + at + ":6262", log + " 1 founded", log + " 2 became-leader"}
+		return []string{"started@" + log + " 0s id=" + id + " address=tls:" + at + ":6262", "founded@" + log + " 1s", "became-leader@" + log + " 2s"}
 	}
 	meets := func(a, b, peer, at string) []string {
-		return []string{a + " 3 peer-connected peer=" + peer + " address=tls:" + at + ":6262", b + " 3 became-follower leader=ctrl1"}
+		return []string{"peer-connected@" + a + " 3s peer=" + peer + " address=tls:" + at + ":6262", "became-follower@" + b + " 3s leader=ctrl1"}
 	}
 	for _, x := range []struct {
 		name, want string
@@ -20,13 +20,13 @@ func TestNeverMet_SeparatelyBootstrappedControllers(t *testing.T) {
 	}{
 		{"two bootstraps in one directory", "ctrl1 ctrl2", slices.Concat(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2", "ctrl2", "10.0.0.2"))},
 		{"one directory per host", "ctrl1 ctrl2", slices.Concat(bootstrapped("a/ctrl1/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/ctrl2/ziti", "ctrl2", "10.0.0.2"))},
-		{"one next to a cluster", "ctrl3", slices.Concat(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), []string{"a/ctrl2 0 started id=ctrl2 address=tls:10.0.0.2:6262"}, meets("a/ctrl1", "a/ctrl2", "ctrl2", "10.0.0.2"), bootstrapped("a/ctrl3", "ctrl3", "10.0.0.3"))},
+		{"one next to a cluster", "ctrl3", slices.Concat(bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1"), []string{"started@a/ctrl2 0s id=ctrl2 address=tls:10.0.0.2:6262"}, meets("a/ctrl1", "a/ctrl2", "ctrl2", "10.0.0.2"), bootstrapped("a/ctrl3", "ctrl3", "10.0.0.3"))},
 		{"two customers", "", slices.Concat(bootstrapped("kappa/ctrl1", "ctrl1", "10.0.0.1"), bootstrapped("lambda/ctrl2", "ctrl2", "10.0.0.2"))},
 		{"two with the same ID", "", slices.Concat(bootstrapped("a/old/ziti", "ctrl1", "10.0.0.1"), bootstrapped("a/new/ziti", "ctrl1", "10.0.0.2"))},
 		{"one alone", "", bootstrapped("a/ctrl1", "ctrl1", "10.0.0.1")},
 	} {
 		got := ""
-		for _, f := range historytest.Build(x.lines...).CrossClusterFacts {
+		for _, f := range logtest.Build(x.lines...).CrossClusterFacts {
 			got += " " + f.Node
 		}
 		if want := x.want; got != want && got != " "+want {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // fiveMemberLines returns the logs of five members, with ctrl1 as leader and the given links down from second 20 to 60.
@@ -16,18 +16,18 @@ func fiveMemberLines(lost ...[2]int) []string {
 	var out []string
 	for i := 1; i <= 5; i++ {
 		n := fmt.Sprintf("ctrl%d", i)
-		out = append(out, n+" 0 started id="+n, n+" 1 configured servers=["+servers+"]")
+		out = append(out, "started@"+n+" 0s id="+n, "configured@"+n+" 1s servers=["+servers+"]")
 		if i == 1 {
-			out = append(out, n+" 2 became-leader")
+			out = append(out, "became-leader@"+n+" 2s")
 		}
 		for _, at := range []int{20, 60} {
 			for _, l := range lost {
 				if l[0] == i {
-					out = append(out, fmt.Sprintf("%s %d unreachable peer=ctrl%d why=timeout", n, at, l[1]))
+					out = append(out, fmt.Sprintf("unreachable@%s %ds peer=ctrl%d why=timeout", n, at, l[1]))
 				}
 			}
 		}
-		out = append(out, n+" 70 waiting")
+		out = append(out, "waiting@"+n+" 70s")
 	}
 	return out
 }
@@ -42,12 +42,12 @@ func TestLinkDown_PartitionOrSingleLink(t *testing.T) {
 		{"one link", "one", [][2]int{{1, 3}}},
 		{"two links of one node, which reaches the rest", "one", [][2]int{{1, 3}, {1, 4}}},
 	} {
-		for _, f := range historytest.Build(fiveMemberLines(x.lost...)...).Facts {
+		for _, f := range logtest.Build(fiveMemberLines(x.lost...)...).Facts {
 			if f.Signature == "fact:link-down" && f.Capture("scope") != x.scope {
 				t.Errorf("%s: %s to %s has scope %s, want %s", x.name, f.Node, f.Capture("peer"), f.Capture("scope"), x.scope)
 			}
 		}
-		if historytest.FactNodes(historytest.Build(fiveMemberLines(x.lost...)...), "link-down") == "" {
+		if logtest.FactNodes(logtest.Build(fiveMemberLines(x.lost...)...), "link-down") == "" {
 			t.Errorf("%s: no link is down", x.name)
 		}
 	}

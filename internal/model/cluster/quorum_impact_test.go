@@ -6,17 +6,17 @@ import (
 	"testing"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestQuorumRisks(t *testing.T) {
 	const list = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}{Suffrage:Voter~ID:ctrl3~Address:c:1}"
 	const two = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}"
-	three := []string{"a 0 started id=ctrl1", "b 0 started id=ctrl2", "c 0 started id=ctrl3", "a 2 became-leader", "a 3 configured " + list,
-		"a 4 applied index=20 type=Create", "b 4 applied index=20 type=Create", "c 4 applied index=20 type=Create", "a 90 working", "b 90 working", "c 90 working"}
-	pair := []string{"a 0 started id=ctrl1", "b 0 started id=ctrl2", "a 2 became-leader", "a 3 configured " + two, "a 90 working", "b 90 working"}
-	away := []string{"a 50 unreachable peer=ctrl3 address=c:1 why=refused", "a 89 unreachable peer=ctrl3 address=c:1 why=refused"}
-	one := []string{"a 0 started id=ctrl1", "a 2 became-leader", "a 3 configured servers={Suffrage:Voter~ID:ctrl1~Address:a:1}", "a 4 applied index=20 type=Create", "a 90 working"}
+	three := []string{"started@a 0s id=ctrl1", "started@b 0s id=ctrl2", "started@c 0s id=ctrl3", "became-leader@a 2s", "configured@a 3s " + list,
+		"applied@a 4s index=20 type=Create", "applied@b 4s index=20 type=Create", "applied@c 4s index=20 type=Create", "working@a 90s", "working@b 90s", "working@c 90s"}
+	pair := []string{"started@a 0s id=ctrl1", "started@b 0s id=ctrl2", "became-leader@a 2s", "configured@a 3s " + two, "working@a 90s", "working@b 90s"}
+	away := []string{"unreachable@a 50s peer=ctrl3 address=c:1 why=refused", "unreachable@a 89s peer=ctrl3 address=c:1 why=refused"}
+	one := []string{"started@a 0s id=ctrl1", "became-leader@a 2s", "configured@a 3s servers={Suffrage:Voter~ID:ctrl1~Address:a:1}", "applied@a 4s index=20 type=Create", "working@a 90s"}
 	stop, remove, empty := diagnosis.ImpactStop, diagnosis.ImpactRemove, diagnosis.ImpactReset
 	for _, x := range []struct {
 		name  string
@@ -28,23 +28,23 @@ func TestQuorumRisks(t *testing.T) {
 		{"one is down", append(away, three...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Wait: the logs show that ctrl3 is down, so this leaves 1 of 3 voters and loses quorum."}},
 		{"remove the one that is down", append(away, three...), []diagnosis.Step{{Impact: remove, Member: "ctrl3"}}, []string{"Quorum holds with 2 of 2 voters if the others are still up."}},
 		{"stop the one that is down", append(away, three...), []diagnosis.Step{{Impact: stop, Member: "ctrl3"}}, []string{""}},
-		{"two are down", append(append(away, "a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"), three...),
+		{"two are down", append(append(away, "unreachable@a 50s peer=ctrl2 address=b:1 why=refused", "unreachable@a 89s peer=ctrl2 address=b:1 why=refused"), three...),
 			[]diagnosis.Step{{Impact: remove, Member: "ctrl3"}}, []string{"Wait: the logs show that ctrl2 and ctrl3 are down, and no member can be removed without quorum."}},
 		{"one after the other", three, []diagnosis.Step{{Impact: remove, Member: "ctrl2"}, {Impact: stop, Member: "ctrl2"}, {Impact: empty, Member: "ctrl2"}, {Impact: stop, Member: "ctrl3"}},
 			[]string{"Quorum holds with 2 of 2 voters", "This member is not a voter.", "ctrl1 and ctrl3 have all of its changes", "This leaves 1 of 2 voters, so writes fail until the member is back."}},
 		{"a pair", pair, []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"This leaves 1 of 2 voters, so writes fail"}},
 		{"remove one of a pair", pair, []diagnosis.Step{{Impact: remove, Member: "ctrl2"}}, []string{"Quorum holds with 1 of 1 voter"}},
-		{"the other of a pair is down", append([]string{"a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"}, pair[:5]...),
+		{"the other of a pair is down", append([]string{"unreachable@a 50s peer=ctrl2 address=b:1 why=refused", "unreachable@a 89s peer=ctrl2 address=b:1 why=refused"}, pair[:5]...),
 			[]diagnosis.Step{{Impact: remove, Member: "ctrl2"}, {Impact: stop, Member: "ctrl1"}}, []string{"ctrl2 is down, and no member can be removed without quorum", "quorum is already lost"}},
 		{"the only one", one, []diagnosis.Step{{Impact: stop, Member: "ctrl1"}, {Impact: remove, Member: "ctrl1"}, {Impact: empty, Member: "ctrl1"}}, []string{"", "The only voter cannot be removed.", "this may be the only copy"}},
 		{"unknown member", three, []diagnosis.Step{{Impact: stop, Member: "ctrl9"}, {Impact: stop, Member: "x:1"}}, []string{"do not show whether this member is a voter", "do not show whether this member is a voter"}},
 		{"one that is known by its address", three, []diagnosis.Step{{Impact: stop, Member: "b:1"}}, []string{"Quorum holds with 2 of 3 voters"}},
-		{"the only copy", append([]string{"b 5 applied index=21 type=Update"}, three...), []diagnosis.Step{{Impact: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
-		{"a member without a log", append([]string{"a 5 peer-connected peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"do not show the voters"}},
-		{"all were stopped before the logs were taken", slices.Concat(three, []string{"a 95 stopping", "b 96 stopping", "c 97 stopping"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
+		{"the only copy", append([]string{"applied@b 5s index=21 type=Update"}, three...), []diagnosis.Step{{Impact: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
+		{"a member without a log", append([]string{"peer-connected@a 5s peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"do not show the voters"}},
+		{"all were stopped before the logs were taken", slices.Concat(three, []string{"stopping@a 95s", "stopping@b 96s", "stopping@c 97s"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"all affected nodes", three, []diagnosis.Step{{Impact: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
 	} {
-		warnings := historytest.Build(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
+		warnings := logtest.Build(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
 		for i, want := range x.want {
 			if got := warnings[i]; !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%s, step %d: %q, want %q", x.name, i+1, got, want)

@@ -9,25 +9,25 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestBuild_IncrementalMatchesBatch(t *testing.T) {
-	once := historytest.NewCollector()
-	for _, m := range historytest.ConcatenatedLogMatches() {
+	once := logtest.NewCollector()
+	for _, m := range logtest.ConcatenatedLogMatches() {
 		once.Add(m)
 	}
-	want := historytest.Dump(history.Build(once))
-	if again := historytest.Dump(history.Build(once)); again != want {
+	want := logtest.Dump(history.Build(once))
+	if again := logtest.Dump(history.Build(once)); again != want {
 		t.Errorf("built twice:\n%s\nonce:\n%s", again, want)
 	}
-	often := historytest.NewCollector()
+	often := logtest.NewCollector()
 	var last *history.History
-	for _, m := range historytest.ConcatenatedLogMatches() {
+	for _, m := range logtest.ConcatenatedLogMatches() {
 		often.Add(m)
 		last = history.Build(often)
 	}
-	if got := historytest.Dump(last); got != want {
+	if got := logtest.Dump(last); got != want {
 		t.Errorf("built after each match:\n%s\nat the end:\n%s", got, want)
 	}
 	if len(last.Nodes) != 2 {
@@ -42,9 +42,9 @@ func BenchmarkBuild_ManyBootstrapFiles(b *testing.B) {
 	for _, files := range []int{1000, 4000} {
 		b.Run(fmt.Sprint(files), func(b *testing.B) {
 			for b.Loop() {
-				builder := historytest.NewCollector()
+				builder := logtest.NewCollector()
 				for i := range files {
-					at := historytest.LongLogStart.Add(time.Duration(i) * time.Second)
+					at := logtest.Start.Add(time.Duration(i) * time.Second)
 					builder.Add(&event.Match{Signature: "bootstrap", Effect: effect.Founded,
 						Source: fmt.Sprint("ctrl1.log.", i), Line: 1, Time: at, Last: at, Count: 1})
 				}

@@ -9,13 +9,13 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // Only the first few identical startups in a minute are kept. Lines from the later processes must be folded too, or
 // they would be attributed to the previous process in the log.
 func TestCollector_FoldedStartupKeepsAttribution(t *testing.T) {
-	b := historytest.NewCollector()
+	b := logtest.NewCollector()
 	at, line := time.Date(2026, 11, 22, 19, 45, 0, 0, time.UTC), 0
 	add := func(signature, what, id string) {
 		at, line = at.Add(100*time.Millisecond), line+1
@@ -53,36 +53,35 @@ func TestCollector_FoldedStartupKeepsAttribution(t *testing.T) {
 // Client errors can repeat hundreds of times a minute and are mostly folded. They must not be folded into a line from
 // the previous process.
 func TestCollector_DoesNotFoldAcrossRestart(t *testing.T) {
-	lines := []string{"ctrl1 0 started id=ctrl1", "ctrl2 0 started id=ctrl2", "ctrl2 2 became-leader", "ctrl2 3 peer-connected peer=ctrl1"}
+	lines := []string{"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2", "became-leader@ctrl2 2s", "peer-connected@ctrl2 3s peer=ctrl1"}
 	for i := range 20 {
-		lines = append(lines, fmt.Sprintf("ctrl1 %d.5 noise", 1+i))
+		lines = append(lines, fmt.Sprintf("noise@ctrl1 %d.5s", 1+i))
 	}
-	lines = append(lines, "ctrl2 20.6 peer-disconnected peer=ctrl1", "ctrl1 30 started id=ctrl1")
+	lines = append(lines, "peer-disconnected@ctrl2 20.6s peer=ctrl1", "started@ctrl1 30s id=ctrl1")
 	for i := range 20 {
-		lines = append(lines, fmt.Sprintf("ctrl1 %d.5 noise", 31+i))
+		lines = append(lines, fmt.Sprintf("noise@ctrl1 %d.5s", 31+i))
 	}
-	s := historytest.Build(lines...)
+	s := logtest.Build(lines...)
 	if r := s.Node("ctrl1").Lifetimes; len(r) != 2 || r[0].To.After(r[1].From) {
 		t.Errorf("the first of %d runs ends at %s, after the next began", len(r), r[0].To)
 	}
-	if got := historytest.FactNodes(s, "killed"); got != "ctrl1" {
+	if got := logtest.FactNodes(s, "killed"); got != "ctrl1" {
 		t.Errorf("killed: %q, want ctrl1", got)
 	}
 }
 
 func TestCollector_NoiseDoesNotFoldRareLines(t *testing.T) {
-	b := historytest.NewCollector()
+	var log []string
 	const minutes = 40_000
 	for i := range minutes {
 		at := time.Duration(i) * 61 * time.Second
-		historytest.AddLine(b, "ctrl1", at, "")
+		log = append(log, fmt.Sprintf("noise@ctrl1 %v effect=", at))
 		if i%1000 == 0 {
-			historytest.AddLine(b, "ctrl1", at, effect.PeerDisconnected, "peer", "a")
-			historytest.AddLine(b, "ctrl1", at, effect.PeerDisconnected, "peer", "b")
+			log = append(log, fmt.Sprintf("peer-disconnected@ctrl1 %v peer=a", at), fmt.Sprintf("peer-disconnected@ctrl1 %v peer=b", at))
 		}
 	}
 	rare := 0
-	for _, m := range history.Build(b).Matches {
+	for _, m := range logtest.Build(log...).Matches {
 		if m.Effect == effect.PeerDisconnected {
 			rare++
 		}

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
 	"zlog/internal/model/intake"
+	"zlog/internal/pipeline/logtest"
 )
 
 // leaderLossMatches returns the matches of a leader that steps down and is re-elected.
@@ -31,7 +31,7 @@ func leaderLossMatches() []*event.Match {
 }
 
 func TestTrim_KeepsIdentityAndHeldMatches(t *testing.T) {
-	b := historytest.NewCollector()
+	b := logtest.NewCollector()
 	for _, m := range leaderLossMatches() {
 		b.Add(m)
 	}
@@ -57,8 +57,8 @@ func TestTrim_KeepsIdentityAndHeldMatches(t *testing.T) {
 }
 
 func TestSave_JSONRoundTrip(t *testing.T) {
-	b := historytest.NewCollector()
-	for _, m := range historytest.ConcatenatedLogMatches() {
+	b := logtest.NewCollector()
+	for _, m := range logtest.ConcatenatedLogMatches() {
 		b.Add(m)
 	}
 	data, err := json.Marshal(b.Save())
@@ -69,17 +69,17 @@ func TestSave_JSONRoundTrip(t *testing.T) {
 	if err := json.Unmarshal(data, &saved); err != nil {
 		t.Fatal(err)
 	}
-	c := historytest.NewCollector()
+	c := logtest.NewCollector()
 	if err := c.Restore(saved); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := historytest.Dump(history.Build(c)), historytest.Dump(history.Build(b)); got != want {
+	if got, want := logtest.Dump(history.Build(c)), logtest.Dump(history.Build(b)); got != want {
 		t.Errorf("restored:\n%s\nsaved:\n%s", got, want)
 	}
 }
 
 func TestRename_KeepsNode(t *testing.T) {
-	b := historytest.NewCollector()
+	b := logtest.NewCollector()
 	for _, m := range leaderLossMatches() {
 		b.Add(m)
 	}
@@ -93,7 +93,7 @@ func TestRename_KeepsNode(t *testing.T) {
 }
 
 func TestSave_KeepsFailedEntries(t *testing.T) {
-	b := historytest.NewCollector()
+	b := logtest.NewCollector()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source, what string, after time.Duration, captures ...event.Field) {
 		when := at.Add(after)
@@ -105,12 +105,12 @@ func TestSave_KeepsFailedEntries(t *testing.T) {
 		add(source, "applied", 9*time.Second, index, kind)
 		add(source, "apply-failed", 9*time.Second, index, event.Field{Key: "error", Value: "name must be unique"})
 	}
-	restored := historytest.NewCollector()
+	restored := logtest.NewCollector()
 	if err := restored.Restore(b.Save()); err != nil {
 		t.Fatal(err)
 	}
-	want := historytest.Dump(history.Build(b))
-	if got := historytest.Dump(history.Build(restored)); got != want {
+	want := logtest.Dump(history.Build(b))
+	if got := logtest.Dump(history.Build(restored)); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 	if strings.Contains(want, "apply-disagreement") {

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // Log stores reorder simultaneous lines. Those with the same signature must end up in one order, the others must stay
@@ -16,7 +16,7 @@ import (
 func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 42e6, time.UTC)
 	ordered := func(texts ...string) string {
-		b := historytest.NewCollector()
+		b := logtest.NewCollector()
 		for i, text := range texts {
 			sig, _, _ := strings.Cut(text, " ")
 			m := &event.Match{Signature: sig, Effect: "stopping", Source: "ctrl1.log", Line: i + 1, Time: at, Last: at, Text: text, Count: 1}

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // systemd names a stream after the host, and Docker after the container. With several nodes, only that name links the
@@ -21,7 +21,7 @@ func TestSupervisorLogs_AttachToTheirNode(t *testing.T) {
 		{"ctrl1 ctrl2", "host7", "ctrl1 ctrl2 host7"},
 		{"ctrl1 ctrl12", "ctrl12-0", "ctrl1 ctrl12"},
 	} {
-		b := historytest.NewCollector()
+		b := logtest.NewCollector()
 		at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 		add := func(source, stream string, events int, what effect.Effect, id string) {
 			b.AddSource(diagnosis.Source{Name: source, Events: events})

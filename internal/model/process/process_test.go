@@ -3,7 +3,7 @@ package process_test
 import (
 	"testing"
 
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestLifetimes_DuplicateStartupLine(t *testing.T) {
@@ -11,14 +11,14 @@ func TestLifetimes_DuplicateStartupLine(t *testing.T) {
 		lines []string
 		want  int
 	}{
-		"in one millisecond":              {[]string{"ctrl1 0.017 started id=ctrl1", "ctrl1 0.017 started id=ctrl1", "ctrl1 9 became-follower"}, 1},
-		"with other lines between":        {[]string{"ctrl1 0.017 started id=ctrl1", "ctrl1 0.017 blank", "ctrl1 0.017 started id=ctrl1"}, 1},
-		"a start that failed":             {[]string{"ctrl1 0.017 start-failed", "ctrl1 0.017 start-failed"}, 1},
-		"a millisecond later":             {[]string{"ctrl1 0.017 started id=ctrl1", "ctrl1 0.018 started id=ctrl1"}, 2},
-		"on a clock that counts seconds":  {[]string{"ctrl1 1 started id=ctrl1", "ctrl1 1 started id=ctrl1"}, 2},
-		"another start, after it stopped": {[]string{"ctrl1 0.017 started id=ctrl1", "ctrl1 0.017 stopped", "ctrl1 0.9 started id=ctrl1"}, 2},
+		"in one millisecond":              {[]string{"started@ctrl1 0.017s id=ctrl1", "started@ctrl1 0.017s id=ctrl1", "became-follower@ctrl1 9s"}, 1},
+		"with other lines between":        {[]string{"started@ctrl1 0.017s id=ctrl1", "blank@ctrl1 0.017s", "started@ctrl1 0.017s id=ctrl1"}, 1},
+		"a start that failed":             {[]string{"start-failed@ctrl1 0.017s", "start-failed@ctrl1 0.017s"}, 1},
+		"a millisecond later":             {[]string{"started@ctrl1 0.017s id=ctrl1", "started@ctrl1 0.018s id=ctrl1"}, 2},
+		"on a clock that counts seconds":  {[]string{"started@ctrl1 1s id=ctrl1", "started@ctrl1 1s id=ctrl1"}, 2},
+		"another start, after it stopped": {[]string{"started@ctrl1 0.017s id=ctrl1", "stopped@ctrl1 0.017s", "started@ctrl1 0.9s id=ctrl1"}, 2},
 	} {
-		if got := len(historytest.Build(c.lines...).Nodes[0].Lifetimes); got != c.want {
+		if got := len(logtest.Build(c.lines...).Nodes[0].Lifetimes); got != c.want {
 			t.Errorf("%s: %d runs, want %d", name, got, c.want)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestStuckStart_RequiresRunningClusteredProcess(t *testing.T) {
@@ -16,13 +16,13 @@ func TestStuckStart_RequiresRunningClusteredProcess(t *testing.T) {
 		name, want string
 		lines      []string
 	}{
-		{"previous process continues", "ctrl1", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 30 started id=ctrl1", "ctrl1 60 stopped"}},
-		{"previous process exited", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 20 stopped", "ctrl1 30 started id=ctrl1", "ctrl1 60 became-follower"}},
-		{"preceded only by its own startup lines", "", []string{"ctrl1 0 starting", "ctrl1 0 started id=ctrl1", "ctrl1 60 storage-opened"}},
-		{"neither is clustered", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 30 started id=ctrl1", "ctrl1 60 stopped"}},
-		{"it opens its storage", "", []string{"ctrl1 0 started id=ctrl1", "ctrl1 1 storage-opened", "ctrl1 30 started id=ctrl1", "ctrl1 31 storage-opened", "ctrl1 60 stopped"}},
+		{"previous process continues", "ctrl1", []string{"started@ctrl1 0s id=ctrl1", "storage-opened@ctrl1 1s", "started@ctrl1 30s id=ctrl1", "stopped@ctrl1 60s"}},
+		{"previous process exited", "", []string{"started@ctrl1 0s id=ctrl1", "storage-opened@ctrl1 1s", "stopped@ctrl1 20s", "started@ctrl1 30s id=ctrl1", "became-follower@ctrl1 60s"}},
+		{"preceded only by its own startup lines", "", []string{"starting@ctrl1 0s", "started@ctrl1 0s id=ctrl1", "storage-opened@ctrl1 60s"}},
+		{"neither is clustered", "", []string{"started@ctrl1 0s id=ctrl1", "started@ctrl1 30s id=ctrl1", "stopped@ctrl1 60s"}},
+		{"it opens its storage", "", []string{"started@ctrl1 0s id=ctrl1", "storage-opened@ctrl1 1s", "started@ctrl1 30s id=ctrl1", "storage-opened@ctrl1 31s", "stopped@ctrl1 60s"}},
 	} {
-		if got := historytest.FactNodes(historytest.Build(x.lines...), "start-stuck"); got != x.want {
+		if got := logtest.FactNodes(logtest.Build(x.lines...), "start-stuck"); got != x.want {
 			t.Errorf("%s: start-stuck on %q, want %q", x.name, got, x.want)
 		}
 	}
@@ -31,7 +31,7 @@ func TestStuckStart_RequiresRunningClusteredProcess(t *testing.T) {
 // historyWithStubLog builds a history from two logs with one ID. The second has only a startup line, at the given
 // offset from the first.
 func historyWithStubLog(after time.Duration, growing bool, ending string) *history.History {
-	b := historytest.NewCollector()
+	b := logtest.NewCollector()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, line int, t time.Time, what string, caps ...event.Field) {
 		b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: source, Line: line, Time: t, Last: t, Count: 1, Captures: caps})
@@ -68,7 +68,7 @@ func TestStuckStart_StubLogIgnoresClock(t *testing.T) {
 		{"soon after the other broke off", 70 * time.Second, false, "became-follower", ""},
 		{"in a log that still grows", 3 * time.Hour, true, "stopped", ""},
 	} {
-		if got := historytest.FactNodes(historyWithStubLog(x.after, x.growing, x.ending), "start-stuck"); got != x.want {
+		if got := logtest.FactNodes(historyWithStubLog(x.after, x.growing, x.ending), "start-stuck"); got != x.want {
 			t.Errorf("%s: start-stuck on %q, want %q", x.name, got, x.want)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // While a log is being followed, a startup line alone may come from a second process.
@@ -27,7 +27,7 @@ func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 		{"a controller that never logs its storage", "started became-follower started", "ctrl3", "ctrl3"},
 	} {
 		for _, growing := range []bool{true, false} {
-			b := historytest.NewCollector()
+			b := logtest.NewCollector()
 			last := at
 			for i, what := range strings.Fields(x.lines) {
 				last = at.Add(time.Duration(i) * 10 * time.Second)
@@ -39,7 +39,7 @@ func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 			if growing {
 				want = x.growing
 			}
-			if got, _, _ := strings.Cut(historytest.FactNodes(history.Build(b), "killed"), " "); got != want { // only the first fact matters
+			if got, _, _ := strings.Cut(logtest.FactNodes(history.Build(b), "killed"), " "); got != want { // only the first fact matters
 				t.Errorf("%s, growing %v: killed on %q, want %q", x.name, growing, got, want)
 			}
 		}

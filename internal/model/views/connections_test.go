@@ -92,7 +92,7 @@ func TestConnections_OutageIsOnLaneAndTimeline(t *testing.T) {
 }
 
 func TestState_StandaloneControllerHasNoRaftRole(t *testing.T) {
-	s := buildHistory("ctrl1 0 started id=ctrl1")
+	s := buildHistory("started@ctrl1 0s id=ctrl1")
 	if st := s.StatesAt(s.End())[0]; st.Role != "running" || st.Raft || len(st.Links) > 0 {
 		t.Errorf("got %+v, want a running controller without Raft", st)
 	}

@@ -1,7 +1,7 @@
 package views
 
-import "zlog/internal/model/history/historytest"
+import "zlog/internal/pipeline/logtest"
 
 func buildHistory(lines ...string) *Views {
-	return New(historytest.Build(lines...), nil)
+	return New(logtest.Build(lines...), nil)
 }

@@ -9,14 +9,14 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/connection"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 )
 
 // networkHistory returns the history of the hour-long logs of a, b and ctrl. Each line is "NODE MINUTE KIND STATE PEER
 // [ORIGIN]".
 func networkHistory(log string, incidents ...Incident) *Views {
-	v := buildHistory("a 0 router-starting", "b 0 router-starting", "ctrl 0 started id=ctrl",
-		"a 3600 other", "b 3600 other", "ctrl 3600 other")
+	v := buildHistory("router-starting@a 0s", "router-starting@b 0s", "started@ctrl 0s id=ctrl",
+		"other@a 3600s", "other@b 3600s", "other@ctrl 3600s")
 	events := map[string][]connection.Event{}
 	for line := range strings.SplitSeq(log, ";") {
 		f := append(strings.Fields(line), "")
@@ -101,8 +101,8 @@ func TestLoss_EndsWhenAnyLogShowsOrImpliesRecovery(t *testing.T) {
 }
 
 func TestLoss_FollowerRegainsPeerWhenItRestarts(t *testing.T) {
-	v := buildHistory(historytest.ConnectedPair("ctrl1 600 stopping", "ctrl1 600 stopped", "ctrl2 601 unreachable peer=ctrl1 why=refused",
-		"ctrl1 660 started id=ctrl1", "ctrl1 7200 peer-connected peer=ctrl2", "ctrl2 7200 peer-connected peer=ctrl1")...)
+	v := buildHistory(logtest.ConnectedPair("stopping@ctrl1 600s", "stopped@ctrl1 600s", "unreachable@ctrl2 601s peer=ctrl1 why=refused",
+		"started@ctrl1 660s id=ctrl1", "peer-connected@ctrl1 7200s peer=ctrl2", "peer-connected@ctrl2 7200s peer=ctrl1")...)
 	if got, want := describeLanes(v), "ctrl2>ctrl1 19:10-19:11"; got != want {
 		t.Errorf("lanes are %q, want %q", got, want)
 	}

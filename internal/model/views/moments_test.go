@@ -54,9 +54,9 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 }
 
 func TestKeyMoments_KeepTheChangeBeforeAProblem(t *testing.T) {
-	log := []string{"ctrl1 0 started id=ctrl1", "ctrl1 3000 stopping", "ctrl1 3020 started id=ctrl1"}
+	log := []string{"started@ctrl1 0s id=ctrl1", "stopping@ctrl1 3000s", "started@ctrl1 3020s id=ctrl1"}
 	for i := range 20 {
-		log = append(log, fmt.Sprintf("ctrl2 %d started id=ctrl2", 3600+i*30))
+		log = append(log, fmt.Sprintf("started@ctrl2 %ds id=ctrl2", 3600+i*30))
 	}
 	v := buildHistory(log...)
 	problem := diagnosis.Occurrence{Status: diagnosis.Ongoing}
@@ -68,8 +68,8 @@ func TestKeyMoments_KeepTheChangeBeforeAProblem(t *testing.T) {
 }
 
 func TestMoments_DowntimeEndsAtTheExitDespiteSupervisorLine(t *testing.T) {
-	v := buildHistory("ctrl1 0 started id=ctrl1", "ctrl1 100 stopping", "ctrl1 107 "+string(effect.ServiceStarted),
-		"ctrl1 107.3 started id=ctrl1")
+	v := buildHistory("started@ctrl1 0s id=ctrl1", "stopping@ctrl1 100s", string(effect.ServiceStarted)+"@ctrl1 107s",
+		"started@ctrl1 107.3s id=ctrl1")
 	if got := v.MomentsOf(""); !slices.ContainsFunc(got,
 		func(m diagnosis.Moment) bool { return m.What == "restarted after 7.3s" }) {
 		t.Errorf("got %+v, want a restart after 7.3s", got)
@@ -81,7 +81,7 @@ func TestMoments_StartupEndsWithAConnection(t *testing.T) {
 		"log ends during startup": nil,
 		"log ends":                {{Key: connection.Key{Kind: diagnosis.RouterLink, Peer: "b"}, State: connection.Up}},
 	} {
-		v := buildHistory("a 0 router-starting", "a 1 other", "b 0 router-starting", "b 3600 other")
+		v := buildHistory("router-starting@a 0s", "other@a 1s", "router-starting@b 0s", "other@b 3600s")
 		for i := range events {
 			events[i].Time = v.Begin().Add(time.Second)
 		}

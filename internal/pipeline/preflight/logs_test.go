@@ -3,28 +3,28 @@ package preflight
 import (
 	"testing"
 
-	"zlog/internal/model/history/historytest"
 	"zlog/internal/model/views"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestCheck_PicksOnlyAWaitingController(t *testing.T) {
-	bootstrapped := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader",
-		"a 3 waiting"} // logged until it has an administrator
+	bootstrapped := []string{"started@a 0s id=ctrl1", "founded@a 1s", "became-leader@a 2s",
+		"waiting@a 3s"} // logged until it has an administrator
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
 		{"a bootstrapped controller", "", bootstrapped},
 		{"two bootstrapped controllers", "",
-			append([]string{"c 0 started id=ctrl3", "c 1 founded", "c 2 became-leader"}, bootstrapped...)},
-		{"a member", "", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting",
-			"b 3 became-follower leader=ctrl1"}, bootstrapped...)},
-		{"one that waits", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting"}, bootstrapped...)},
+			append([]string{"started@c 0s id=ctrl3", "founded@c 1s", "became-leader@c 2s"}, bootstrapped...)},
+		{"a member", "", append([]string{"started@b 0s id=ctrl2", "blank@b 1s", "waiting@b 2s",
+			"became-follower@b 3s leader=ctrl1"}, bootstrapped...)},
+		{"one that waits", "ctrl2", append([]string{"started@b 0s id=ctrl2", "blank@b 1s", "waiting@b 2s"}, bootstrapped...)},
 		{"one that waited and was stopped", "ctrl2",
-			append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 9 stopping"}, bootstrapped...)},
-		{"a member that was reset and waits", "ctrl2", append([]string{"b 0 started id=ctrl2",
-			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}", "b 5 stopped",
-			"b 6 started id=ctrl2", "b 7 blank", "b 8 waiting"}, bootstrapped...)},
+			append([]string{"started@b 0s id=ctrl2", "blank@b 1s", "waiting@b 2s", "stopping@b 9s"}, bootstrapped...)},
+		{"a member that was reset and waits", "ctrl2", append([]string{"started@b 0s id=ctrl2",
+			"configured@b 1s servers={Suffrage:Voter~ID:ctrl2~Address:x}", "stopped@b 5s",
+			"started@b 6s id=ctrl2", "blank@b 7s", "waiting@b 8s"}, bootstrapped...)},
 	} {
 		joiner, checks := buildHistory(x.lines...).check("")
 		if joiner != x.want {
@@ -39,20 +39,20 @@ func TestCheck_PicksOnlyAWaitingController(t *testing.T) {
 // A former member must be reset before it rejoins, unless it may hold the only copy of some data.
 func TestCheck_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 	both := "servers={Suffrage:Voter~ID:ctrl1~Address:tls:a:1}{Suffrage:Voter~ID:ctrl2~Address:tls:b:1}"
-	old := []string{"b 0 started id=ctrl2", "b 1 configured " + both, "b 2 applied index=40 type=Create",
-		"b 3 applied index=41 type=Update", "b 4 became-follower leader=ctrl1"}
-	leader := []string{"a 0 started id=ctrl1", "a 1 configured " + both, "a 2 applied index=40 type=Create",
-		"a 3 applied index=41 type=Update", "a 4 became-leader"}
+	old := []string{"started@b 0s id=ctrl2", "configured@b 1s " + both, "applied@b 2s index=40 type=Create",
+		"applied@b 3s index=41 type=Update", "became-follower@b 4s leader=ctrl1"}
+	leader := []string{"started@a 0s id=ctrl1", "configured@a 1s " + both, "applied@a 2s index=40 type=Create",
+		"applied@a 3s index=41 type=Update", "became-leader@a 4s"}
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
 		{"the leader has all", "preflight-reset-member", append(append([]string{}, old...), leader...)},
 		{"the leader lacks the last change", "preflight-keep-data", append(append([]string{}, old...),
-			"a 0 started id=ctrl1", "a 1 configured "+both, "a 2 applied index=40 type=Create", "a 4 became-leader")},
+			"started@a 0s id=ctrl1", "configured@a 1s "+both, "applied@a 2s index=40 type=Create", "became-leader@a 4s")},
 		{"no leader", "preflight-keep-data", append(append([]string{}, old...), leader[:4]...)},
 		{"no other log", "preflight-keep-data", old},
-		{"it bootstrapped a cluster", "preflight-keep-data", append([]string{"b 1 founded"}, append(old, leader...)...)},
+		{"it bootstrapped a cluster", "preflight-keep-data", append([]string{"founded@b 1s"}, append(old, leader...)...)},
 	} {
 		_, checks := buildHistory(x.lines...).check("ctrl2")
 		if checks[0].Recipe != x.want {
@@ -62,18 +62,18 @@ func TestCheck_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 }
 
 func TestBootstraps(t *testing.T) {
-	first := []string{"a 0 started id=ctrl1", "a 1 blank", "a 2 founded", "a 3 became-leader"}
+	first := []string{"started@a 0s id=ctrl1", "blank@a 1s", "founded@a 2s", "became-leader@a 3s"}
 	for _, test := range []struct {
 		name  string
 		lines []string
 		want  int
 	}{
-		{"both bootstrapped", []string{"b 0 started id=ctrl2", "b 1 blank", "b 2 founded"}, 2},
-		{"restarted alone", []string{"b 0 started id=ctrl2",
-			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}"}, 2},
-		{"reset afterward", []string{"b 0 started id=ctrl2", "b 1 founded", "b 5 started id=ctrl2", "b 6 blank"}, 1},
-		{"elected later", []string{"b 0 started id=ctrl2", "b 1 blank", "b 4 became-follower leader=ctrl1",
-			"b 9 became-leader"}, 1},
+		{"both bootstrapped", []string{"started@b 0s id=ctrl2", "blank@b 1s", "founded@b 2s"}, 2},
+		{"restarted alone", []string{"started@b 0s id=ctrl2",
+			"configured@b 1s servers={Suffrage:Voter~ID:ctrl2~Address:x}"}, 2},
+		{"reset afterward", []string{"started@b 0s id=ctrl2", "founded@b 1s", "started@b 5s id=ctrl2", "blank@b 6s"}, 1},
+		{"elected later", []string{"started@b 0s id=ctrl2", "blank@b 1s", "became-follower@b 4s leader=ctrl1",
+			"became-leader@b 9s"}, 1},
 	} {
 		if got := buildHistory(append(test.lines, first...)...).Bootstraps(); len(got) != test.want {
 			t.Errorf("%s: got %d bootstrapped controllers, want %d", test.name, len(got), test.want)
@@ -82,5 +82,5 @@ func TestBootstraps(t *testing.T) {
 }
 
 func buildHistory(lines ...string) logChecker {
-	return logChecker{views.New(historytest.Build(lines...), nil)}
+	return logChecker{views.New(logtest.Build(lines...), nil)}
 }

@@ -7,12 +7,12 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
-	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 )
 
-var testRules = decidetest.LoadRules(`
+var testRules = logtest.LoadRules(`
 attempts:
   - {name: connect, failure: cannot connect}
   - {name: sync, failure: cannot sync, depends-on: [connect]}
@@ -136,7 +136,7 @@ func TestLogsForChecks(t *testing.T) {
 		return LogsForChecks(s, all)
 	}
 	bootstrapped := newScope("")
-	bootstrapped.History = newHistory("c1 0 started id=c1", "c2 0 started id=c2", "c1 1 founded", "c2 2 founded")
+	bootstrapped.History = newHistory("started@c1 0s id=c1", "started@c2 0s id=c2", "founded@c1 1s", "founded@c2 2s")
 	split := fromLog("join 1")
 	split[0].Subjects[0].Solutions[0].Evidence = bootstrapped.History.Matches
 	const leader, refused = "ok 1 effect=became-leader;", "join@c2 1 effect=refused-cluster;"

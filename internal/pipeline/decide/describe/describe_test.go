@@ -26,7 +26,7 @@ func TestFindings_Rule(t *testing.T) {
 		return placeholderValues(linked(log, append(options, quorum)...))(name)
 	}
 	versions := func(second string) option {
-		return withHistory("c1 0 started id=c1 version=v1.9.0", "c2 0 started id=c2 version="+second)
+		return withHistory("started@c1 0s id=c1 version=v1.9.0", "started@c2 0s id=c2 version="+second)
 	}
 	on := func(node string) option { return func(c *finding.Linked) { c.Nodes = list(node) } }
 	const reporters = "failed 0; failed@c2 0; failed@r1 0"

@@ -13,8 +13,8 @@ import (
 	"zlog/internal/input/record"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
-	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 )
 
@@ -45,9 +45,9 @@ func each[T any](items []T, of func(T) any) (out []any) {
 	return out
 }
 
-var minute, parseLog, newHistory = decidetest.Minute, decidetest.ParseLog, decidetest.NewHistory
+var minute, parseLog, newHistory = logtest.Minute, logtest.ParseLog, logtest.Build
 
-func newScope(log string) *finding.Scope { return decidetest.NewScope(testRules(), log) }
+func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), log) }
 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 
@@ -62,7 +62,7 @@ func traceDials(log string) *dial.Network {
 	return n
 }
 
-var testRules = decidetest.LoadRules(`
+var testRules = logtest.LoadRules(`
 attempts:
   - {name: connect, failure: cannot reach its controller, success: [up], layer: control}
   - {name: login, failure: cannot authenticate, layer: api}

@@ -200,7 +200,7 @@ func TestFindings_Occurrences(t *testing.T) {
 	}
 	const differing, refused = "failed 0 | no space left; up@c9 0;", "failed 100 | connection refused"
 	since := func(second string) option {
-		return withHistory("c1 "+second+" became-follower id=c1", "c1 900 working")
+		return withHistory("became-follower@c1 "+second+"s id=c1", "working@c1 900s")
 	}
 	check(t, []row{
 		{"the same error", titles("failed 0 100 100 | no space left"), "/ / false"},

@@ -6,16 +6,16 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
-	"zlog/internal/model/history/historytest"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 )
 
 type step = diagnosis.Step
 
-const voters = "c1 3 configured servers={Suffrage:Voter~ID:c1~Address:a:1}{Suffrage:Voter~ID:c2~Address:b:1}{Suffrage:Voter~ID:c3~Address:c:1}"
+const voters = "configured@c1 3s servers={Suffrage:Voter~ID:c1~Address:a:1}{Suffrage:Voter~ID:c2~Address:b:1}{Suffrage:Voter~ID:c3~Address:c:1}"
 
 func threeVoters(more ...string) []string {
-	return append(list("c1 0 started id=c1", "c2 0 started id=c2", "c3 0 started id=c3", "c1 2 became-leader", voters, "c1 900 working"), more...)
+	return append(list("started@c1 0s id=c1", "started@c2 0s id=c2", "started@c3 0s id=c3", "became-leader@c1 2s", voters, "working@c1 900s"), more...)
 }
 
 // newAdapter detects the installations of the nodes in a log.
@@ -102,13 +102,13 @@ func TestSteps_ClusterState(t *testing.T) {
 		})(name)
 	}
 	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
-	warnOfQuorumRisk(&risky, newHistory(threeVoters("c2 900 working", "c3 900 working")...))
+	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "working@c3 900s")...))
 	assumed := func(text, installation string) any {
-		c := linked("failed 0", asRule("plain"), withHistory("c1 0 started id=c1", "c1 1 storage-opened"))
+		c := linked("failed 0", asRule("plain"), withHistory("started@c1 0s id=c1", "storage-opened@c1 1s"))
 		c.Scope.History.Matches[1].Text, c.Scope.Nodes[0].Installation = text, installation
 		return One(c, c.Scope.Nodes).Remediation[0].Command
 	}
-	const rejoined, removed = "c2 60 log-short last=0", "c1 60 members-changed member=c2 command=RemoveServer"
+	const rejoined, removed = "log-short@c2 60s last=0", "members-changed@c1 60s member=c2 command=RemoveServer"
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
 		{"the reset of its cause did", remaining(rejoined, diagnosis.Resolved, true, remove), "true"},
@@ -119,9 +119,9 @@ func TestSteps_ClusterState(t *testing.T) {
 		{"a property from the history", value("joiner.id"), "c2"},
 		{"a logged value takes precedence", value("joiner.address"), "logged"},
 		{"an unknown controller", value("other.id"), ""},
-		{"writes before the join", value("joiner.earlier-writes", "c2 1 applied index=1 type=Create", "c2 9 applied index=2 type=Update"), "1 write (1 Create)"},
-		{"one stopped voter", value("stopped-voters", "c2 50 stopped"), "c2"},
-		{"two", value("stopped-voters", "c2 50 stopped", "c3 50 stopped"), "each of c2 and c3"},
+		{"writes before the join", value("joiner.earlier-writes", "applied@c2 1s index=1 type=Create", "applied@c2 9s index=2 type=Update"), "1 write (1 Create)"},
+		{"one stopped voter", value("stopped-voters", "stopped@c2 50s"), "c2"},
+		{"two", value("stopped-voters", "stopped@c2 50s", "stopped@c3 50s"), "each of c2 and c3"},
 		{"a data directory implies the default installation", assumed("dbPath=/data/a.db", ""), "docker restart"},
 		{"unless a log shows another", assumed("dbPath=/data/a.db", "package"), "ctl restart"},
 		{"no data directory", assumed("", ""), "ctl restart"},
@@ -161,7 +161,7 @@ func TestSteps_VersionsAndValues(t *testing.T) {
 
 func TestDetectInstallations_Wrappers(t *testing.T) {
 	detected := func(all ...diagnosis.Stream) any {
-		c := linked("failed 0", withHistory("c1 0 started id=c1"))
+		c := linked("failed 0", withHistory("started@c1 0s id=c1"))
 		h := c.Scope.History
 		h.Plan.Pieces = nil
 		for _, s := range all {
@@ -178,7 +178,7 @@ func TestDetectInstallations_Wrappers(t *testing.T) {
 }
 
 func TestSteps_SpareHealthyMembers(t *testing.T) {
-	now := historytest.Build(threeVoters("c2 4 became-follower leader=c1", "c2 900 working", "c3 500 stopping", "c3 500 stopped")...).Now()
+	now := logtest.Build(threeVoters("became-follower@c2 4s leader=c1", "working@c2 900s", "stopping@c3 500s", "stopped@c3 500s")...).Now()
 	for _, c := range []struct {
 		member, blamed string
 		want           int

@@ -8,8 +8,8 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 )
 
 // A row is one case of a table. Its values are compared as they print.
@@ -39,9 +39,9 @@ func each[T any](items []T, of func(T) any) (out []any) {
 	return out
 }
 
-var minute, parseLog, newHistory = decidetest.Minute, decidetest.ParseLog, decidetest.NewHistory
+var minute, parseLog, newHistory = logtest.Minute, logtest.ParseLog, logtest.Build
 
-func newScope(log string) *finding.Scope { return decidetest.NewScope(testRules(), log) }
+func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), log) }
 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 

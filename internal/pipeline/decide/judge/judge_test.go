@@ -12,12 +12,12 @@ import (
 	"zlog/internal/input/record"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
-	"zlog/internal/pipeline/decide/decidetest"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 )
 
-var testRules = decidetest.LoadRules(`
+var testRules = logtest.LoadRules(`
 attempts:
   - {name: connect, failure: cannot connect, success: [up], layer: control}
   - {name: dial, failure: cannot dial, layer: dial}
@@ -96,7 +96,7 @@ func warningsOnly(s *finding.Scope) { s.Quiet = map[string]bool{"c1": true, "t1"
 
 // longerNetwork adds other logs that continue for ten hours.
 func longerNetwork(s *finding.Scope) {
-	s.History = newHistory("a 0 started id=a", "b 0 started id=b", "c 0 started id=c", "a 36000 working", "b 36000 working", "c 36000 working")
+	s.History = newHistory("started@a 0s id=a", "started@b 0s id=b", "started@c 0s id=c", "working@a 36000s", "working@b 36000s", "working@c 36000s")
 }
 
 func withDials(log string) option {

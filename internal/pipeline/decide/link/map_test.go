@@ -10,9 +10,9 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
 	"zlog/internal/model/history"
-	"zlog/internal/model/history/historytest"
 	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 )
 
 // drawMap lists the elements and then the connections of a map, with their errors in parentheses. "!" marks those
@@ -131,10 +131,10 @@ func TestMap_Cluster(t *testing.T) {
 	// c1 and c2 stay connected, and c3 stops in the first minute. The history has a date of its own.
 	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	for _, node := range []string{"c1", "c2", "c3"} {
-		historytest.Add(b.Add, fmt.Sprintf("%s 0 started id=%[1]s", node), node+" 1 storage-opened", node+" 1 became-follower")
+		logtest.Add(b.Add, fmt.Sprintf("started@%s 0s id=%[1]s", node), "storage-opened@"+node+" 1s", "became-follower@"+node+" 1s")
 	}
-	historytest.Add(b.Add, "c1 2 peer-connected peer=c2 address=tls:b:1", "c2 2 peer-connected peer=c1 address=tls:a:1",
-		"c3 30 stopping", "c1 900 became-follower", "c2 900 became-follower")
+	logtest.Add(b.Add, "peer-connected@c1 2s peer=c2 address=tls:b:1", "peer-connected@c2 2s peer=c1 address=tls:a:1",
+		"stopping@c3 30s", "became-follower@c1 900s", "became-follower@c2 900s")
 	history := history.Build(b)
 	check(t, func(s *scenario) any {
 		g := s.incident()

@@ -1,10 +1,9 @@
-package historytest
+package logtest
 
 import (
 	"fmt"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -40,10 +39,10 @@ func NewCollector() *intake.Collector {
 	return intake.NewCollector(record.New(nil, record.BatchBudget))
 }
 
-// Build returns the history of lines in the notation of Add.
-func Build(lines ...string) *history.History {
+// Build returns the history of a log.
+func Build(entries ...string) *history.History {
 	b := NewCollector()
-	Add(b.Add, lines...)
+	Add(b.Add, entries...)
 	return history.Build(b)
 }
 
@@ -65,10 +64,9 @@ func Dump(s *history.History) string {
 
 // ConcatenatedLogMatches returns the matches of a log that two controllers wrote, one after the other.
 func ConcatenatedLogMatches() []*event.Match {
-	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	var ms []*event.Match
 	add := func(what string, after time.Duration, captures ...event.Field) {
-		when := at.Add(after)
+		when := Start.Add(after)
 		ms = append(ms, &event.Match{Signature: what, Effect: effect.Effect(what), Source: "all.log", Line: len(ms) + 1,
 			Time: when, Last: when, Count: 1, Captures: captures})
 	}
@@ -88,23 +86,27 @@ func ConcatenatedLogMatches() []*event.Match {
 	return ms
 }
 
-// ThreeVoters is a Raft configuration in the notation of Add.
+// ThreeVoters is a Raft configuration as the value of a capture.
 const ThreeVoters = "{Suffrage:Voter~ID:ctrl1~Address:tls:10.0.0.1:6262}~" +
 	"{Suffrage:Voter~ID:ctrl2~Address:tls:10.0.0.2:6262}~" +
 	"{Suffrage:Voter~ID:ctrl3~Address:tls:10.0.0.3:6262}"
 
-// LongLogStart is the time from which AddLine counts.
-var LongLogStart = time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC)
+// ConnectedPair returns the startup entries of two connected controllers, followed by more.
+func ConnectedPair(more ...string) []string {
+	return append([]string{
+		"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2",
+		"storage-opened@ctrl1 1s", "storage-opened@ctrl2 1s",
+		"became-follower@ctrl1 1s", "became-follower@ctrl2 1s",
+		"peer-connected@ctrl1 2s peer=ctrl2 address=tls:b:1", "peer-connected@ctrl2 2s peer=ctrl1 address=tls:a:1",
+	}, more...)
+}
 
-var lastLine atomic.Int64
-
-// AddLine adds a match to the log of a node. captures are pairs of a name and a value.
-func AddLine(b *intake.Collector, node string, at time.Duration, what effect.Effect, captures ...string) {
-	when := LongLogStart.Add(at)
-	m := &event.Match{Signature: "s-" + string(what), Effect: what, Source: node + ".log", Line: int(lastLine.Add(1)),
-		Time: when, Last: when, Clock: event.ClockZoned, Count: 1}
-	for i := 0; i < len(captures); i += 2 {
-		m.Captures = append(m.Captures, event.Field{Key: captures[i], Value: captures[i+1]})
+// AppliedLines returns the entries in which a node applies the Raft indexes from and to and those between them, one
+// per second, starting at the given second.
+func AppliedLines(node string, second, from, to int) []string {
+	var out []string
+	for i := from; i <= to; i++ {
+		out = append(out, fmt.Sprintf("applied@%s %ds index=%d type=Update", node, second+i-from, i))
 	}
-	b.Add(m)
+	return out
 }
