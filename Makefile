@@ -50,8 +50,9 @@ pictures: parts ## regenerate the pictures in the docs; needs Chromium
 	go run . report testdata/networks/site-uplink-down -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
 	chromium --headless $$([ "$$(id -u)" != 0 ] || echo --no-sandbox) --disable-background-networking --hide-scrollbars --window-size=1100,1000 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
 
-golden: ## regenerate golden files and show what changed
-	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n 1 dirname | sort -u) -count=1 -update
+# Some tests read the pages that others rewrite, so they run one at a time.
+golden: pack ## regenerate golden files and show what changed
+	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n 1 dirname | sort -u) -count=1 -parallel=1 -update
 	git diff --stat
 
 bench: pack ## run the benchmarks; ZLOG_BENCH=big.log adds your own log

@@ -24,7 +24,7 @@ func copyLines(t *testing.T, log string, from, to int) string {
 }
 
 func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	log := "../testdata/logs/quorum-loss/ctrl1.log"
 	old := filepath.Join(t.TempDir(), "old.json")
 	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
@@ -61,6 +61,7 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 }
 
 func TestAfter_FollowsAnOutageWhoseLeadChanges(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for network, times := range map[string][2]string{
 		"site-uplink-down":    {"31 Aug 11:30", "31 Aug 12:00"},

@@ -12,6 +12,7 @@ import (
 // TestBrief_RareErrorBeatsFrequentNoise buries one unknown error, and the change before it, among 300 types of error
 // that recur throughout the log.
 func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
+	t.Parallel()
 	nouns := strings.Fields("cache queue table buffer worker stream socket timer index batch lock page slot pool frame " +
 		"block entry token route group")
 	var log strings.Builder
@@ -44,6 +45,7 @@ func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
 // TestBrief_SpendsSpaceOnTheIncident surrounds failing dials with a day of noise, and adds a warning that is usually
 // harmless but starts with them.
 func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	for minute := range 24 * 60 {
 		add := func(level, msg, more string) {
@@ -76,6 +78,7 @@ func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
 
 // Three controllers log the same rejection, and the kernel of one a line that no rule knows.
 func TestBrief_SaysEachMessageOnce(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for _, name := range []string{"ctrl1", "ctrl2", "ctrl3"} {
 		var log strings.Builder

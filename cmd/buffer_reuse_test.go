@@ -16,7 +16,7 @@ import (
 // Each record's text is overwritten as soon as it has been processed. The report changes only if something kept a
 // reference to the parser's buffer instead of a copy.
 func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil || len(cases) < 5 {
 		t.Fatalf("%d cases, %v", len(cases), err)

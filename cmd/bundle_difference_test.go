@@ -14,6 +14,7 @@ import (
 
 // A router and its hosting tunneler log each dial in the same millisecond.
 func TestBundle_BusyNetworkKeepsItsDiagnosis(t *testing.T) {
+	t.Parallel()
 	dir := generateNetwork(t, loggen.Network{
 		Controllers: 1, Routers: 2, Clients: 2, Hosts: 2, Duration: time.Hour, DialInterval: 1400 * time.Millisecond,
 		OutageFrom: 20 * time.Minute, OutageUntil: 40 * time.Minute,
@@ -24,6 +25,7 @@ func TestBundle_BusyNetworkKeepsItsDiagnosis(t *testing.T) {
 }
 
 func TestBundle_SaysIfWholeLogsDiffer(t *testing.T) {
+	t.Parallel()
 	config := filepath.Join(t.TempDir(), "redact.yaml")
 	must(t, os.WriteFile(config, []byte("version: 1\nkeys: {secret: [msg]}\n"), 0o600))
 	for _, flag := range []string{"--full", "--quiet"} {
@@ -41,6 +43,7 @@ func TestBundle_SaysIfWholeLogsDiffer(t *testing.T) {
 }
 
 func TestSharing_ReadErrorKeepsCauseAndRemedy(t *testing.T) {
+	t.Parallel()
 	var b bytes.Buffer
 	z := gzip.NewWriter(&b)
 	_, _ = z.Write(bytes.Repeat([]byte(`{"level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}`+"\n"), 99))

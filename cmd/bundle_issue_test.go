@@ -10,6 +10,7 @@ import (
 
 // bundle --issue must write the issue text, and an archive that fits the size limit and still verifies.
 func TestBundle_IssueFitsSizeLimit(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
 	for _, c := range []struct{ name, says string }{
@@ -43,6 +44,7 @@ func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 // "-o -" writes to standard output rather than to a file named "-", and is rejected with --issue, which writes two
 // files.
 func TestBundle_ToStandardOutput(t *testing.T) {
+	t.Parallel()
 	data, errs, code := zlog(t, "", "bundle", "../testdata/logs/disk-full", "-o", "-")
 	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
 	if err := os.WriteFile(ticket, []byte(data), 0o600); err != nil || code != exitOK {

@@ -73,6 +73,7 @@ func updateChecksum(t *testing.T, files map[string]string, name string) {
 }
 
 func TestBundleVerify_DetectsTampering(t *testing.T) {
+	t.Parallel()
 	const log, report = "ticket/logs/ctrl1.log", "ticket/report.json"
 	edit := func(t *testing.T, files map[string]string, name, from, to string) {
 		t.Helper()
@@ -147,6 +148,7 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 
 // TestBundleVerify_AcceptsRepackedBundles: as a folder, a .zip, and packed again by others, who add folders and litter.
 func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
+	t.Parallel()
 	files := newBundleFiles(t)
 	root := filepath.Join(t.TempDir(), "a ticket", "ticket")
 	for name, text := range files {
@@ -181,6 +183,7 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 
 // TestBundleVerify_RejectsMalformedArchives: none is taken for a bundle, nothing is written, and memory stays bounded.
 func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
+	t.Parallel()
 	archive := func(heads ...tar.Header) []byte {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)

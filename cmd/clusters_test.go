@@ -21,6 +21,7 @@ func findingSummary(r *diagnosis.Result) string {
 
 // All fixtures are analyzed at once, although many of their controllers share names and addresses.
 func TestClusters_DiagnosedIndependently(t *testing.T) {
+	t.Parallel()
 	cases, err := os.ReadDir("../testdata/logs")
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
@@ -48,6 +49,7 @@ func TestClusters_DiagnosedIndependently(t *testing.T) {
 }
 
 func TestClusters_TwoHealthyClustersStaySeparate(t *testing.T) {
+	t.Parallel()
 	r := analyzeFiles(t, append(fixtureLogs(t, "healthy-join"), fixtureLogs(t, "leadership-transfer")...)).Result
 	if r.Verdict != diagnosis.Healthy || len(r.Clusters) != 2 {
 		t.Fatalf("%s, %d clusters", r.Verdict, len(r.Clusters))
@@ -69,6 +71,7 @@ func TestClusters_TwoHealthyClustersStaySeparate(t *testing.T) {
 
 // Each log mentions a controller with the other's name, so only the Raft logs show that the clusters differ.
 func TestClusters_OneLogFromEach(t *testing.T) {
+	t.Parallel()
 	for _, x := range [][2]int{{0, 1}, {0, 0}, {1, 2}, {1, 0}} {
 		r := analyzeFiles(t, []string{fixtureLogs(t, "healthy-join")[x[0]], fixtureLogs(t, "leadership-transfer")[x[1]]}).Result
 		if r.Verdict == diagnosis.Problem || len(r.Clusters) != 2 {

@@ -45,6 +45,7 @@ func fixtureText(t *testing.T, name string) string {
 }
 
 func TestCollection_RepeatedCrashLogCountsOnce(t *testing.T) {
+	t.Parallel()
 	crash := fixtureText(t, "config-malformed")
 	for _, log := range []string{lonePanic, startLine + crash} {
 		var once, twice diagnosis.Result
@@ -59,6 +60,7 @@ func TestCollection_RepeatedCrashLogCountsOnce(t *testing.T) {
 }
 
 func TestCollection_StepsAreForThePod(t *testing.T) {
+	t.Parallel()
 	const excerpt = `{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"warning",` +
 		`"msg":"Election timeout reached, restarting election","time":"2026-11-22T19:32:15.100Z"}` + "\n"
 	for _, test := range []struct{ namespace, log, want string }{
@@ -76,6 +78,7 @@ func TestCollection_StepsAreForThePod(t *testing.T) {
 }
 
 func TestBundle_UnreadableInputWritesNothing(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	expectExit(t, exitError, "bundle", filepath.Join(dir, "missing.tar.gz"), "-o", filepath.Join(dir, "ticket.tar.gz"))
 	if left, _ := os.ReadDir(dir); len(left) > 0 {

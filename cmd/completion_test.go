@@ -70,6 +70,7 @@ func TestCompletion_NamesFromLogs(t *testing.T) {
 
 // A new version of cobra may reword the line that zlog changes.
 func TestCompletion_ScriptsPassTheRestOfTheLine(t *testing.T) {
+	t.Parallel()
 	for shell, s := range completionScripts {
 		var out bytes.Buffer
 		Main([]string{"completion", shell}, nil, &out, io.Discard, os.DirFS(".."))

@@ -18,6 +18,7 @@ import (
 
 // Pasted lines are often quoted, prefixed with another timestamp, or truncated.
 func TestExplain_MangledLines(t *testing.T) {
+	t.Parallel()
 	set, read := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	for text, want := range map[string]string{
 		`"[  12.004]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2228 enroll_cb() enrollment failed: CONTROLLER_UNAVAILABLE(-7)"`: "enroll-controller-unreachable",
@@ -51,6 +52,7 @@ func explainOutput(t *testing.T, stdin string, args ...string) string {
 }
 
 func TestExplain_UnknownLine(t *testing.T) {
+	t.Parallel()
 	for text, want := range map[string]string{
 		`[  12.004]   ERROR ziti-sdk:kettle.c:31 boil() failed: no water`: `The SDK client reported "no water".`,
 		`github.com/example/kettle.(*Kettle).Boil(...)`:                   "part of a stack trace",
@@ -63,6 +65,7 @@ func TestExplain_UnknownLine(t *testing.T) {
 
 // A known bug replaces the generic panic finding, but the trace must still show that the generic rule matched.
 func TestRulesTrace_ShowsSupersededMatch(t *testing.T) {
+	t.Parallel()
 	log := filepath.Join(t.TempDir(), "app.log")
 	text := "fatal error: concurrent map iteration and map write\n\ngoroutine 7 [running]:\ngithub.com/openziti/sdk-golang/ziti.(*ContextImpl).getEdgeRouterConn(0xc0)\n\t/src/ziti.go:9 +0x1d\n"
 	if err := os.WriteFile(log, []byte(text), 0o600); err != nil {
@@ -76,6 +79,7 @@ func TestRulesTrace_ShowsSupersededMatch(t *testing.T) {
 }
 
 func TestExplain_PhrasesAndCodes(t *testing.T) {
+	t.Parallel()
 	for _, tt := range []struct {
 		text, id   string
 		candidates bool
@@ -103,6 +107,7 @@ func TestExplain_PhrasesAndCodes(t *testing.T) {
 }
 
 func TestExplain_SignaturesTogether(t *testing.T) {
+	t.Parallel()
 	const id = "two-bootstrapped-clusters-joined"
 	phrases := []string{"log not found", "leadership lost", "name must be unique"}
 	for name, got := range map[string]string{
@@ -118,6 +123,7 @@ func TestExplain_SignaturesTogether(t *testing.T) {
 }
 
 func TestExplain_EveryIDIsKnown(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	released, err := os.ReadFile("testdata/released-ids.txt") // includes the former IDs
 	if err != nil {
@@ -142,6 +148,7 @@ func TestExplain_EveryIDIsKnown(t *testing.T) {
 
 // An MCP client may see only the redacted logs, so its message must never be taken for a position.
 func TestExplain_MCPCannotReadFiles(t *testing.T) {
+	t.Parallel()
 	const at = "../testdata/logs/two-bootstrapped-join/ctrl2.log:58"
 	out, err := (&env{pack: os.DirFS("..")}).runInProcess(t.Context(), nil, []string{"explain", "--json", "--", at})
 	if err != nil || !bytes.Contains(out, []byte(`"known":false`)) || bytes.Contains(out, []byte("record")) {

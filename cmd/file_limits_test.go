@@ -9,6 +9,7 @@ import (
 )
 
 func TestConfigFiles_SizeIsLimited(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	big := filepath.Join(t.TempDir(), "a.log")
 	must(t, os.WriteFile(big, nil, 0o600))
@@ -16,7 +17,6 @@ func TestConfigFiles_SizeIsLimited(t *testing.T) {
 	for _, args := range [][]string{
 		{"diagnose", "--rules", big, "x"}, {"rules", "check", big}, {"redact", "-o", "-", "--redact-config", big, "x"}, {"diagnose", "--baseline", big, "x"},
 	} {
-		t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 		var out, errOut strings.Builder
 		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitError || !strings.Contains(errOut.String(), "exceeds the limit") {
 			t.Errorf("%v: exit code %d, stderr: %s", args, code, errOut.String())

@@ -7,6 +7,7 @@ import (
 )
 
 func TestSelectFinding_KeepsConsequences(t *testing.T) {
+	t.Parallel()
 	made := func() *diagnosis.Result {
 		d := func(id string, role diagnosis.Role, by string) diagnosis.Diagnosis {
 			return diagnosis.Diagnosis{ID: id, Role: role, Severity: diagnosis.Error, ExplainedBy: by}

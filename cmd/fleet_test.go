@@ -8,6 +8,7 @@ import (
 )
 
 func TestFleetExitCode(t *testing.T) {
+	t.Parallel()
 	broken := fleet.Cluster{Verdict: diagnosis.Problem, Worst: diagnosis.Critical}
 	unreadable := fleet.Cluster{Verdict: diagnosis.NotAssessable, Error: "timeout"}
 	healthy := fleet.Cluster{Verdict: diagnosis.Healthy}

@@ -17,6 +17,7 @@ func diskFullLog(t *testing.T) (log, state string) {
 }
 
 func TestFollow_FailedHookIsRetriedAfterRestart(t *testing.T) {
+	t.Parallel()
 	log, state := diskFullLog(t)
 	sent := filepath.Join(t.TempDir(), "sent")
 	run := startFollow(t, nil, "--resume", state, "--on-finding", "false", log)
@@ -42,7 +43,7 @@ type fullDevice struct{}
 func (fullDevice) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
 
 func TestFollow_FailedOutputIsRetriedAfterRestart(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	log, state := diskFullLog(t)
 	args := []string{"diagnose", "--follow", "--resume", state, log}
 	if code := newEnv(nil, fullDevice{}, newSyncBuffer(), os.DirFS("..")).run(t.Context(), args); code != exitError {
@@ -58,6 +59,7 @@ func TestFollow_FailedOutputIsRetriedAfterRestart(t *testing.T) {
 }
 
 func TestFollow_RefreshesMetricsWhileRunning(t *testing.T) {
+	t.Parallel()
 	log, _ := diskFullLog(t)
 	metrics := filepath.Join(filepath.Dir(log), "zlog.prom")
 	run := startFollow(t, nil, "-o", metrics, filepath.Dir(log))

@@ -24,6 +24,7 @@ func tunnelerLine(at, level, msg string) string {
 const routerRefuses = "ch[0] failed to connect to ER[er-a] [-111/connection refused]"
 
 func TestFollow_RestartLeavesProvisionalFindingToNextRun(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	log := filepath.Join(dir, "host.log")
 	appendTo(t, log, tunnelerLine("08:00:00", "INFO", "still running"), tunnelerLine("09:00:00", "ERROR", routerRefuses))
@@ -40,6 +41,7 @@ func TestFollow_RestartLeavesProvisionalFindingToNextRun(t *testing.T) {
 
 // A log of warnings would show no reconnect, so its absence must not become an outage.
 func TestFollow_QuietLogStaysQuietAfterRestartAndRotation(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	log := filepath.Join(dir, "host.log")
 	lost := func(at, router string) string {
@@ -58,6 +60,7 @@ func TestFollow_QuietLogStaysQuietAfterRestartAndRotation(t *testing.T) {
 }
 
 func TestFollow_UnknownErrorStaysOpenAfterRestart(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	log := filepath.Join(dir, "host.log")
 	appendTo(t, log, tunnelerLine("08:00:00", "INFO", "still running"))
@@ -93,6 +96,7 @@ func hostedDials(service string, from, to int, down bool) (lines []string) {
 }
 
 func TestFollow_EachBackendIsAnIncident(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for i, step := range []struct {
 		crmDown, wikiDown bool
@@ -128,6 +132,7 @@ func TestFollow_EachBackendIsAnIncident(t *testing.T) {
 
 // Another version kept other lines, and may have reported other findings for them.
 func TestFollow_StateOfAnotherVersionIsReadAgain(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	state := filepath.Join(dir, "zlog.state")
 	appendTo(t, filepath.Join(dir, "host1.log"), append(hostedDials("crm", 0, 30, true), hostedDials("crm", 30, 150, false)...)...)

@@ -28,6 +28,7 @@ func lineCounts(r *diagnosis.Result) string {
 }
 
 func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		rotate func(t *testing.T, log string)
 		want   string
@@ -74,6 +75,7 @@ func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
 }
 
 func TestFollow_RotatedLogsUseCurrentNames(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	log := filepath.Join(dir, "ctrl.log")
 	appendTo(t, log, plainLine(1), diskFullLine)
@@ -99,6 +101,7 @@ func TestFollow_RotatedLogsUseCurrentNames(t *testing.T) {
 const portInUseLine = `{"error":"listen tcp 0.0.0.0:1280: bind: address already in use","file":"x.go:1","func":"x","level":"fatal","msg":"unable to start","time":"2026-11-22T19:35:12.401Z"}` + "\n"
 
 func TestFollow_PicksUpNewFiles(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for what, c := range map[string]struct{ arg, file string }{
 		"a named file":               {"named.txt", "named.txt"},
@@ -121,6 +124,7 @@ func TestFollow_PicksUpNewFiles(t *testing.T) {
 }
 
 func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	log, state := filepath.Join(dir, "ctrl.log"), filepath.Join(dir, "zlog.state")
 	run := func(waitFor string) (string, *diagnosis.Result) {
@@ -160,6 +164,7 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 }
 
 func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
+	t.Parallel()
 	copied := func(t *testing.T, log, more string) { // as logrotate's copytruncate does
 		data, err := os.ReadFile(log)
 		must(t, err)
@@ -224,6 +229,7 @@ func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 }
 
 func TestFollow_RejectsInvalidStateFile(t *testing.T) {
+	t.Parallel()
 	state := filepath.Join(t.TempDir(), "x")
 	for text, want := range map[string]string{
 		"{":              "not a zlog state file",
@@ -243,6 +249,7 @@ func TestFollow_RejectsInvalidStateFile(t *testing.T) {
 }
 
 func TestFollow_UnwritableStateWarnsOnce(t *testing.T) {
+	t.Parallel()
 	f := startFollow(t, strings.NewReader(diskFullLine), "--state", filepath.Join(t.TempDir(), "none", "x"))
 	f.waitForExit(t)
 	if got := f.err.String(); strings.Count(got, "--resume: write ") != 1 || !strings.Contains(f.out.String(), "OPEN") {
@@ -251,6 +258,7 @@ func TestFollow_UnwritableStateWarnsOnce(t *testing.T) {
 }
 
 func TestFollow_HookReceivesFinding(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	out := filepath.Join(dir, "a file.json")
 	f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", "tee '"+out+"'")

@@ -67,6 +67,7 @@ func (f *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // A resumed run downloads the lines again, but reports only the events that occurred while it was stopped.
 func TestFollow_ResumesLogStore(t *testing.T) {
+	t.Parallel()
 	log, lost, back := quorumLoss(t)
 	s := &fakeVictoriaLogs{}
 	server := httptest.NewServer(s)

@@ -68,7 +68,6 @@ type followRun struct {
 
 func startFollow(t testing.TB, in io.Reader, args ...string) *followRun {
 	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	ctx, cancel := context.WithCancel(context.Background())
 	f := &followRun{out: newSyncBuffer(), err: newSyncBuffer(), cancel: cancel, done: make(chan int, 1)}
 	go func() {
@@ -167,6 +166,7 @@ func quorumLoss(t testing.TB) (log []string, lost, back int) {
 }
 
 func TestFollow_IncidentOpensAndResolvesOnce(t *testing.T) {
+	t.Parallel()
 	log, lost, back := quorumLoss(t)
 	dir := t.TempDir()
 	for _, n := range []string{"ctrl2.log", "ctrl3.log"} {
@@ -196,6 +196,7 @@ func TestFollow_IncidentOpensAndResolvesOnce(t *testing.T) {
 }
 
 func TestFollow_PipeEndsWithReport(t *testing.T) {
+	t.Parallel()
 	log, lost, _ := quorumLoss(t)
 	in, w := io.Pipe()
 	f := startFollow(t, in)
@@ -214,6 +215,7 @@ func TestFollow_PipeEndsWithReport(t *testing.T) {
 
 // Following files as they grow must produce the same final report as reading them at once.
 func TestFollow_FinalReportMatchesDiagnose(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "disk-full", "config-malformed"} {
 		t.Run(name, func(t *testing.T) {
 			files := fixtureLogs(t, name)
@@ -239,6 +241,7 @@ func TestFollow_FinalReportMatchesDiagnose(t *testing.T) {
 
 // The order of nodes must not depend on the order in which their lines arrive.
 func TestFollow_NodesInCommandLineOrder(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	var args []string
 	for _, n := range []string{"ctrl3.log", "ctrl1.log", "ctrl2.log"} {

@@ -62,6 +62,7 @@ func unusualInputs(t *testing.T) []string {
 }
 
 func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
+	t.Parallel()
 	dirs := unusualInputs(t)
 	if !testing.Short() {
 		dirs = append(dirs, fixtureDirs(t)...)
@@ -84,6 +85,7 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 
 // The fixtures are covered by TestBundle_PreservesDiagnoses.
 func TestBundle_UnusualInputsVerify(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for _, dir := range unusualInputs(t) {
 		for _, level := range []string{"off", "standard", "strict"} {
@@ -99,6 +101,7 @@ func TestBundle_UnusualInputsVerify(t *testing.T) {
 }
 
 func TestOutput_EscapeSequencesNeverPass(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "in\x1b[7m")
 	must(t, os.Mkdir(dir, 0o700))
 	log := filepath.Join(dir, "a\x1b[7m.log")
@@ -118,6 +121,7 @@ func TestOutput_EscapeSequencesNeverPass(t *testing.T) {
 }
 
 func TestTUI_SavedReportIsRedacted(t *testing.T) {
+	t.Parallel()
 	dir, secrets := secretLog(t)
 	_, l, last := loadTUI(t, false, nil, dir)
 	for _, format := range formatNames() {

@@ -2,16 +2,29 @@ package cmd
 
 import (
 	"bytes"
+	"errors"
 	"io"
 	"os"
+	"runtime/debug"
 	"strings"
 	"testing"
 )
 
+// TestMain sets up the process once, so that tests can run in parallel. A test calls t.Parallel unless it changes the
+// environment, the working directory or GOMAXPROCS, counts goroutines, sends a signal or depends on a timeout.
+func TestMain(m *testing.M) {
+	// The null device is not a directory, so none of the user's rules are found below it.
+	// Without GOGC, a child process tunes its garbage collector as it does for a user.
+	if err := errors.Join(os.Setenv("XDG_CONFIG_HOME", os.DevNull), os.Unsetenv("GOGC")); err != nil {
+		panic(err)
+	}
+	debug.SetGCPercent(400) // every run of zlog loads the rules, which causes several collections at the default of 100
+	m.Run()
+}
+
 // zlog runs a command line in process and returns its output and exit code.
 func zlog(t testing.TB, stdin string, args ...string) (out, errOut string, code int) {
 	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	var o, e bytes.Buffer
 	var in io.Reader = strings.NewReader(stdin)
 	code = Main(args, in, &o, &e, os.DirFS(".."))

@@ -17,7 +17,6 @@ import (
 	"zlog/internal/model/intake"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/analysis"
-	"zlog/internal/pipeline/builtin"
 	"zlog/parser"
 )
 
@@ -34,11 +33,7 @@ func fixtureLogs(t *testing.T, name string) []string {
 // analyzeFiles analyzes files with the built-in rules.
 func analyzeFiles(t *testing.T, files []string) *analysis.Outcome {
 	t.Helper()
-	set, err := builtin.Load(os.DirFS(".."), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	a := &analysis.Analyzer{Version: version(), Rules: set, Limits: parser.DefaultLimits()}
+	a := &analysis.Analyzer{Version: version(), Rules: cachedRules(), Limits: parser.DefaultLimits()}
 	sources, errs := parser.Expand(files, nil, a.Limits)
 	if len(errs) > 0 {
 		t.Fatal(errs)
@@ -71,6 +66,7 @@ func formatHistory(s *history.History) string {
 
 // The expected histories come from each fixture's description and its logs, not from zlog's output.
 func TestHistory_MatchesFixtureScenarios(t *testing.T) {
+	t.Parallel()
 	for name, want := range map[string]string{
 		"quorum-loss": `run ctrl1 19:34:25-19:35:55 clean
 run ctrl2 19:34:25-19:34:41 none
@@ -177,6 +173,7 @@ var clusterFixtures = []string{"quorum-loss", "failover", "leadership-transfer",
 	"certificate-expired", "healthy-join"}
 
 func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for _, name := range clusterFixtures {
 		files := fixtureLogs(t, name)
@@ -217,6 +214,7 @@ func checkClockOffsets(t *testing.T, s *history.History, moved int, by time.Dura
 }
 
 func TestHistory_MatchCountIsBounded(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
@@ -233,6 +231,7 @@ func TestHistory_MatchCountIsBounded(t *testing.T) {
 
 // Evidence from a quiet node must be kept, however much a busy node logs.
 func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
+	t.Parallel()
 	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, n int) {

@@ -50,6 +50,7 @@ func problemIDs(r *diagnosis.Result) []string {
 // This test removes parts of each fixture's logs, and whole logs. The result must remain correct or name the missing
 // input. It must never report a different fault, or silently report nothing.
 func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*", "expect.json"))
 	if err != nil || len(cases) < 20 {

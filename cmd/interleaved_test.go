@@ -12,6 +12,7 @@ import (
 
 // Interleaved lines from several nodes look like processes that restart without logging a shutdown.
 func TestDiagnose_ReportsInterleavedNodes(t *testing.T) {
+	t.Parallel()
 	files, err := filepath.Glob("../testdata/logs/healthy-join/*.log")
 	if err != nil || len(files) < 2 {
 		t.Fatal(files, err)

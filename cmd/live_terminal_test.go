@@ -13,7 +13,7 @@ import (
 const refusedByBackend = "(1)[2026-03-02T10:00:00.000Z]   ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[wiki] client[anna]: connect to 10.0.0.5:80 failed: connection refused\n"
 
 func TestPipePreview_AnswersOncePerPause(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	e, in := testEnv(nil), &inputFlags{}
 	in.register(e, &cobra.Command{})
 	a, err := e.newAnalyzer(in)
@@ -30,6 +30,7 @@ func TestPipePreview_AnswersOncePerPause(t *testing.T) {
 }
 
 func TestFollowScreen_StateThenChanges(t *testing.T) {
+	t.Parallel()
 	_, r := diagnoseStdin(t, refusedByBackend)
 	var out strings.Builder
 	s := followScreen{w: &out}

@@ -46,6 +46,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 }
 
 func TestMan_TUIPageListsTheKeys(t *testing.T) {
+	t.Parallel()
 	page := string(manPage(findCommand(rootCommand(&env{}), "tui")))
 	for _, want := range []string{".SH KEYS\n", ".SS Read the log\n.TP\n\\fBb\\fR\nWrap long lines", `j/\(da k/\(ua`} {
 		if !strings.Contains(page, want) {
@@ -55,6 +56,7 @@ func TestMan_TUIPageListsTheKeys(t *testing.T) {
 }
 
 func TestEscapeTroff(t *testing.T) {
+	t.Parallel()
 	if got, want := escapeTroff(".so /etc/passwd\n'x \\fB -v"), "\\&.so /etc/passwd\n\\(aqx \\efB \\-v"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
@@ -62,6 +64,7 @@ func TestEscapeTroff(t *testing.T) {
 
 // Every environment variable that the code reads must be documented in zlog(1).
 func TestMan_ListsEveryEnvironmentVariable(t *testing.T) {
+	t.Parallel()
 	documented := ""
 	for _, e := range manEnvironment {
 		documented += e[0] + ", "

@@ -9,6 +9,7 @@ import (
 
 // The notice must appear whether or not there are findings.
 func TestDiagnose_ReportsNewerOpenZitiVersion(t *testing.T) {
+	t.Parallel()
 	for name, released := range map[string]string{"healthy-join-v2.0.3": "v2.0.3", "clock-skew-v2.0.3": "v2.0.3"} {
 		dir := t.TempDir()
 		for _, log := range fixtureLogs(t, name) {

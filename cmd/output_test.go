@@ -17,6 +17,7 @@ import (
 )
 
 func TestParseOutputs(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		name   string
 		values []string
@@ -53,6 +54,7 @@ type failingWriter struct{ err error }
 func (w failingWriter) Write([]byte) (int, error) { return 0, &os.PathError{Op: "write", Err: w.err} }
 
 func TestWriteReports_IgnoresBrokenPipe(t *testing.T) {
+	t.Parallel()
 	outs := []output{{format: "text"}}
 	e := &env{out: failingWriter{syscall.EPIPE}}
 	if err := e.writeReports(outs, &diagnosis.Result{}); err != nil {
@@ -88,6 +90,7 @@ func TestEnableColor(t *testing.T) {
 }
 
 func TestProgressMeter(t *testing.T) {
+	t.Parallel()
 	var b bytes.Buffer
 	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	m := &progressMeter{w: &b, size: 3_000_000_000, width: 60, start: start}
@@ -124,7 +127,7 @@ func TestProgressMeter(t *testing.T) {
 }
 
 func TestRun_ReportsInterruption(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	var out, errOut bytes.Buffer

@@ -21,6 +21,7 @@ func timedLog(node, from, to int, layout string) string {
 
 // A log that was saved twice or exported again counts once, but two nodes that log the same messages count separately.
 func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
+	t.Parallel()
 	const fine, coarse = `{"level":"warning","msg":"unknown warning","time":"2026-11-22T19:%02d:%02d.%03dZ"}`, `time="2026-11-22T19:%02d:%02dZ" level=warning msg="unknown warning" n=%[3]d`
 	for _, c := range []struct {
 		name    string
@@ -64,6 +65,7 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 
 // The timestamps agree to the millisecond, but the lines differ.
 func TestOverlap_SameTimestampsAreNotCopies(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for n := range 12 {
 		id := fmt.Sprintf("ctrl%d", n+1)
@@ -93,6 +95,7 @@ func TestOverlap_SameTimestampsAreNotCopies(t *testing.T) {
 
 // One parsed record says nothing about the lines that were not parsed.
 func TestVerdict_MostlyUnparsedIsNotHealthy(t *testing.T) {
+	t.Parallel()
 	record := `{"level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}` + "\n"
 	for text, want := range map[string]diagnosis.Verdict{
 		record + "GET /a 200\nGET /b 200\n":          diagnosis.NotAssessable,

@@ -35,6 +35,7 @@ func writeOverlongLine(t *testing.T) (dir string, size int) {
 }
 
 func TestSharing_OverlongLineIsOmitted(t *testing.T) {
+	t.Parallel()
 	dir, size := writeOverlongLine(t)
 	note := redact.LongLineNotice(size)
 	t.Run("redact", func(t *testing.T) {

@@ -14,7 +14,6 @@ import (
 // The cases combine every way to name an input with every way to name an output, including links and standard streams.
 func TestOutput_NeverOverwritesALog(t *testing.T) {
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	line := `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
 	root, err := filepath.Abs("..")
 	if err != nil {

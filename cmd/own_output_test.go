@@ -12,8 +12,8 @@ import (
 
 // Reports are often saved next to the logs, so every output format must be recognizable as zlog's own.
 func TestOutput_IsNotMistakenForALog(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	words := []string{"timeline -o json", "timeline -o text", "timeline -o svg", "state --format json", "state --format text", "preflight --format json",
 		"preflight --format text", "diagnose -q", "diagnose -v --color always", "diagnose --follow", "diagnose --follow -o json"}
 	for _, kind := range formatNames() {

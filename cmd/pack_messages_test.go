@@ -45,6 +45,7 @@ func spelledMessages(set *rules.Set) map[string][]string {
 }
 
 func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
+	t.Parallel()
 	set, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	spelled := spelledMessages(set)
 	check := func(e *event.Event) {

@@ -70,6 +70,7 @@ func analyzeSimply(t *testing.T, set *rules.Set, dir string) *analysis.Outcome {
 }
 
 func TestRead_LargeLogsKeepCountsAndTimes(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	set := loadBuiltinRules(t)
 	for name, n := range map[string]loggen.Network{"host": largeHost, "network": largeNetwork} {
@@ -96,7 +97,6 @@ func TestRead_LargeLogsKeepCountsAndTimes(t *testing.T) {
 }
 
 func TestRead_OutputDoesNotDependOnParallelism(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for name, paths := range map[string][]string{
 		"more logs than are read at once": noisyLogs(t, loadBuiltinRules(t), 12, 128<<10),

@@ -12,6 +12,7 @@ import (
 
 // In every case, each node leads, bootstrapped the cluster, or holds data that no other log shows to exist elsewhere.
 func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
+	t.Parallel()
 	waiting := map[string]string{
 		"member-rebuilt": "controller-03", "never-joined-v2.0.3": "kyiv", "never-joined-v2.1.0-pre2": "quito",
 	}

@@ -14,6 +14,7 @@ import (
 )
 
 func TestProgressMeter_NeverStandsStill(t *testing.T) {
+	t.Parallel()
 	var b bytes.Buffer
 	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	m := &progressMeter{w: &b, size: 3_000_000, width: 80, start: start, timer: time.NewTimer(time.Hour)}
@@ -50,6 +51,7 @@ func (c interruptingContext) Err() error {
 }
 
 func TestSharing_InterruptInAnyPhaseLeavesNothing(t *testing.T) {
+	t.Parallel()
 	common := []string{"finding private values", "redacting the report"}
 	for command, phases := range map[string][]string{
 		"redact": {"analyzing logs", "finding private values", "redacting logs"},

@@ -27,6 +27,7 @@ func decisions(r *diagnosis.Result) (out string) {
 }
 
 func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	set := loadBuiltinRules(t)
 	dirs, _ := filepath.Glob("../testdata/[lnt]*/*")

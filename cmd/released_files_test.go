@@ -40,6 +40,7 @@ func expectExit(t *testing.T, want int, args ...string) string {
 }
 
 func TestReleased_Reports(t *testing.T) {
+	t.Parallel()
 	expectExit(t, exitFound, releasedLog)
 	forEachRelease(t, func(t *testing.T, dir string) {
 		expectExit(t, exitOK, "--baseline", dir+"report.json", releasedLog)
@@ -58,11 +59,13 @@ func TestReleased_Reports(t *testing.T) {
 
 // The first release blamed the node that rejected the certificate rather than its owner.
 func TestReleased_BaselineWithAnotherNode(t *testing.T) {
+	t.Parallel()
 	args := []string{"--baseline", releasedDir + "6ede854/certificate-expired.json"}
 	expectExit(t, exitOK, append(args, fixtureLogs(t, "certificate-expired")...)...)
 }
 
 func TestReleased_RuleFiles(t *testing.T) {
+	t.Parallel()
 	expectExit(t, exitFound, "--rules", releasedDir+"override.yaml", releasedLog)
 	forEachRelease(t, func(t *testing.T, dir string) {
 		line := `{"level":"error","msg":"the sidecar failed to start","sidecar":"envoy","time":"2026-11-22T03:00:04.000Z"}`
@@ -74,6 +77,7 @@ func TestReleased_RuleFiles(t *testing.T) {
 }
 
 func TestReleased_SignatureIDs(t *testing.T) {
+	t.Parallel()
 	var r diagnosis.Result
 	out := expectExit(t, exitFound, append([]string{"-o", "json"}, fixtureLogs(t, "two-bootstrapped-join")...)...)
 	must(t, json.Unmarshal([]byte(out), &r))
@@ -98,6 +102,7 @@ func TestReleased_SignatureIDs(t *testing.T) {
 }
 
 func TestReleased_RedactionConfigAndMap(t *testing.T) {
+	t.Parallel()
 	forEachRelease(t, func(t *testing.T, dir string) {
 		// Without the map, the new site and address would take the first aliases.
 		in := `{"level":"info","msg":"request from 198.51.100.1","siteName":"depot-south","time":"2026-11-22T19:36:01Z"}
@@ -113,6 +118,7 @@ func TestReleased_RedactionConfigAndMap(t *testing.T) {
 }
 
 func TestReleased_Bundles(t *testing.T) {
+	t.Parallel()
 	forEachRelease(t, func(t *testing.T, dir string) {
 		expectExit(t, exitOK, "bundle", "verify", dir+"bundle.tar.gz")
 		if out := expectExit(t, exitFound, dir+"bundle.tar.gz"); !strings.Contains(out, "disk-full") {
@@ -122,6 +128,7 @@ func TestReleased_Bundles(t *testing.T) {
 }
 
 func TestReleased_Collection(t *testing.T) {
+	t.Parallel()
 	const archive = releasedDir + "009a0f0/collection.tar.gz"
 	var r diagnosis.Result
 	must(t, json.Unmarshal([]byte(expectExit(t, exitFound, archive, "-o", "json")), &r))
@@ -149,6 +156,7 @@ func TestReleased_Collection(t *testing.T) {
 }
 
 func TestReleased_FollowState(t *testing.T) {
+	t.Parallel()
 	forEachRelease(t, func(t *testing.T, dir string) {
 		run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"state.json")
 		code := run.waitForExit(t)
@@ -160,6 +168,7 @@ func TestReleased_FollowState(t *testing.T) {
 }
 
 func TestReleased_FleetState(t *testing.T) {
+	t.Parallel()
 	state, err := fleet.ReadState(releasedDir + "a5a221d/fleet.json")
 	must(t, err)
 	if got := state.Clusters["east"]; !slices.Equal(got, []string{"disk-full"}) {
@@ -172,7 +181,6 @@ func TestReleased_IgnoreFile(t *testing.T) {
 	must(t, err)
 	ignore, err := os.ReadFile(releasedDir + "zlogignore")
 	must(t, err)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	t.Chdir(t.TempDir())
 	must(t, os.WriteFile(ignoreFile, ignore, 0o600))
 	var out bytes.Buffer
@@ -183,6 +191,7 @@ func TestReleased_IgnoreFile(t *testing.T) {
 }
 
 func TestReleased_FollowStateWithoutYear(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	must(t, os.CopyFS(dir, os.DirFS(releasedDir+"626725d")))
 	run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"/state-no-year.json")
@@ -193,6 +202,7 @@ func TestReleased_FollowStateWithoutYear(t *testing.T) {
 
 // The rule of the incident changes as it ends, but its hooks match by what that release had opened.
 func TestReleased_FollowStateResolvesItsIncident(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	must(t, os.CopyFS(dir, os.DirFS(releasedDir+"3364786d")))
 	lines := strings.Join(append(hostedDials("crm", 12, 20, true), hostedDials("crm", 20, 50, false)...), "")

@@ -42,6 +42,7 @@ func releasedPack(t *testing.T, dir string) []rules.File {
 
 // A pack uses every key and refers to every rule of its release, so it stands for any file that users wrote then.
 func TestReleased_CopyOfPackLoads(t *testing.T) {
+	t.Parallel()
 	forEachRelease(t, func(t *testing.T, dir string) {
 		_, err := builtin.Load(os.DirFS(".."), releasedPack(t, dir))
 		must(t, err)
@@ -77,6 +78,7 @@ func reportingSignature(set *rules.Set, e *event.Event) (best *rules.Signature) 
 
 // What users wrote for a released ID must apply to the rule that reports its lines now.
 func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	current, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	forEachRelease(t, func(t *testing.T, dir string) {
@@ -107,6 +109,7 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 }
 
 func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	write := func(name, text string) string {
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))

@@ -9,6 +9,7 @@ import (
 // Every released command and flag must still exist, even if hidden, with the same shorthand and the same need for a
 // value. Entries are never removed from the list.
 func TestReleased_Flags(t *testing.T) {
+	t.Parallel()
 	list, err := os.ReadFile("testdata/released-flags.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -45,6 +46,7 @@ func TestReleased_Flags(t *testing.T) {
 // Every released rule ID must still resolve to a rule, because rule files, baselines and .zlogignore files use them.
 // Entries are never removed from the list.
 func TestReleased_RuleIDs(t *testing.T) {
+	t.Parallel()
 	list, err := os.ReadFile("testdata/released-ids.txt")
 	if err != nil {
 		t.Fatal(err)

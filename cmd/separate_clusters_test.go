@@ -11,6 +11,7 @@ import (
 )
 
 func TestDiagnose_SeparateBootstrapsLeadFailedCommand(t *testing.T) {
+	t.Parallel()
 	for _, failure := range []string{
 		"cluster.remove-peer: (error removing existing node ctrl2: need at least one voter in configuration: {[]})",
 		"cluster.add-peer: (add peer failed: leadership lost while committing log)",

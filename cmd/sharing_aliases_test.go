@@ -100,8 +100,8 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 }
 
 func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	for _, level := range []string{"standard", "strict"} {
 		s := shareEverything(t, "../testdata/networks/bind-policy-deleted", level,
 			[]string{"bundle", "--full", "-o", "-"}, []string{"report", "-o", "brief"}, []string{"report", "-o", "md"})
@@ -198,7 +198,7 @@ func (s sharedOutputs) checkAbsent(t *testing.T, values []string) {
 // No value that has an alias appears in anything that is shared. There are two exceptions, because such text mostly is
 // not a name: ordinary words, as with a log called client.log, and values of one or two characters.
 func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	inputs, planted := map[string]string{}, sharingFixtures(t)
 	for name, f := range planted {
 		inputs[name] = f.write(t)
@@ -240,6 +240,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 }
 
 func TestMCP_AgreesWithDiagnose(t *testing.T) {
+	t.Parallel()
 	fixtures := sharingFixtures(t)
 	fixtures["unreadable certificate"] = sharingFixture{files: map[string]string{
 		"potoroo-members.txt": sharedMemberList("potoroo"),
@@ -269,6 +270,7 @@ func TestMCP_AgreesWithDiagnose(t *testing.T) {
 
 // Logs are often named after their systemd unit, and lists after their command.
 func TestReport_KeepsFixedWordsOfCommands(t *testing.T) {
+	t.Parallel()
 	f := sharingFixtures(t)["lists"]
 	f.files["ziti-router.log"] = `{"file":"a/b.go:1","func":"a.b","level":"info","msg":"started","time":"2026-03-03T10:00:00.000Z"}` + "\n"
 	out, _, _ := zlog(t, "", "report", f.write(t), "--level", "strict", "-o", "text")

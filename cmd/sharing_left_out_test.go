@@ -20,8 +20,8 @@ func quietTunnelerLog() string {
 }
 
 func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	const message = "listen tcp 0.0.0.0:1280: bind: address already in use"
 	dir := sharingFixture{files: map[string]string{
 		"tunnel.log":    quietTunnelerLog(),
@@ -56,6 +56,7 @@ func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 }
 
 func TestBundle_LeftOutFilesPreventAllClear(t *testing.T) {
+	t.Parallel()
 	dir := sharingFixture{files: map[string]string{"tunnel.log": quietTunnelerLog(), "a.txt": "one two\n"}}.write(t)
 	archive, errOut, _ := zlog(t, "", "bundle", dir, "-o", "-")
 	out, _, _ := zlog(t, archive, "diagnose", "-o", "json")
@@ -67,6 +68,7 @@ func TestBundle_LeftOutFilesPreventAllClear(t *testing.T) {
 }
 
 func TestRedact_WarnsAboutSoleUnknownFile(t *testing.T) {
+	t.Parallel()
 	out, errOut, code := zlog(t, "password=hunter22\n", "redact", "-q", "-o", "-")
 	if out != "password=secret-1\n" || code != exitOK || !strings.Contains(errOut, "not recognized as a log") {
 		t.Errorf("exit %d: %s%s", code, out, errOut)

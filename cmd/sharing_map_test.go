@@ -26,6 +26,7 @@ func logWithHost(t *testing.T, host string) string {
 }
 
 func TestMap_SecondCommandWaits(t *testing.T) {
+	t.Parallel()
 	for _, args := range [][]string{{"redact", "-o", "-"}, {"report", "-o", "json"}, {"bundle", "-o", "-"}} {
 		dir := t.TempDir()
 		name := filepath.Join(dir, "map.json")
@@ -52,6 +53,7 @@ func TestMap_SecondCommandWaits(t *testing.T) {
 }
 
 func TestMap_ChangeWithoutLockIsNotOverwritten(t *testing.T) {
+	t.Parallel()
 	name := filepath.Join(t.TempDir(), "map.json")
 	change := writerFunc(func([]byte) { _ = os.WriteFile(name, []byte("[]"), 0o600) })
 	var errOut strings.Builder
@@ -63,6 +65,7 @@ func TestMap_ChangeWithoutLockIsNotOverwritten(t *testing.T) {
 }
 
 func TestMap_NoOutputIfUnwritable(t *testing.T) {
+	t.Parallel()
 	for command, output := range map[string]string{"redact": "copies", "report": "a.html", "bundle": "a.tar.gz"} {
 		dir := t.TempDir()
 		_, errOut, code := zlog(t, "", command, logWithHost(t, "wiki.kappa.example"),
@@ -74,6 +77,7 @@ func TestMap_NoOutputIfUnwritable(t *testing.T) {
 }
 
 func TestRedact_RemovesPartialCopiesOfKilledRun(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for _, name := range []string{".zlog-partial-0", ".zlog-partial-7", ".zlog-lock"} {
 		must(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))

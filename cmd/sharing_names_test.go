@@ -73,7 +73,7 @@ func failingDials(g *nameGenerator, seed int) sharingFixture {
 }
 
 func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	for seed := range len(nameShapes) { // every shape in every role
 		if testing.Short() && seed%4 != 0 {
 			continue
@@ -109,6 +109,7 @@ func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 }
 
 func TestBundle_ListsKeptNodeNames(t *testing.T) {
+	t.Parallel()
 	dir := failingDials(&nameGenerator{Rand: rand.New(rand.NewPCG(1, 1))}, 0).write(t)
 	for level, want := range map[string]bool{"standard": true, "strict": false} {
 		_, errOut, _ := zlog(t, "", "bundle", dir, "-o", "-", "--level", level)
@@ -119,6 +120,7 @@ func TestBundle_ListsKeptNodeNames(t *testing.T) {
 }
 
 func TestRedact_ResemblingMessageKeepsFixedWords(t *testing.T) {
+	t.Parallel()
 	const line = `{"level":"error","msg":"unable to dial router 'quokka' (connect failed: timeout)","time":"2026-03-03T10:00:00Z"}`
 	out, _, _ := zlog(t, line+"\n", "redact", "-o", "-")
 	if want := strings.Replace(line, "quokka", "router-1", 1) + "\n"; out != want {
@@ -127,6 +129,7 @@ func TestRedact_ResemblingMessageKeepsFixedWords(t *testing.T) {
 }
 
 func TestRedact_DumpInsideLog(t *testing.T) {
+	t.Parallel()
 	out, _, _ := zlog(t, quietTunnelerLog()+`Device ID: 0a1b2c3d-1111-4222-8333-444455556666
 Hostname:     quokka/numbat
 	issuer[https://idp.example.org] expiration[1772532000] claims{ "name": "bilby", "groups": [ "dunnart" ] }

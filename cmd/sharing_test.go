@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
@@ -40,14 +41,14 @@ func fixtureDirs(t *testing.T) []string {
 }
 
 // outlineCache holds the results of diagnosisOutline, since several tests use the same fixtures.
-var outlineCache = map[string][]string{}
+var outlineCache sync.Map
 
 // diagnosisOutline diagnoses a path and returns the verdict, then a line for each finding and an indented line for each
 // piece of evidence.
 func diagnosisOutline(t *testing.T, path string) []string {
 	t.Helper()
-	if a := outlineCache[path]; a != nil {
-		return a
+	if lines, ok := outlineCache.Load(path); ok {
+		return slices.Clone(lines.([]string))
 	}
 	var lines []string
 	out, errOut, _ := zlog(t, "", "diagnose", "-o", "json", path)
@@ -62,12 +63,13 @@ func diagnosisOutline(t *testing.T, path string) []string {
 			lines = append(lines, fmt.Sprintf("  %s:%04d %s", filepath.Base(e.Source), e.Line, e.Signature))
 		}
 	}
-	outlineCache[path] = lines
+	outlineCache.Store(path, slices.Clone(lines))
 	return lines
 }
 
 // The verdict, findings, roles and cited lines must match, and so must node and file names once the map is applied.
 func TestRedact_PreservesDiagnoses(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	field, _ := filepath.Glob("../testdata/logs/quorum-*")
 	for _, dir := range append(fixtureDirs(t), field...) {
@@ -224,6 +226,7 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 
 // The map must contain the original values, have mode 0600, and be written only to the file that --map names.
 func TestSharing_MapFileIsPrivate(t *testing.T) {
+	t.Parallel()
 	dir, secrets := secretLog(t)
 	for _, command := range []string{"report", "bundle", "redact"} {
 		out := t.TempDir()
@@ -290,6 +293,7 @@ func untar(t *testing.T, data []byte) map[string]string {
 }
 
 func TestSharing_OutputIsDeterministic(t *testing.T) {
+	t.Parallel()
 	dir, _ := secretLog(t)
 	a, b := t.TempDir(), t.TempDir()
 	for _, d := range []string{a, b} {
@@ -310,6 +314,7 @@ func TestSharing_OutputIsDeterministic(t *testing.T) {
 
 // The names of the built-in rule files are not private, so they are not redacted.
 func TestReport_KeepsBuiltinRuleFileNames(t *testing.T) {
+	t.Parallel()
 	for _, level := range []string{"standard", "strict"} {
 		file := filepath.Join(t.TempDir(), "r.json")
 		zlog(t, "", "report", "../testdata/logs/quorum-loss/ctrl1.log", "-o", file, "--level", level)

@@ -28,6 +28,7 @@ func (s *timeoutStore) Lines(ctx context.Context, sel logstore.Selection) ([]log
 
 // The available lines are still read, the missing ones become a gap with a reason, and the verdict is not-assessable.
 func TestStore_TimeoutIsNeverHealthy(t *testing.T) {
+	t.Parallel()
 	h := newMemoryStore(t, fixtureLogs(t, "healthy-join"))
 	first, last := time.Unix(0, h.lines[0].Time), time.Unix(0, h.lines[len(h.lines)-1].Time)
 	for from, some := range map[time.Time]bool{first: false, first.Add(last.Sub(first) * 3 / 4): true} {
@@ -54,6 +55,7 @@ func TestStore_TimeoutIsNeverHealthy(t *testing.T) {
 
 // Possibly rejected lines add a gap to each source and a limitation to the result, but do not change the findings.
 func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
+	t.Parallel()
 	a, f := loadStore(t, newMemoryStore(t, fixtureLogs(t, "quorum-loss")))
 	want, err := a.Analyze(t.Context(), f.Sources, nil)
 	if err != nil {

@@ -118,7 +118,6 @@ func storeQueryOf(s logstore.Store, label string) *logstore.Query {
 // loadStore downloads all logs from a store and returns an analysis that is ready to read them.
 func loadStore(t *testing.T, s logstore.Store) (*analysis.Analyzer, *logstore.Logs) {
 	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
 	t.Cleanup(e.temp.RemoveAll)
 	a, err := e.newAnalyzer(&inputFlags{})
@@ -130,6 +129,7 @@ func loadStore(t *testing.T, s logstore.Store) (*analysis.Analyzer, *logstore.Lo
 }
 
 func TestStore_FallsBackToCollectorLabel(t *testing.T) {
+	t.Parallel()
 	h := newMemoryStore(t, fixtureLogs(t, "two-bootstrapped-join"))
 	for _, h.label = range []string{"_HOSTNAME", "kubernetes.pod.name"} {
 		result, loaded := analyzeStore(t, h)
@@ -144,6 +144,7 @@ func TestStore_FallsBackToCollectorLabel(t *testing.T) {
 }
 
 func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
+	t.Parallel()
 	h := newMemoryStore(t, []string{"../testdata/logs/two-bootstrapped-join/ctrl1.log"})
 	h.label = "host"
 	for _, c := range []struct {
@@ -173,6 +174,7 @@ func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 // A log that starts late, ends early, has a gap or is missing must produce the same limitations from a store as from a
 // file.
 func TestStore_LimitationsMatchFiles(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	limited := 0
 	for _, name := range []string{"quorum-loss", "failover"} {
@@ -217,6 +219,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 // Lines with relative timestamps, from another process, appear among dated records. They must not be taken for pauses
 // in the log: only the one real pause is reported, as it is for a file.
 func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
+	t.Parallel()
 	var b strings.Builder
 	at := time.Date(2026, 11, 22, 10, 46, 0, 0, time.UTC)
 	for i := range 2000 {
@@ -252,6 +255,7 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 // Two shippers, or a resent batch, must not look like a restart or change the findings. The duplicates are reported as
 // a limitation, unless the process itself logged a line twice.
 func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for _, name := range []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"} {
 		files := fixtureLogs(t, name)

@@ -14,6 +14,7 @@ import (
 // Some collectors take the build date in a startup line for its timestamp. The line must still be read in its real
 // position.
 func TestStore_MisdatedLineKeepsItsPosition(t *testing.T) {
+	t.Parallel()
 	built, moved := time.Date(2020, 1, 1, 1, 1, 1, 0, time.UTC).UnixNano(), 0
 	for _, name := range []string{"healthy-join", "disk-full", "removed-member-runs", "upgrade-1.6-to-2.0"} {
 		files := fixtureLogs(t, name)

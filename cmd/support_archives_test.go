@@ -213,6 +213,7 @@ func nodesAndFindings(t *testing.T, path string) string {
 }
 
 func TestSupportArchives(t *testing.T) {
+	t.Parallel()
 	for _, c := range supportCases(t) {
 		t.Run(c.name, func(t *testing.T) {
 			input := filepath.Join(t.TempDir(), "feedback.zip")
@@ -228,6 +229,7 @@ func TestSupportArchives(t *testing.T) {
 }
 
 func TestSupportArchives_SayWhatIsNotAnalyzed(t *testing.T) {
+	t.Parallel()
 	for input, want := range map[string]string{
 		stackSample:                                "`ziti agent stack`, not a crash",
 		"Results: (1)\nctrl1.links\nlinks: []\n":   "`ziti fabric inspect`",
@@ -245,6 +247,7 @@ func TestSupportArchives_SayWhatIsNotAnalyzed(t *testing.T) {
 }
 
 func TestSupportArchives_ShareOnlyRedactedSummaries(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	private := regexp.MustCompile(`(?i).{0,40}(quillon|zebedee|desk-77|0f3c9a11|a1B2c3D4e|solitaire|ledgerbook|gatehouse|172\.16\.0).{0,20}`)
 	for i, c := range supportCases(t) {
@@ -267,6 +270,7 @@ func TestSupportArchives_ShareOnlyRedactedSummaries(t *testing.T) {
 }
 
 func TestSupportArchives_FormerNodeNames(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for name, host := range map[string]string{"a.zip": "DESK-771", "b.zip": "DESK-772"} {
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(windowsCapture(host, 4, name == "a.zip").zip(t)), 0o600))
@@ -283,6 +287,7 @@ func TestSupportArchives_FormerNodeNames(t *testing.T) {
 }
 
 func TestStackSample_ShowsKnownBug(t *testing.T) {
+	t.Parallel()
 	const blocked = stackSample + "\ngoroutine 20 [semacquire, 9 minutes]:\nsync.(*RWMutex).Lock(0x1)\n\tsync/rwmutex.go:147 +0x36\n" +
 		"github.com/openziti/edge/router/fabric.(*StateManagerImpl).AddEdgeSessionRemovedListener(0x1)\n\tmanager.go:1 +0x1\n"
 	for _, name := range []string{"stack.txt", "er1.stackdump", "tmp/tmpab12cd34/router-stack-2026.dump"} {

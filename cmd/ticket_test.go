@@ -74,6 +74,7 @@ func readerView(t *testing.T, path string, aliases []redact.Entry) string {
 }
 
 func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	dirs := fixtureDirs(t)
 	for _, kind := range []string{"networks", "dial", "tunnelers"} {
@@ -109,6 +110,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 }
 
 func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for dir, c := range map[string]struct{ want, unwanted []string }{
 		"networks/router-machine-dead": {
@@ -132,6 +134,7 @@ func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 }
 
 func TestTicket_StrictKeepsNamesakesApart(t *testing.T) {
+	t.Parallel()
 	f := sharingFixture{files: map[string]string{}}
 	for i, owner := range []string{"wombat", "numbat"} {
 		data, err := os.ReadFile(fmt.Sprintf("../testdata/logs/two-bootstrapped-join/ctrl%d.log", i+1))
@@ -149,6 +152,7 @@ func TestTicket_StrictKeepsNamesakesApart(t *testing.T) {
 }
 
 func TestTicket_MapAmongTheLogsStaysOut(t *testing.T) {
+	t.Parallel()
 	dir, secrets := secretLog(t)
 	mapFile := filepath.Join(dir, "aliases.log")
 	newTicket(t, dir, "--map", mapFile)
@@ -162,6 +166,7 @@ func TestTicket_MapAmongTheLogsStaysOut(t *testing.T) {
 }
 
 func TestRedact_Restore(t *testing.T) {
+	t.Parallel()
 	dir := sharingFixture{files: map[string]string{
 		"map": `[{"token": "service-3", "class": "service", "value": "wiki"}]`, "reply": "Service-3 is down.\r\n",
 	}}.write(t)

@@ -10,6 +10,7 @@ import (
 
 // TestTimelineAndState_Golden checks the text of both commands for a network with routers and for a cluster.
 func TestTimelineAndState_Golden(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"link-down", "quorum-loss"} {
 		t.Run(name, func(t *testing.T) {
 			_, _, u := loadTUI(t, false, nil, screenLogs(t, name)...)

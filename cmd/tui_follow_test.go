@@ -54,7 +54,6 @@ func (f *followedLoader) texts() []string {
 // This test rotates a log by renaming and by truncation, and adds a new log. Each line must appear once, the finding
 // must persist, and files that the TUI saves next to the logs must not be read.
 func TestTUI_FollowsRotatedFiles(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	t.Setenv("TMPDIR", t.TempDir())
 	logs := fixtureLogs(t, "quorum-loss")
 	data, err := os.ReadFile(logs[0])

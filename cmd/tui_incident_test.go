@@ -14,6 +14,7 @@ var networkFixtures = filepath.Join("..", "testdata", "networks")
 
 // TestTUI_GoldenNetworkScreens follows an incident of a generated network from its first screen to a log line.
 func TestTUI_GoldenNetworkScreens(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for _, name := range []string{"site-uplink-down", "partial-upgrade"} {
 		_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, name))
@@ -43,6 +44,7 @@ func TestTUI_GoldenNetworkScreens(t *testing.T) {
 
 // Plain mode must name the impact, the effects and the involved nodes that the screen shows.
 func TestTUI_PlainShowsTheIncident(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	updates := make(chan tui.Update, 1)
@@ -67,6 +69,7 @@ func TestTUI_PlainShowsTheIncident(t *testing.T) {
 
 // As in the HTML report, the path of a consequence must not seem to clear the controller that is at fault.
 func TestTUI_DialPathEndsAtTheFault(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	s := newTUIDriver(t, l, last, tui.Options{})

@@ -16,6 +16,7 @@ import (
 const backendStopped = "../testdata/networks/backend-stopped"
 
 func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
+	t.Parallel()
 	_, l, last := loadTUI(t, false, nil, backendStopped)
 	questions := []struct {
 		name string
@@ -59,6 +60,7 @@ func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 }
 
 func TestTUI_NameAndIDSelectTheSameLines(t *testing.T) {
+	t.Parallel()
 	s, l, last := loadTUI(t, false, nil, backendStopped)
 	const id = "LcNSEjToDlUf7ld5WkBW38" // of jenkins
 	count := func(filter string) (n int) {
@@ -87,6 +89,7 @@ func TestTUI_NameAndIDSelectTheSameLines(t *testing.T) {
 }
 
 func TestTUI_SmallScreenHoldsSixteenLines(t *testing.T) {
+	t.Parallel()
 	s, _, _ := loadTUI(t, false, nil, backendStopped)
 	s.resize(80, 24)
 	for _, keys := range [][]string{{"2", "g"}, {"f", "jenkins", "enter", "g"}} {
@@ -98,6 +101,7 @@ func TestTUI_SmallScreenHoldsSixteenLines(t *testing.T) {
 }
 
 func TestState_DownFromReportedExit(t *testing.T) {
+	t.Parallel()
 	const start = `ziti[7]: {"level":"info","msg":"starting ziti-controller","nodeId":"c1","version":"v1.6.8","time":"2026-03-02T%s.000Z"}`
 	for _, how := range []string{"killed, status=9/KILL", "exited, status=2/INVALIDARGUMENT"} {
 		log := "2026-03-02T10:00:00+0000 c1 " + fmt.Sprintf(start, "10:00:00") + `
@@ -111,6 +115,7 @@ func TestState_DownFromReportedExit(t *testing.T) {
 }
 
 func TestNodeFlag_ClientWithoutLog(t *testing.T) {
+	t.Parallel()
 	if out := expectExit(t, 1, "--node", "user-035", backendStopped); !strings.Contains(out, "Dials to jenkins fail") {
 		t.Error(out)
 	}
@@ -123,6 +128,7 @@ func TestNodeFlag_ClientWithoutLog(t *testing.T) {
 }
 
 func TestDial_ClientsAreToldApart(t *testing.T) {
+	t.Parallel()
 	const arrival = "(1)[2026-03-02T%s.000Z]    INFO tunnel-cbs:ziti_hosting.c:640 on_hosted_client_connect() hosted_service[%s] client[anna] dst_addr[tcp:10.0.0.5:80]: incoming connection\n"
 	dir := t.TempDir()
 	for name, text := range map[string]string{

@@ -23,6 +23,7 @@ func (d *tuiDriver) text() string { return ansi.Strip(d.m.View()) }
 // For every fixture with a problem, an 80x24 screen must show the headline, the lanes, the selected key evidence and
 // the first step. Enter must show that line with up to four lines of context above it.
 func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	dirs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil {
@@ -65,6 +66,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 
 // A killed node logs nothing, so the log view has a row for the downtime. Enter on the evidence must jump there.
 func TestTUI_DowntimeHasALogRow(t *testing.T) {
+	t.Parallel()
 	_, l, last := loadTUI(t, false, nil, fixtureLogs(t, "failover")...)
 	s := newTUIDriver(t, l, last, tui.Options{})
 	s.resize(80, 24)
@@ -86,6 +88,7 @@ func TestTUI_DowntimeHasALogRow(t *testing.T) {
 
 // Compared with a healthy join, the first difference in the two-bootstrap fixture is the second bootstrap.
 func TestTUI_CompareShowsFirstDifference(t *testing.T) {
+	t.Parallel()
 	_, l, last := loadTUI(t, false, nil, fixtureLogs(t, "two-bootstrapped-join")...)
 	s := newTUIDriver(t, l, last, tui.Options{Load: func(path string) (*tui.Update, error) {
 		c := &cobra.Command{}
@@ -101,6 +104,7 @@ func TestTUI_CompareShowsFirstDifference(t *testing.T) {
 
 // Plain output from a script can be the only evidence, so the log view must include it.
 func TestTUI_UnparsedEvidenceIsInLogView(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "router.log")
 	if err := os.WriteFile(file, []byte(strings.Repeat("waiting for https://\n", 3)), 0o600); err != nil {
 		t.Fatal(err)

@@ -83,7 +83,6 @@ func testEnv(stdin io.Reader) *env {
 // startTestLoader starts loading paths as zlog tui does. stop cancels and closes the loader.
 func startTestLoader(t testing.TB, follow bool, stdin io.Reader, paths ...string) (l *loader.Loader, stop func()) {
 	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e, in, c := testEnv(stdin), &inputFlags{}, &cobra.Command{}
 	in.register(e, c)
 	ctx, cancel := context.WithCancel(context.Background())
@@ -145,6 +144,7 @@ func screenLogs(t *testing.T, name string) []string {
 // TestTUI_GoldenScreens compares every view of four fixtures with testdata/screens: at four sizes, in ASCII, and at a
 // size that is too small. Screens are drawn after loading has finished, so they do not depend on timing.
 func TestTUI_GoldenScreens(t *testing.T) {
+	t.Parallel()
 	walk := []struct {
 		name string
 		keys []string
@@ -229,6 +229,7 @@ func checkGolden(t *testing.T, file, got string) {
 
 // The TUI must show the same result as diagnose, for files and for a pipe.
 func TestTUI_ResultMatchesDiagnose(t *testing.T) {
+	t.Parallel()
 	logs := fixtureLogs(t, "quorum-loss")
 	_, _, u := loadTUI(t, false, nil, logs...)
 	e, in, c := testEnv(nil), &inputFlags{}, &cobra.Command{}
@@ -262,6 +263,7 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 
 // The index must have one record per event, and return the original text of each cited line.
 func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"quorum-loss", "healthy-text", "certificate-expired"} {
 		t.Run(name, func(t *testing.T) {
 			_, l, u := loadTUI(t, false, nil, fixtureLogs(t, name)...)
@@ -299,6 +301,7 @@ func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 
 // This test copies two commands of the two-bootstrap procedure. Without a terminal they go to a file.
 func TestTUI_CopiesStepCommands(t *testing.T) {
+	t.Parallel()
 	_, l, last := loadTUI(t, false, nil, fixtureLogs(t, "two-bootstrapped-join")...)
 	copied := func(navigate func(*tuiDriver)) string {
 		dir := t.TempDir()
@@ -336,6 +339,7 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 
 // The node's own log simply ends, but its peers report that connections to it are refused.
 func TestTUI_UnreachableNodeIsDownInItsLane(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for _, name := range fixtureLogs(t, "quorum-loss") {
 		data, err := os.ReadFile(name)

@@ -14,6 +14,7 @@ import (
 
 // TestTUI_DocScreenshots renders the screenshots in the documentation from the real TUI, in color.
 func TestTUI_DocScreenshots(t *testing.T) {
+	t.Parallel()
 	for _, p := range []struct {
 		file, name string
 		w, h       int

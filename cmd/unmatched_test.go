@@ -46,6 +46,7 @@ func diagnoseStdin(t *testing.T, log string, args ...string) (code int, r diagno
 }
 
 func TestUnmatched_BecomesFinding(t *testing.T) {
+	t.Parallel()
 	for name, tt := range map[string]struct{ log, title string }{
 		"fatal": {
 			routerRecord(0, "fatal", "failed to boil: open /srv/kettle: no such file or directory"),
@@ -75,6 +76,7 @@ func TestUnmatched_BecomesFinding(t *testing.T) {
 }
 
 func TestUnmatched_OtherErrorsOnlyLeadTheAnswer(t *testing.T) {
+	t.Parallel()
 	for name, log := range map[string]string{"always there": routerLog(0, 119), "stopped": routerLog(30, 60)} {
 		code, r := diagnoseStdin(t, log)
 		if code != 0 || len(r.Inconclusive) == 0 || r.Inconclusive[0].Error != "kettle k7 is empty" {
@@ -84,6 +86,7 @@ func TestUnmatched_OtherErrorsOnlyLeadTheAnswer(t *testing.T) {
 }
 
 func TestUnmatched_BaselineAcceptsOnlyTheSameError(t *testing.T) {
+	t.Parallel()
 	log := routerRecord(0, "fatal", "the kettle is empty")
 	_, r := diagnoseStdin(t, log)
 	for name, diagnoses := range map[string][]diagnosis.Diagnosis{"current": r.Diagnoses, "from an older zlog": nil} {
@@ -103,6 +106,7 @@ func TestUnmatched_BaselineAcceptsOnlyTheSameError(t *testing.T) {
 }
 
 func TestUnmatched_AcceptedSymptomStaysAccepted(t *testing.T) {
+	t.Parallel()
 	log := routerRecord(0, "error", "the kettle is empty") + logrusPanic
 	_, r := diagnoseStdin(t, log)
 	r.Diagnoses, r.Unrecognized = r.Diagnoses[1:], nil
@@ -117,6 +121,7 @@ func TestUnmatched_AcceptedSymptomStaysAccepted(t *testing.T) {
 }
 
 func TestQuote_PanicValueIsTheHeadline(t *testing.T) {
+	t.Parallel()
 	_, r := diagnoseStdin(t, "panic: runtime error: index out of range [3] with length 3\n\ngoroutine 9 [running]:\n"+
 		"github.com/openziti/ziti/router/kettle.(*Kettle).boil(0xc0)\n\t/src/kettle.go:9 +0x1d\n")
 	if len(r.Diagnoses) == 0 {

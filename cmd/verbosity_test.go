@@ -12,8 +12,8 @@ import (
 )
 
 func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	const logs, dials = "../testdata/logs/two-bootstrapped-join", "../testdata/dial/billing"
 	dir := t.TempDir()
 	earlier, a, b := filepath.Join(dir, "earlier.json"), filepath.Join(dir, "a.zip"), filepath.Join(dir, "b.zip")
@@ -61,6 +61,7 @@ func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 }
 
 func TestVerbosity_Fleet(t *testing.T) {
+	t.Parallel()
 	clusters := []fleet.Cluster{{
 		Name: "east", Verdict: diagnosis.NotAssessable, Error: "no response", Stored: 1200, Nodes: []string{"ctrl1"},
 	}}

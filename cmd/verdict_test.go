@@ -8,7 +8,7 @@ import (
 )
 
 func TestVerdict_TruncatedRecordIsNotHealthy(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	for in, want := range map[string]int{
 		`{"a":[[[[`: exitError, `{"level":"info","msg":"A`: exitError, `{"level":"info","msg":"A","time":"2026-11-22T19:32:20.112Z"}`: exitOK,
 	} {

@@ -6,6 +6,7 @@ import (
 )
 
 func TestNewBuildInfo_Version(t *testing.T) {
+	t.Parallel()
 	vcs := func(modified string) []debug.BuildSetting {
 		return []debug.BuildSetting{
 			{Key: "vcs.revision", Value: "0123456789abcdef"},

@@ -10,13 +10,13 @@ import (
 
 // Every command must report a full disk in one line. A broken pipe is not an error.
 func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	const logs = "../testdata/logs/failover"
 	for _, args := range []string{"", "--help", "help diagnose", "--version", "version", "completion bash", "__complete d", "rules", "rules list", "rules show failover",
 		"rules show raft-peer-added", "rules search raft", "rules coverage", "rules export --to logql raft-append-rejected", "rules explain failover " + logs,
 		"diagnose " + logs, "diagnose -o json " + logs, "timeline " + logs, "state --at 1h " + logs, "redact -o - " + logs, "report -o json=- " + logs} {
 		t.Run(args, func(t *testing.T) {
-			t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 			var errOut bytes.Buffer
 			var whole bytes.Buffer
 			code := Main(strings.Fields(args), strings.NewReader(""), &whole, &errOut, os.DirFS(".."))

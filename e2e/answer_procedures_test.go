@@ -35,6 +35,7 @@ signatures:
 
 // A procedure is complete or withheld, in every output, and a reference to one keeps what the logs show.
 func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
+	t.Parallel()
 	rules := filepath.Join(t.TempDir(), "rules.yaml")
 	if err := os.WriteFile(rules, []byte(procedureRules), 0o600); err != nil {
 		t.Fatal(err)

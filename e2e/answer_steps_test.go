@@ -9,6 +9,7 @@ import (
 )
 
 func TestAnswer_FitsTheLines(t *testing.T) {
+	t.Parallel()
 	const (
 		tunneler = "(7)[2026-03-02T08:00:00.000Z]   ERROR "
 		router   = `{"level":"error","msg":"unable to connect controller","endpoint":"tls:ctrl.test:6262","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl (`
@@ -73,6 +74,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 }
 
 func TestAnswer_EvidenceKeepsTheError(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, `{"level":"error","msg":"unable to connect controller","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl `+
 		strings.Repeat("after one more attempt ", 9)+`x509: certificate signed by unknown authority `+strings.Repeat("while trying another candidate ", 9)+`"}`+"\n", "diagnose")
 	_, evidence, _ := strings.Cut(out, "\nEvidence\n")
@@ -82,6 +84,7 @@ func TestAnswer_EvidenceKeepsTheError(t *testing.T) {
 }
 
 func TestSimplifyReadOnly(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	for command, want := range map[string]string{
 		`nc -vz "${MY_HOST:?the host}" "${PEER_PORT:?its port}"`:       `nc -vz <host> <peer-port>`,
@@ -100,6 +103,7 @@ func TestSimplifyReadOnly(t *testing.T) {
 }
 
 func TestQuorumLoss_CrashIsNotItsConsequence(t *testing.T) {
+	t.Parallel()
 	r := diagnoseJSON(t, "", "testdata/logs/quorum-loss")
 	for _, d := range r.Diagnoses {
 		if d.ID == "killed-without-trace" {
@@ -113,6 +117,7 @@ func TestQuorumLoss_CrashIsNotItsConsequence(t *testing.T) {
 
 // A member can be removed only by a leader, so the step that restores one comes first.
 func TestSteps_LeaderIsRestoredBeforeAnAddressIsCorrected(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	line := func(second int, level, fields string) {
 		fmt.Fprintf(&log, `{"level":%q,%s,"time":"2026-03-04T08:%02d:%02d.000Z"}`+"\n", level, fields, second/60, second%60)

@@ -20,8 +20,8 @@ const (
 )
 
 func TestAnswer_EveryFixture(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	fixtures, checkedWarnings := fixtureLogs(t), 0
 	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
 		t.Run(name, func(t *testing.T) {
@@ -152,6 +152,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 }
 
 func TestRepeatedSentence(t *testing.T) {
+	t.Parallel()
 	for answer, want := range map[string]string{
 		"  The disk is full. Writes fail.\n\nNext steps\n  1. Free space.\n     Warning: the disk\n     is full.\n": "the disk is full",
 		"Evidence\n  a.log:1  write: no space left on it: x\n  a.log:2  write: no space left on it: x\n":            "",
@@ -164,7 +165,7 @@ func TestRepeatedSentence(t *testing.T) {
 
 // The logs end just before one of the two bootstrapped controllers is added to the other.
 func TestTwoBootstraps_NeverJoinedGetsAdvice(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Parallel()
 	dir := t.TempDir()
 	for _, name := range []string{"ctrl1.log", "ctrl2.log"} {
 		text := readText(t, filepath.Join("testdata", "logs", "two-bootstrapped-join", name))

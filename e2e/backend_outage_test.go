@@ -58,6 +58,7 @@ func (f hostFormat) log(requests string) string {
 }
 
 func TestBackendOutage_RareRequests(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct{ name, requests, want string }{
 		{"all fail, then one succeeds", "a ar ar ar ar a a", "over 02:00 09:00"},
 		{"all fail to the end", "a ar ar ar ar", "ongoing 02:00"},
@@ -82,6 +83,7 @@ func TestBackendOutage_RareRequests(t *testing.T) {
 }
 
 func TestBackendOutage_NamesTheNextSuccess(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, hostFormats[0].log("a ar ar ar ar a a"))
 	if !strings.Contains(unwrap(out), "until the next request, which succeeded at 2 Apr 11:40:00") {
 		t.Errorf("want the latest possible end:\n%s", out)

@@ -7,6 +7,7 @@ import (
 )
 
 func TestCitation_CanBePastedIntoExplain(t *testing.T) {
+	t.Parallel()
 	citation := regexp.MustCompile(`(?m)^  (\S+:\d+)  `)
 	for layout, want := range map[string]string{
 		"NODE/ziti-controller/ziti-controller.log":                 `^ctrl\d:`,
@@ -34,6 +35,7 @@ func TestCitation_CanBePastedIntoExplain(t *testing.T) {
 }
 
 func TestCitation_NamesTheUpperOfTwoLogs(t *testing.T) {
+	t.Parallel()
 	dir := writeLogs(t, map[string]string{"a.log": diskFullLine, "old/a.log": infoLine})
 	if _, out, errOut := runZlog(t, "", "explain", "a.log:1", dir); !strings.Contains(out, "no space left") {
 		t.Errorf("got %s%s", out, errOut)
@@ -41,6 +43,7 @@ func TestCitation_NamesTheUpperOfTwoLogs(t *testing.T) {
 }
 
 func TestVerbose_StepsPrecedeFoldedEvidence(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "diagnose", "-v", "testdata/networks/backend-stopped")
 	if steps := strings.Index(out, "\nNext steps"); steps < 0 || steps > strings.Index(out, "\nEvidence\n") {
 		t.Errorf("the steps do not precede the evidence:\n%s", out)
@@ -48,6 +51,7 @@ func TestVerbose_StepsPrecedeFoldedEvidence(t *testing.T) {
 }
 
 func TestHTML_EveryLeadingCitationIsALink(t *testing.T) {
+	t.Parallel()
 	unlinked := regexp.MustCompile(`<li id="p\d"><span class="where">[^<]+`)
 	for _, network := range []string{"router-machine-dead", "site-uplink-down", "backend-stopped"} {
 		_, page, _ := runZlog(t, "", "diagnose", "-o", "html", "testdata/networks/"+network)
@@ -58,6 +62,7 @@ func TestHTML_EveryLeadingCitationIsALink(t *testing.T) {
 }
 
 func TestRulesList_KeywordSuggestsSearch(t *testing.T) {
+	t.Parallel()
 	code, _, errOut := runZlog(t, "", "rules", "list", "terminator")
 	if code != 2 || !strings.Contains(errOut, `"zlog rules search terminator"`) {
 		t.Errorf("exit status %d, %s", code, errOut)

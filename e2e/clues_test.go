@@ -35,6 +35,7 @@ func describeClues(d *diagnosis.Diagnosis) string {
 }
 
 func TestClues_NeedNoRule(t *testing.T) {
+	t.Parallel()
 	stop := func(clock string) string { return goLine(clock, "info", "shutting down ziti router") }
 	start := func(clock string) string { return goLine(clock, "info", "starting ziti router", "routerId", "rb") }
 	running := goLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
@@ -75,6 +76,7 @@ func TestClues_NeedNoRule(t *testing.T) {
 }
 
 func TestClues_DifferentStart(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct{ name, before, after, want string }{
 		{"another address", "advertising tls:b.example:3022", "advertising tls:localhost:3022",
 			"advertising tls:localhost:3022: differs from the previous start"},
@@ -107,6 +109,7 @@ func (logs dialLogs) rejectRouters(ids ...string) {
 }
 
 func TestClues_KnownClueIsTheCause(t *testing.T) {
+	t.Parallel()
 	deleted := func(id string) string {
 		return goLine("07:59:55", "warning", "connected router deleted, disconnecting router", "routerId", id)
 	}
@@ -131,6 +134,7 @@ func TestClues_KnownClueIsTheCause(t *testing.T) {
 }
 
 func TestReasoning_ControllerThatRejectsEveryRouter(t *testing.T) {
+	t.Parallel()
 	for _, acceptsOne := range []bool{false, true} {
 		logs := workingNetwork()
 		logs.rejectRouters("rb", "rc", "rd")
@@ -147,6 +151,7 @@ func TestReasoning_ControllerThatRejectsEveryRouter(t *testing.T) {
 }
 
 func TestClues_ExcerptSaysThatTheyWereNotChecked(t *testing.T) {
+	t.Parallel()
 	var lines string
 	for second := 0; second < 1200; second += 30 {
 		lines += cLine(secondsAfterEight(second), "ERROR", "ch[1] failed to connect to ER[er-b] "+refusedInC)
@@ -158,6 +163,7 @@ func TestClues_ExcerptSaysThatTheyWereNotChecked(t *testing.T) {
 }
 
 func TestClues_LineMissingFromTheLatestStart(t *testing.T) {
+	t.Parallel()
 	for _, isMissing := range []bool{true, false} {
 		logs := workingNetwork()
 		logs["router-b.log"] = goLine("04:00:00", "info", "starting ziti router", "routerId", "rb")
@@ -179,6 +185,7 @@ func TestClues_LineMissingFromTheLatestStart(t *testing.T) {
 }
 
 func TestReasoning_ControllerDoesNotJoinWhatItWitnesses(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for second := 0; second < 3600; second += 2 {
 		logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "router disabled", "routerId", "rb")

@@ -51,6 +51,7 @@ func incidentsOf(r *diagnosis.Result) string {
 }
 
 func TestCluster_SavedCases(t *testing.T) {
+	t.Parallel()
 	if saved, _ := filepath.Glob("testdata/raft/*/answer.golden"); len(saved) != len(raftCases) && !*updateScripts {
 		t.Errorf("testdata/raft has %d answers for %d cases", len(saved), len(raftCases))
 	}
@@ -75,6 +76,7 @@ func TestCluster_SavedCases(t *testing.T) {
 
 // With fewer logs, the answer says less, but nothing that did not happen.
 func TestCluster_OneNodesView(t *testing.T) {
+	t.Parallel()
 	for _, x := range []struct {
 		name, log, want, never string
 	}{
@@ -94,6 +96,7 @@ func TestCluster_OneNodesView(t *testing.T) {
 }
 
 func TestCluster_MemberTableInEveryOutput(t *testing.T) {
+	t.Parallel()
 	logs := raftCase("dead-voter-then-stop", "ctrl1", "ctrl2", "ctrl3", "ctrl4")
 	for _, args := range [][]string{{"diagnose", "--verbose"}, {"report", "-o", "md"}, {"report", "-o", "html"}, {"report", "-o", "brief"}} {
 		_, out, errOut := runZlog(t, "", append(args, logs...)...)
@@ -113,6 +116,7 @@ func TestCluster_MemberTableInEveryOutput(t *testing.T) {
 }
 
 func TestCluster_StateAgreesWithAnswer(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", append([]string{"state"}, raftCase("voter-off", "ctrl1", "ctrl2", "ctrl3")...)...)
 	if !strings.Contains(out, "ctrl3: unreachable from ctrl1; its log ends at") {
 		t.Errorf("the state does not call ctrl3 unreachable:\n%s", out)
@@ -150,6 +154,7 @@ func migrationLog(version, uninitialized string, standalone bool, then ...string
 }
 
 func TestCluster_MigrationWithoutDatabase(t *testing.T) {
+	t.Parallel()
 	const old, current = "the controller has not been initialized", "the controller has not yet been initialized"
 	for _, x := range []struct{ name, log, want string }{
 		{"1.6", migrationLog("v1.6.8", old, true), "ongoing"},

@@ -7,6 +7,7 @@ import (
 )
 
 func TestCollectedState_AnswersWhetherTheProcessRuns(t *testing.T) {
+	t.Parallel()
 	const (
 		question = "check whether the process is running"
 		start    = "sudo systemctl start ziti-controller"

@@ -85,6 +85,7 @@ func (l *routerLog) findings(t *testing.T, end int) string {
 }
 
 func TestControlChannel_RedialErrorIsReadAsOn16(t *testing.T) {
+	t.Parallel()
 	const verify = "tls: failed to verify certificate: x509: certificate "
 	for _, reason := range []string{
 		"dial tcp 192.0.2.1:6262: connect: connection refused", "dial tcp 192.0.2.1:6262: i/o timeout",
@@ -113,6 +114,7 @@ func TestControlChannel_RedialErrorIsReadAsOn16(t *testing.T) {
 }
 
 func TestControlChannel_Flapping(t *testing.T) {
+	t.Parallel()
 	flap := func(version string) *routerLog {
 		l := newRouterLog(version, "ctrl1")
 		for second := 400; second <= 4000; second += 400 {
@@ -134,6 +136,7 @@ func TestControlChannel_Flapping(t *testing.T) {
 }
 
 func TestControlChannel_ReconnectToAnotherControllerIsNoRecovery(t *testing.T) {
+	t.Parallel()
 	l := newRouterLog("2.0", "ctrl1", "ctrl2")
 	l.disconnect(600, "ctrl1")
 	l.disconnect(600, "ctrl2")
@@ -143,6 +146,7 @@ func TestControlChannel_ReconnectToAnotherControllerIsNoRecovery(t *testing.T) {
 
 // From 2.0, a router logs each dial that succeeds, but not its service.
 func TestRouter_SuccessOfAnotherDialDoesNotRestoreARoute(t *testing.T) {
+	t.Parallel()
 	const function = "ziti/v2/router/xgress_edge.(*nonXgConnectHandler).FinishConnect"
 	const client = `,"_context":"ch{edge}->u{classic}->i{ziti-sdk-c[0]@laptop/aaaa}","type":"EdgeConnectType"`
 	l := newRouterLog("2.0", "ctrl1")

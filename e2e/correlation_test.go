@@ -37,6 +37,7 @@ func findingsFor(t *testing.T, logs map[string]string) []string {
 // A client's enrollment error and the controller's error at the same moment form one finding. A controller error at
 // another time is unrelated.
 func TestEnrollment_BothEndsFormOneFinding(t *testing.T) {
+	t.Parallel()
 	const (
 		client = `[2026-09-02T09:12:04.611Z]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2045 enroll_cb() enrollment failed: CERT_FAILED_VALIDATION(certificate failed to validate against CA)(-5)`
 		start  = `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-09-02T06:00:00.001Z","version":"v2.0.3"}` + "\n"
@@ -67,6 +68,7 @@ func TestEnrollment_BothEndsFormOneFinding(t *testing.T) {
 
 // Routine operations can look like a fault for a few minutes.
 func TestDiagnose_RoutineOperationsRaiseNoAlarm(t *testing.T) {
+	t.Parallel()
 	const (
 		start = `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-09-16T00:00:00.001Z","version":"v2.0.3"}` + "\n"
 		end   = "\n" + `{"level":"info","msg":"accepted new router connection","routerId":"r9","time":"2026-09-16T23:00:00.001Z"}`

@@ -10,6 +10,7 @@ import (
 
 // An unknown crash is described by the functions on its stack, without the frames of the recovery handler.
 func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
+	t.Parallel()
 	const caught = "github.com/openziti/foundation/v2/debugz.GenerateLocalStack()\n\tgithub.com/openziti/foundation/v2@v2.0.48/debugz/stack.go:33 +0x1a\n" +
 		"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func2.1()\n\tgithub.com/openziti/xweb/v2@v2.1.1/server.go:163 +0x85\n" +
 		"panic({0x375adc0?, 0x5c34d20?})\n\truntime/panic.go:785 +0x132\n"
@@ -56,6 +57,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 // A controller logs a recovered panic on one line and its stack on the following lines. They form one finding, whose
 // evidence is the first line.
 func TestCrash_RecoveredPanicIsOneFinding(t *testing.T) {
+	t.Parallel()
 	_, out, errOut := runZlog(t, `[ 812.604]   ERROR ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1: panic caught by timeout next: runtime error: invalid memory address or nil pointer dereference
 goroutine 158 [running]:
 github.com/openziti/ziti/controller/response.EdgeResponseMapper.toRestModel(...)

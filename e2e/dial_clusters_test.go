@@ -9,6 +9,7 @@ import (
 
 // The logs of the other cluster end a year later, when the failed dials would be long past.
 func TestDial_UnrelatedClusterChangesNothing(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.failDials("service sv1 has no terminators")
 	dir, other := logs.write(t, ""), unrelatedCluster(t)

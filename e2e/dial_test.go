@@ -89,6 +89,7 @@ func runJSON[T any](t *testing.T, args ...string) (code int, doc T) {
 }
 
 func TestDial_TracesSymptomToOrigin(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	const (
 		noTerminators = "service sv1 has no terminators"
@@ -189,6 +190,7 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 }
 
 func TestDial_ExitStatus(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	working := logs.write(t, "")
 	logs.failDials("service sv1 has no terminators")
@@ -215,6 +217,7 @@ func TestDial_ExitStatus(t *testing.T) {
 }
 
 func TestDial_NodeHasOneName(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs["router-b.log"] += goLine("08:00:00", "info", "shutting down ziti router")
 	logs.failDials("service sv1 has no terminators")
@@ -255,6 +258,7 @@ func circuitEvent(second int, circuit, cause string) string {
 }
 
 func TestDial_EveryCircuitFailureCause(t *testing.T) {
+	t.Parallel()
 	for cause, id := range map[string]string{
 		"INVALID_SERVICE":                     "dial-circuits-fail",
 		"ID_GENERATION_ERR":                   "dial-circuits-fail",
@@ -295,6 +299,7 @@ func TestDial_EveryCircuitFailureCause(t *testing.T) {
 }
 
 func TestDial_CircuitEventsNeedThreeFinalFailures(t *testing.T) {
+	t.Parallel()
 	const refused = "ROUTER_ERR_CONN_REFUSED"
 	two := circuitEvent(1, "c1", refused) + circuitEvent(2, "c2", refused)
 	for name, events := range map[string]string{
@@ -310,6 +315,7 @@ func TestDial_CircuitEventsNeedThreeFinalFailures(t *testing.T) {
 }
 
 func TestDial_AgreesThatOutageIsResolved(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for i := range 20 { // none of these clients dials again
 		logs["host.log"] += cLine(secondsAfterEight(30*i), "ERROR",
@@ -328,6 +334,7 @@ func TestDial_AgreesThatOutageIsResolved(t *testing.T) {
 }
 
 func TestDial_ResolvedOutageWithoutSuccessIsNoRecovery(t *testing.T) {
+	t.Parallel()
 	logs := dialLogs{}
 	for i := range 20 {
 		logs.failDial(30*i, "ctrl1.log", "unused", "unused")

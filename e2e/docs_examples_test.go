@@ -10,6 +10,7 @@ import (
 
 // Every zlog command line in the Markdown files must use a command and flags that exist.
 func TestDocs_CommandsExist(t *testing.T) {
+	t.Parallel()
 	command := regexp.MustCompile("`(?:journalctl[^`]*\\| )?(zlog [^`]+)`|(?m)^\\$ (?:[^\n|]*\\| )?(zlog .*)$")
 	seen := 0
 	for page, text := range markdownFiles(t) {
@@ -39,6 +40,7 @@ func TestDocs_CommandsExist(t *testing.T) {
 }
 
 func TestDocs_RedactionExample(t *testing.T) {
+	t.Parallel()
 	_, rest, _ := strings.Cut(readText(t, "docs/tickets.md"), "```yaml\n")
 	config, _, ok := strings.Cut(rest, "```")
 	if !ok {

@@ -12,6 +12,7 @@ import (
 // A flag that the documentation passes to a command must be in that command's help. A flag that it mentions on its own
 // must be in the help of some command.
 func TestDocs_FlagsAreInHelp(t *testing.T) {
+	t.Parallel()
 	ofOtherPrograms := []string{"--all", "--no-color", "--prefix", "--previous", "--tail", "--timestamps", "--version"}
 	help := helpTexts(t)
 	listedFlag := regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[a-z-]+)`)

@@ -72,6 +72,7 @@ func TestRuleDocs_Tutorial(t *testing.T) {
 }
 
 func TestRuleDocs_ReferenceExamples(t *testing.T) {
+	t.Parallel()
 	seen := map[string]int{}
 	for i, m := range fence.FindAllStringSubmatch(readText(t, "docs/rules.md"), -1) {
 		seen[m[1]]++
@@ -96,6 +97,7 @@ func TestRuleDocs_ReferenceExamples(t *testing.T) {
 }
 
 func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
+	t.Parallel()
 	page := readText(t, "docs/rules.md")
 	compare := func(heading, pattern string, want []string) {
 		_, section, _ := strings.Cut(page, "\n### "+heading+"\n")
@@ -122,6 +124,7 @@ func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
 }
 
 func TestRuleDocs_Export(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	set := builtInPack(t)
 	signatures := 0

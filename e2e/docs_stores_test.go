@@ -14,6 +14,7 @@ import (
 
 // No store is needed: commands run with --explain-query, and configurations are only parsed.
 func TestStoresDoc_ExamplesAreValid(t *testing.T) {
+	t.Parallel()
 	page := readText(t, "docs/stores.md") + readText(t, "docs/monitoring.md")
 	asked, resume := 0, regexp.MustCompile(` (?:--resume|-o) \S+`)
 	for _, m := range regexp.MustCompile(`(?m)^(?:\$|\*/5 \* \* \* \*) zlog (.*--from .*)$`).FindAllStringSubmatch(page, -1) {
@@ -50,6 +51,7 @@ func TestStoresDoc_ExamplesAreValid(t *testing.T) {
 
 // systemd logs exits and OOM kills with the service in UNIT, so a journal filter must match that field as well.
 func TestStoresDoc_CollectorsKeepSystemdMessages(t *testing.T) {
+	t.Parallel()
 	unit, checked := regexp.MustCompile(`\bUNIT[=:].*ziti-controller\.service.*ziti-router\.service`), 0
 	for _, block := range regexp.MustCompile("(?s)```\\w+\n.*?```").FindAllString(readText(t, "docs/stores.md"), -1) {
 		if strings.Contains(block, "_SYSTEMD_UNIT") || strings.Contains(block, "include_units") {
@@ -64,6 +66,7 @@ func TestStoresDoc_CollectorsKeepSystemdMessages(t *testing.T) {
 }
 
 func TestStoresDoc_CollectorsSetTheLabelThatExportsSelect(t *testing.T) {
+	t.Parallel()
 	selected := regexp.MustCompile("^(?:" + strings.Split(export.DefaultSelector, `"`)[1] + ")$")
 	label := regexp.MustCompile(`\bapp ?= ?"?([\w-]+)`)
 	for _, section := range strings.Split(readText(t, "docs/stores.md"), "\n### ")[1:] {

@@ -35,6 +35,7 @@ func readText(t *testing.T, name string) string {
 
 // The documentation cites tests as proof of its guarantees, so those tests must exist.
 func TestDocs_CitedTestsExist(t *testing.T) {
+	t.Parallel()
 	there := map[string]bool{}
 	declared := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Benchmark)\w+)\(`)
 	for _, file := range goFiles(t) {
@@ -53,6 +54,7 @@ func TestDocs_CitedTestsExist(t *testing.T) {
 }
 
 func TestDocs_LinksResolve(t *testing.T) {
+	t.Parallel()
 	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	for page, text := range markdownFiles(t) {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
@@ -69,6 +71,7 @@ func TestDocs_LinksResolve(t *testing.T) {
 
 // The direct dependencies in go.mod must be those that docs/dependencies.md lists.
 func TestDocs_ListEveryDependency(t *testing.T) {
+	t.Parallel()
 	page := readText(t, filepath.Join("docs", "dependencies.md"))
 	asked := map[string]bool{}
 	for _, m := range regexp.MustCompile(`(?m)^(?:require )?\t?([a-z0-9.-]+\.[a-z]+/\S+) v\S+( // indirect)?$`).FindAllStringSubmatch(readText(t, "go.mod"), -1) {

@@ -9,6 +9,7 @@ import (
 // A controller's event stream is enough to detect a period without a leader. An immediate change of leader is not such
 // a period.
 func TestEvents_LeaderlessPeriod(t *testing.T) {
+	t.Parallel()
 	event := func(of, clock, kind, more string) string {
 		return `{"namespace":"cluster","event_src_id":"` + of + `","timestamp":"2026-09-02T` + clock + `.1Z","eventType":"` + kind + `"` + more + "}\n"
 	}
@@ -27,6 +28,7 @@ func TestEvents_LeaderlessPeriod(t *testing.T) {
 
 // Entity change events show who changed what, but nothing about the health of the network.
 func TestEvents_EntityChangesAloneAreNotHealthy(t *testing.T) {
+	t.Parallel()
 	line := `{"namespace":"entityChange","event_src_id":"c1","timestamp":"2026-11-22T19:31:42.2Z","eventId":"8a9b","eventType":"updated","entityType":"servicePolicies","finalState":{"id":"p1","name":"ledger-dial"}}` + "\n"
 	code, out, errOut := runZlog(t, line, "-")
 	if code != 2 || !strings.Contains(out, "Not enough data: the controller's log is missing") {

@@ -13,6 +13,7 @@ import (
 
 // People rarely post a whole log. want is the ID of the first finding, or "" for none.
 func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
+	t.Parallel()
 	answer := func(cause, code, message string) string {
 		return "error: unable to do it. Status code: 400 Bad Request, Server returned: {\n    \"error\": {\n        \"cause\": {\n            \"message\": \"" +
 			cause + "\"\n        },\n        \"code\": \"" + code + "\",\n        \"message\": \"" + message + "\"\n    }\n}\n"
@@ -46,6 +47,7 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 
 // Quotation marks and list punctuation around pasted messages do not change the answer.
 func TestPasted_QuotedMessages(t *testing.T) {
+	t.Parallel()
 	for _, form := range []string{`"%s"`, `'%s'`, "“%s”", "`%s`", `- "%s"`, `1. "%s",`} {
 		for _, last := range []string{"leadership lost", "name must be unique"} {
 			input := fmt.Sprintf(form+"\n"+form+"\n", "log not found", last)
@@ -57,6 +59,7 @@ func TestPasted_QuotedMessages(t *testing.T) {
 }
 
 func TestPasted_BaselineDoesNotChangeTheReading(t *testing.T) {
+	t.Parallel()
 	logs, baseline := t.TempDir(), filepath.Join(t.TempDir(), "known.json")
 	for name, text := range map[string]string{
 		"install.log": "WARN: failed to chown /srv/ziti to ziti-controller:ziti-controller\n",

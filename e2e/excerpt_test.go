@@ -37,6 +37,7 @@ func findingIDs(r *diagnosis.Result) (ids []string) {
 }
 
 func TestExcerpt_SignaturesLeadToTheirDiagnosis(t *testing.T) {
+	t.Parallel()
 	for name, input := range map[string]string{
 		"JSON":             logNotFound + leadershipLost + nameNotUnique,
 		"grep -H":          "west.log:" + logNotFound + "east.log:" + nameNotUnique,
@@ -60,6 +61,7 @@ func TestExcerpt_SignaturesLeadToTheirDiagnosis(t *testing.T) {
 }
 
 func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
+	t.Parallel()
 	for _, input := range []string{logNotFound, jsonLine("info", "running", "", 0) + logNotFound, nameNotUnique, "log not found\n"} {
 		r := diagnoseJSON(t, input)
 		if r.Verdict != diagnosis.NotAssessable || len(r.Inconclusive) == 0 || r.Excerpt == nil {
@@ -79,12 +81,14 @@ func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 }
 
 func TestExcerpt_SilenceShowsThatAWarningStopped(t *testing.T) {
+	t.Parallel()
 	if r := diagnoseJSON(t, logNotFound+jsonLine("info", "still running", "", 20*60)); r.Verdict != diagnosis.Healthy {
 		t.Errorf("verdict = %s, want healthy", r.Verdict)
 	}
 }
 
 func TestExcerpt_RestartSymptomIsOnlyPossible(t *testing.T) {
+	t.Parallel()
 	errors := linesContaining(t, "healthy-join", "ctrl1.log", "unable to get or connect raft peer channel")
 	r := diagnoseJSON(t, errors)
 	if len(r.Diagnoses)+len(r.Inconclusive) == 0 {
@@ -98,6 +102,7 @@ func TestExcerpt_RestartSymptomIsOnlyPossible(t *testing.T) {
 }
 
 func TestExcerpt_OneLineIsNotOngoing(t *testing.T) {
+	t.Parallel()
 	r := diagnoseJSON(t, diskFullLine)
 	if len(r.Diagnoses) == 0 || r.Diagnoses[0].Status == diagnosis.Ongoing {
 		t.Errorf("findings = %+v", r.Diagnoses)
@@ -105,6 +110,7 @@ func TestExcerpt_OneLineIsNotOngoing(t *testing.T) {
 }
 
 func TestVerdict_FatalLineIsNeverHealthy(t *testing.T) {
+	t.Parallel()
 	const msg = "failed to listing file /etc/identities: permission denied"
 	var log strings.Builder
 	for i := range 100 {
@@ -116,6 +122,7 @@ func TestVerdict_FatalLineIsNeverHealthy(t *testing.T) {
 }
 
 func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
+	t.Parallel()
 	r := diagnoseJSON(t, diskFullLine+strings.Repeat("no format has such a line\n", 100))
 	if len(r.NotAssessable) == 0 || r.NotAssessable[0].ID != diagnosis.MostlyUnparsed {
 		t.Errorf("not assessable = %+v", r.NotAssessable)
@@ -123,6 +130,7 @@ func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
 }
 
 func TestVerdict_IncompleteFragmentIsNeverHealthy(t *testing.T) {
+	t.Parallel()
 	const prefix = "2026-11-22T19:32:10.401000000Z stderr "
 	if r := diagnoseJSON(t, prefix+"F "+infoLine+prefix+"P "+infoLine); r.Verdict == diagnosis.Healthy {
 		t.Error("a log that ends in the middle of a line is healthy")
@@ -130,6 +138,7 @@ func TestVerdict_IncompleteFragmentIsNeverHealthy(t *testing.T) {
 }
 
 func TestPipe_EmptyInputAndVerboseFlag(t *testing.T) {
+	t.Parallel()
 	if code, _, _ := runZlog(t, ""); code != 2 {
 		t.Errorf("empty input: exit status %d, want 2", code)
 	}
@@ -162,6 +171,7 @@ func linesContaining(t *testing.T, fixture, name, text string) string {
 func removesMember(step diagnosis.Step) bool { return step.Impact == diagnosis.ImpactRemove }
 
 func TestTwoBootstraps_SkipsACompletedRemoval(t *testing.T) {
+	t.Parallel()
 	r, _ := diagnoseDir(t, filepath.Join("testdata", "logs", "two-bootstrapped-join"))
 	if ids := findingIDs(r); !slices.Equal(ids, []string{twoBootstraps}) {
 		t.Fatalf("findings = %q", ids)
@@ -185,6 +195,7 @@ func TestTwoBootstraps_SkipsACompletedRemoval(t *testing.T) {
 }
 
 func TestTwoBootstraps_ResolvedByResetAndJoin(t *testing.T) {
+	t.Parallel()
 	all, later := t.TempDir(), t.TempDir()
 	for _, name := range []string{"ctrl1.log", "ctrl2.log"} {
 		rebuilt := strings.Replace(linesContaining(t, "healthy-join", name, ""), "bootstrap complete", "", 1)
@@ -210,6 +221,7 @@ func TestTwoBootstraps_ResolvedByResetAndJoin(t *testing.T) {
 
 // Most causes appear in lines below the warning level, so a log without them cannot show that all is well.
 func TestVerdict_WarningsAloneAreNotHealthy(t *testing.T) {
+	t.Parallel()
 	for _, fixture := range []string{"two-bootstrapped-join", "healthy-join"} {
 		var warnings strings.Builder
 		for line := range strings.Lines(linesContaining(t, fixture, "ctrl1.log", "")) {

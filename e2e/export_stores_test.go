@@ -70,6 +70,7 @@ func TestExport_VictoriaLogsMatchesZlog(t *testing.T) {
 }
 
 func TestExport_LokiMatchesZlog(t *testing.T) {
+	t.Parallel()
 	base := os.Getenv("ZLOG_TEST_LOKI_URL")
 	if base == "" {
 		t.Skip("NOT RUN: set ZLOG_TEST_LOKI_URL to a Loki server that the test may write to")

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/tidwall/gjson"
@@ -67,19 +68,20 @@ func storedField(line, name string) (string, bool) {
 	if name == "message" {
 		return line, true
 	}
-	keys, known := flattenedLines[line]
+	cached, known := flattenedLines.Load(line)
 	if !known {
-		keys = map[string]string{}
+		keys := map[string]string{}
 		if gjson.Valid(line) {
 			flatten(keys, "", gjson.Parse(line))
 		}
-		flattenedLines[line] = keys
+		cached, _ = flattenedLines.LoadOrStore(line, keys)
 	}
-	v, has := keys[name]
+	v, has := cached.(map[string]string)[name]
 	return v, has
 }
 
-var flattenedLines = map[string]map[string]string{}
+// flattenedLines maps a line to its fields.
+var flattenedLines sync.Map
 
 // flatten adds the fields of v to a map, using dotted names for nested objects.
 func flatten(to map[string]string, under string, v gjson.Result) {
@@ -144,6 +146,7 @@ func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) f
 }
 
 func TestExport_SigmaMatchesZlog(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	checkExportMatchesZlog(t, "sigma", func(data []byte) func(string) bool {
 		var rule struct {
@@ -175,16 +178,15 @@ func TestExport_SigmaMatchesZlog(t *testing.T) {
 	})
 }
 
-var regexpCache = map[string]*regexp.Regexp{}
+var regexpCache sync.Map
 
 // cachedRegexp compiles a pattern once, because each pattern is matched against every sample.
 func cachedRegexp(pattern string) *regexp.Regexp {
-	re := regexpCache[pattern]
-	if re == nil {
-		re = regexp.MustCompile(pattern)
-		regexpCache[pattern] = re
+	re, known := regexpCache.Load(pattern)
+	if !known {
+		re, _ = regexpCache.LoadOrStore(pattern, regexp.MustCompile(pattern))
 	}
-	return re
+	return re.(*regexp.Regexp)
 }
 
 // sigmaCondition evaluates a Sigma condition. The operators are "not", "and" and "or", in order of precedence.
@@ -301,6 +303,7 @@ func matchSigmaField(t *testing.T, key, value, line string) bool {
 }
 
 func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	rawFields := documentedLineFields(t)
 	checkExportMatchesZlog(t, "elasticsearch", func(data []byte) func(string) bool {
@@ -412,6 +415,7 @@ func matchElasticBool(t *testing.T, q map[string]any, doc elasticDocument) bool 
 
 // The C SDK cannot log JSON, so its rules must match plain text.
 func TestExport_MatchesTunnelerText(t *testing.T) {
+	t.Parallel()
 	set, rawFields := builtInPack(t), documentedLineFields(t)
 	const head = "(77)[  120.250]   ERROR "
 	for _, line := range []string{

@@ -30,6 +30,7 @@ func describeDecision(r *diagnosis.Result) string {
 }
 
 func TestFindings_Golden(t *testing.T) {
+	t.Parallel()
 	var got strings.Builder
 	for _, dir := range fixtureDirs(t) {
 		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(diagnoseJSON(t, "", logsIn(t, dir)...)))

@@ -29,10 +29,14 @@ type expectation struct {
 	} `json:"cite"` // lines that must be in the root cause's evidence
 }
 
-func TestFixtures(t *testing.T) { checkFixtures(t, filepath.Join("testdata", "logs"), 12) }
+func TestFixtures(t *testing.T) {
+	t.Parallel()
+	checkFixtures(t, filepath.Join("testdata", "logs"), 12)
+}
 
 // TestCorpus checks the fixtures in $ZLOG_CORPUS, which has the same layout as testdata/logs.
 func TestCorpus(t *testing.T) {
+	t.Parallel()
 	corpus := os.Getenv("ZLOG_CORPUS")
 	if corpus == "" {
 		t.Skip("ZLOG_CORPUS is not set")
@@ -42,7 +46,6 @@ func TestCorpus(t *testing.T) {
 
 // checkFixtures diagnoses every fixture in a directory and compares the result with its expect.json.
 func checkFixtures(t *testing.T, root string, minFixtures int) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	found, err := filepath.Glob(filepath.Join(root, "*", "expect.json"))
 	if err != nil || len(found) < minFixtures {
 		t.Fatalf("%s: %d fixtures, want at least %d (%v)", root, len(found), minFixtures, err)

@@ -45,6 +45,7 @@ func helpTexts(t *testing.T) map[string]string {
 }
 
 func TestHelp_FitsTerminal(t *testing.T) {
+	t.Parallel()
 	const maxRootHelpLines = 36 // one line for each command, and little else
 	for command, text := range helpTexts(t) {
 		for line := range strings.Lines(text) {

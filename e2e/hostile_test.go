@@ -59,6 +59,7 @@ var hostileLines = map[string]string{
 }
 
 func TestHostile_LinesAreHarmless(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for name, text := range hostileLines {
 		t.Run(name, func(t *testing.T) {
@@ -90,6 +91,7 @@ func TestHostile_LinesAreHarmless(t *testing.T) {
 
 // The content of a message belongs to the node that logged it, even if it looks like another node's record.
 func TestHostile_MessageCannotForgeNode(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join("testdata", "logs", "healthy-join")
 	clean := diagnoseWithInserted(t, dir, "")
 	loss, err := os.ReadFile(filepath.Join("testdata", "logs", "quorum-loss", "ctrl1.log"))
@@ -156,6 +158,7 @@ func diagnoseWithInserted(t *testing.T, dir, more string) *diagnosis.Result {
 }
 
 func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
@@ -191,6 +194,7 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 }
 
 func TestHostile_RuleFilesAreRejected(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	dir := t.TempDir()
 	sig := func(id, more string) string {

@@ -29,6 +29,7 @@ func mapFacts(m *diagnosis.IncidentMap) []string {
 }
 
 func TestIncidentMap(t *testing.T) {
+	t.Parallel()
 	for dir, want := range map[string]string{
 		"logs/two-bootstrapped-join": `
 			failed controller ctrl1; failed controller ctrl2; related raft ctrl1 ctrl2`,
@@ -90,6 +91,7 @@ func TestIncidentMap(t *testing.T) {
 }
 
 func TestIncidentMap_200Nodes(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for i := range 200 {
 		var b strings.Builder
@@ -123,6 +125,7 @@ func TestIncidentMap_200Nodes(t *testing.T) {
 // At level strict, no name on a map survives anywhere in the page, whether or not its node has a log. The map uses the
 // same aliases as the headline.
 func TestIncidentMap_Redacted(t *testing.T) {
+	t.Parallel()
 	for _, dir := range []string{"networks/router-machine-dead", "networks/backend-stopped", "tunnelers/one-router-down"} {
 		t.Run(dir, func(t *testing.T) {
 			dir := filepath.Join("testdata", dir)
@@ -150,6 +153,7 @@ func TestIncidentMap_Redacted(t *testing.T) {
 }
 
 func TestDialPath_InEveryReport(t *testing.T) {
+	t.Parallel()
 	logs := logsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path of a consequence ends at the fault
 	for _, format := range []string{"html", "md", "brief"} {
 		_, out, _ := runZlog(t, "", append([]string{"report", "--level", "off", "-o", format}, logs...)...)
@@ -163,6 +167,7 @@ func TestDialPath_InEveryReport(t *testing.T) {
 
 // The top of the report has the same clients as the map, and the fix as well as the backup.
 func TestIncidentMap_AgreesWithTheText(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join("testdata", "networks", "partial-upgrade")
 	_, page, _ := runZlog(t, "", "diagnose", dir, "-o", "html")
 	top, _, _ := strings.Cut(page, "</header>")
@@ -180,6 +185,7 @@ func TestIncidentMap_AgreesWithTheText(t *testing.T) {
 
 // The consequences of an outage last as long as they say, and claim no more than their lines show.
 func TestIncident_ConsequencesAgreeWithTheirLines(t *testing.T) {
+	t.Parallel()
 	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "site-uplink-down"))
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
 	if i < 0 || r.Diagnoses[i].Until.Sub(r.Diagnoses[i].From.Time).Minutes() < 50 {
@@ -195,6 +201,7 @@ func TestIncident_ConsequencesAgreeWithTheirLines(t *testing.T) {
 
 // Hosting is not on demand, so failing to get a Bind session is an outage although no dial fails in the log.
 func TestIncident_BindSessionFailuresAreAnOutage(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	for i := range 40 {
 		fmt.Fprintf(&log, `{"error":"context deadline exceeded","level":"warning","msg":"failure creating Bind session `+
@@ -207,6 +214,7 @@ func TestIncident_BindSessionFailuresAreAnOutage(t *testing.T) {
 
 // The timeline takes the end of an incident from its occurrence, and the answer from the finding.
 func TestIncident_OccurrenceEndsWhenItsLastFailureDoes(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	line := func(minute int, level, msg string) {
 		fmt.Fprintf(&log, `{"error":"dial tcp: lookup ctrl.example: i/o timeout","level":%q,"msg":%q,"time":"2026-03-04T%02d:%02d:00.000Z"}`+"\n",

@@ -9,6 +9,7 @@ import (
 )
 
 func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
+	t.Parallel()
 	const refused = "-111/connection refused"
 	connects := func(minute int, router string) phase {
 		return phase{minute, minute, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[" + router[2:] +
@@ -41,6 +42,7 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 }
 
 func TestIncidents_OccurrencesInDifferentPlaces(t *testing.T) {
+	t.Parallel()
 	for second, want := range map[string]string{
 		"wiki": "2 times, last",
 		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice could not connect to the backend server of wiki for 15m",
@@ -55,6 +57,7 @@ func TestIncidents_OccurrencesInDifferentPlaces(t *testing.T) {
 
 // The outage is short, but with its consequences it has far more lines than the slow refreshes of the next day.
 func TestIncidents_GoClientLosesDNS(t *testing.T) {
+	t.Parallel()
 	const api = `Get \"https://ctrl.test:1280/edge/client/v1/current-api-session\": `
 	var log strings.Builder
 	add := func(minute int, level, message, key, value string) {
@@ -92,6 +95,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 }
 
 func TestIncidents_ConcurrentBackends(t *testing.T) {
+	t.Parallel()
 	const refused, silent = "connection refused", "connection timed out"
 	for _, c := range []struct {
 		name string
@@ -129,6 +133,7 @@ func TestIncidents_ConcurrentBackends(t *testing.T) {
 }
 
 func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
+	t.Parallel()
 	dir := writeTunnelers(t, map[string][]phase{"alice": {
 		backendFails(60, 240, "crm", "connection refused"), backendFails(90, 240, "wiki", "connection refused"),
 	}})
@@ -141,6 +146,7 @@ func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
 }
 
 func TestIncidents_ConcurrentRouters(t *testing.T) {
+	t.Parallel()
 	const refused = "-111/connection refused"
 	back := phase{101, 101, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[1] connected. EdgeRouter version: v1.6.8|a|b|linux|amd64"}
 	for secondFails, want := range map[int]string{60: "[er1] 08:20 over; [er2] 09:00 ongoing", 21: "[er1 er2] 08:20 ongoing"} {

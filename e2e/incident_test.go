@@ -62,6 +62,7 @@ func writeTunnelers(t *testing.T, logs map[string][]phase) string {
 }
 
 func TestIncidents_CauseAndPlace(t *testing.T) {
+	t.Parallel()
 	const refused, timeout, noName = "-111(connection refused)", "-110(connection timed out)", "-3008(unknown node or service)"
 	for name, c := range map[string]struct {
 		logs map[string][]phase
@@ -132,6 +133,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 }
 
 func TestIncidents_Fixtures(t *testing.T) {
+	t.Parallel()
 	for dir, want := range map[string]struct {
 		headline, impact string
 		status           diagnosis.Status
@@ -159,6 +161,7 @@ func TestIncidents_Fixtures(t *testing.T) {
 }
 
 func TestIncidents_ImpactRaisesSeverity(t *testing.T) {
+	t.Parallel()
 	for dir, want := range map[string]diagnosis.Severity{
 		"tunnelers/one-router-down":             diagnosis.Warning,
 		"tunnelers/router-certificates-expired": diagnosis.Error,
@@ -172,6 +175,7 @@ func TestIncidents_ImpactRaisesSeverity(t *testing.T) {
 
 // A lost connection is logged once, and the attempts to restore it under another signature.
 func TestIncidents_CountAndLastTimeCoverTheIncident(t *testing.T) {
+	t.Parallel()
 	r := diagnoseJSON(t, "", "testdata/tunnelers/one-router-down")
 	lead := r.Diagnoses[0]
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-edge-router-unreachable" })
@@ -181,6 +185,7 @@ func TestIncidents_CountAndLastTimeCoverTheIncident(t *testing.T) {
 }
 
 func TestIncidents_UpgradeNamesTheControllersThatAreBehind(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "testdata/networks/partial-upgrade")
 	if !strings.Contains(unwrap(out), "Upgrade ctrl1 and ctrl3 to v1.6.9") {
 		t.Error(out)
@@ -188,6 +193,7 @@ func TestIncidents_UpgradeNamesTheControllersThatAreBehind(t *testing.T) {
 }
 
 func TestAnswer_RepeatsAreThoseOfTheQuotedMessage(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "testdata/tunnelers/one-router-down")
 	if out = unwrap(out); !strings.Contains(out, "refused] ×13") || !strings.Contains(out, "×11") || strings.Contains(out, "×2") {
 		t.Error(out)
@@ -201,6 +207,7 @@ func TestAnswer_RepeatsAreThoseOfTheQuotedMessage(t *testing.T) {
 }
 
 func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
+	t.Parallel()
 	if r := diagnoseJSON(t, "", "testdata/tunnelers/backend-redeployed"); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
 		t.Errorf("verdict %s, interruptions %+v", r.Verdict, r.Interruptions)
 	}
@@ -208,6 +215,7 @@ func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
 
 // The inventory puts names into headlines, steps and the impact, also of nodes that have no log.
 func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
+	t.Parallel()
 	for dir, names := range map[string][]string{
 		"testdata/tunnelers/one-router-down":                {"gw-dc1", "laptop-17", "er1", "er2", "corp.example"},
 		"testdata/tunnelers/controller-certificate-expired": {"gw-dc1", "laptop-17", "er1", "er2", "corp.example"},
@@ -224,6 +232,7 @@ func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
 
 // Routers log each other's IDs, and the ID of a service, where an operator expects names.
 func TestIncidents_NamesReplaceIDs(t *testing.T) {
+	t.Parallel()
 	id := regexp.MustCompile(`\b(?:\w*[a-z]\w*[A-Z]\w*){2}\b`)
 	for _, dir := range []string{"site-uplink-down", "router-machine-dead", "backend-stopped"} {
 		for _, d := range summary.Findings(diagnoseJSON(t, "", "testdata/networks/"+dir)) {
@@ -235,6 +244,7 @@ func TestIncidents_NamesReplaceIDs(t *testing.T) {
 }
 
 func TestIncidents_DialReportsTheSameCause(t *testing.T) {
+	t.Parallel()
 	const dir = "testdata/networks/partial-upgrade"
 	lead := summary.Findings(diagnoseJSON(t, "", dir))[0]
 	code, out, _ := runZlog(t, "", "dial", lead.Impact.Services[0], dir)
@@ -244,6 +254,7 @@ func TestIncidents_DialReportsTheSameCause(t *testing.T) {
 }
 
 func TestIncidents_RestartEndsAnExhaustedResource(t *testing.T) {
+	t.Parallel()
 	line := func(clock, level, rest string) string {
 		return `{"level":"` + level + `",` + rest + `,"time":"2026-03-02T` + clock + `:00.000Z"}` + "\n"
 	}
@@ -259,6 +270,7 @@ func TestIncidents_RestartEndsAnExhaustedResource(t *testing.T) {
 }
 
 func TestIncidents_MistypedPasswordDoesNotOutrankAnOutage(t *testing.T) {
+	t.Parallel()
 	const refused = "-111(connection refused)"
 	dir := writeTunnelers(t, map[string][]phase{"a": {apiFails(60, 90, refused)}, "b": {apiFails(60, 90, refused)}, "c": nil})
 	log := `{"level":"info","msg":"running","time":"2026-03-02T08:00:00.000Z"}` + "\n" +
@@ -272,6 +284,7 @@ func TestIncidents_MistypedPasswordDoesNotOutrankAnOutage(t *testing.T) {
 }
 
 func TestIncidents_OneRejectionAtTheEndOfAQuietRouterLogIsNoAlarm(t *testing.T) {
+	t.Parallel()
 	dir := writeTunnelers(t, map[string][]phase{"a": nil, "b": nil})
 	log := `{"level":"info","msg":"starting ziti router","routerId":"ra","version":"v1.6.8","time":"2026-03-02T08:00:00.000Z"}` + "\n" +
 		`{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.accept","msg":"failure accepting edge channel u1 with underlay",` +
@@ -285,6 +298,7 @@ func TestIncidents_OneRejectionAtTheEndOfAQuietRouterLogIsNoAlarm(t *testing.T) 
 }
 
 func TestAnswer_DialPathEndsAtTheHostThatIsOutOfDescriptors(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "testdata/tunnelers/host-out-of-descriptors")
 	if out = unwrap(out); !strings.Contains(out, "✘ host gw-dc1") || strings.Contains(out, "✘ server") {
 		t.Error(out)
@@ -292,6 +306,7 @@ func TestAnswer_DialPathEndsAtTheHostThatIsOutOfDescriptors(t *testing.T) {
 }
 
 func TestAnswer_ExcerptThatShowsARecoverySaysSo(t *testing.T) {
+	t.Parallel()
 	const failed = `{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:c2:6262",` +
 		`"error":"error dialing peer tls:c2:6262: dial tcp 10.0.0.2:6262: connect: connection refused","time":"2026-03-02T08:00:00.000Z"}` + "\n"
 	connected := func(peer string) string {
@@ -305,6 +320,7 @@ func TestAnswer_ExcerptThatShowsARecoverySaysSo(t *testing.T) {
 }
 
 func TestAnswer_LongUptimeIsNoTimeOfDay(t *testing.T) {
+	t.Parallel()
 	const log = "(9)[    90000.500]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n"
 	if _, out, _ := runZlog(t, log); !strings.Contains(out, "+25h0m0s") || strings.Contains(out, "01:00:00") {
 		t.Error(out)
@@ -312,6 +328,7 @@ func TestAnswer_LongUptimeIsNoTimeOfDay(t *testing.T) {
 }
 
 func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
+	t.Parallel()
 	const log = `{"level":"info","msg":"acting as leader, updating controllers with peers, self: aa, peers: bb","time":"2026-03-02T08:00:00.000Z"}
 {"level":"warning","msg":"failed to get previous log","error":"log not found","last-index":12,"previous-index":17,"time":"2026-03-02T08:00:00.100Z"}
 `
@@ -325,6 +342,7 @@ func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
 }
 
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
+	t.Parallel()
 	for attempt, hedged := range map[int]bool{2: true, 17: false} {
 		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +
 			fmt.Sprintf("(9)[  964.835]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 900ms (attempt = %d)\n", attempt)
@@ -335,6 +353,7 @@ func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 }
 
 func TestAnswer_EvidenceCountsEveryLine(t *testing.T) {
+	t.Parallel()
 	const dir = "testdata/networks/partial-upgrade"
 	r := diagnoseJSON(t, "", dir)
 	counted := 0
@@ -350,6 +369,7 @@ func TestAnswer_EvidenceCountsEveryLine(t *testing.T) {
 }
 
 func TestIncidents_UpgradeThatKeepsRejectingWritesIsAnOutage(t *testing.T) {
+	t.Parallel()
 	line := func(minute int, level, rest string) string {
 		at := time.Date(2026, 3, 2, 8, minute, 0, 0, time.UTC).Format(time.RFC3339)
 		return `{"level":"` + level + `",` + rest + `,"time":"` + at + `"}` + "\n"
@@ -369,6 +389,7 @@ func TestIncidents_UpgradeThatKeepsRejectingWritesIsAnOutage(t *testing.T) {
 
 // An outage that returns on a schedule makes its rare symptoms periodic. They must not join its occurrences into one.
 func TestIncidents_OutageThatReturnsOnASchedule(t *testing.T) {
+	t.Parallel()
 	const turns = 6
 	date := regexp.MustCompile(`20\d\d-\d\d-\d\d`)
 	dir := t.TempDir()
@@ -394,6 +415,7 @@ func TestIncidents_OutageThatReturnsOnASchedule(t *testing.T) {
 
 // Frequent lines are folded into counts, but never those of two messages of one signature.
 func TestAnswer_FoldedCountsKeepMessagesApart(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	start := time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
 	for i := range 1200 {
@@ -410,6 +432,7 @@ func TestAnswer_FoldedCountsKeepMessagesApart(t *testing.T) {
 }
 
 func TestNodes_TunnelerThatRestartedIsRunning(t *testing.T) {
+	t.Parallel()
 	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "partial-upgrade"))
 	i := slices.IndexFunc(r.Nodes, func(n diagnosis.Node) bool { return n.Name == "turku-app01" })
 	if n := r.Nodes[i]; n.LastState != "running" || n.Starts != 1 {
@@ -418,6 +441,7 @@ func TestNodes_TunnelerThatRestartedIsRunning(t *testing.T) {
 }
 
 func TestIncidents_OneFailedCommandDoesNotCauseAnother(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	for i, message := range []string{
 		"An error occurred (open /dev/tty: no such device or address)",
@@ -433,6 +457,7 @@ func TestIncidents_OneFailedCommandDoesNotCauseAnother(t *testing.T) {
 }
 
 func TestNodes_LogWithoutAMatchIsANode(t *testing.T) {
+	t.Parallel()
 	dir := writeTunnelers(t, map[string][]phase{"gw": nil})
 	quiet := `{"file":"github.com/openziti/ziti/tunnel/tunnel.go:1","func":"github.com/openziti/ziti/tunnel.myCopy",` +
 		`"level":"info","msg":"stopping pipe","time":"2026-03-02T09:00:00.000Z"}` + "\n"
@@ -449,6 +474,7 @@ func TestNodes_LogWithoutAMatchIsANode(t *testing.T) {
 }
 
 func TestSignatures_UnconfirmedBugIsNotStatedAsAFact(t *testing.T) {
+	t.Parallel()
 	r, _ := diagnoseDir(t, filepath.Join("testdata", "networks", "site-uplink-down"))
 	i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return strings.HasPrefix(s.ID, "defect-") })
 	if i < 0 || !strings.HasPrefix(r.Signatures[i].Title, "Resembles a known bug: ") {
@@ -457,6 +483,7 @@ func TestSignatures_UnconfirmedBugIsNotStatedAsAFact(t *testing.T) {
 }
 
 func TestIncident_ControlChannelIsNotALink(t *testing.T) {
+	t.Parallel()
 	const endpoint = "tls:ctrl1.example:6262"
 	r := diagnoseFiles(t, dialLogs{"router.log": goLine("08:00:00", "info", "starting ziti router", "routerId", "ra") +
 		goLine("08:00:01", "error", "unable to connect controller", "endpoint", endpoint, "error", "connection refused") +

@@ -170,6 +170,7 @@ func describeIncidents(r *diagnosis.Result, names bool) string {
 }
 
 func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	dirs, _ := filepath.Glob(*arrivalLogs)
 	if len(dirs) == 0 {

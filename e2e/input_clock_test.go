@@ -38,6 +38,7 @@ func shiftTimes(line string, by time.Duration) string {
 }
 
 func TestInput_WrappersKeepCause(t *testing.T) {
+	t.Parallel()
 	for name, form := range map[string]string{
 		"s6":            "@400000006b0343df%08[1]x %[2]s",
 		"serial number": "ev%08[1]x %[2]s",
@@ -55,6 +56,7 @@ func TestInput_WrappersKeepCause(t *testing.T) {
 }
 
 func TestClock_ControllersInThreeZones(t *testing.T) {
+	t.Parallel()
 	zones := []time.Duration{0, -5 * time.Hour, 330 * time.Minute}
 	want := diagnoseFiles(t, rewriteFixture(t, "logs/quorum-loss", unchanged))
 	got := diagnoseFiles(t, rewriteFixture(t, "logs/quorum-loss", func(file, _ int, line string) string {
@@ -69,6 +71,7 @@ func TestClock_ControllersInThreeZones(t *testing.T) {
 }
 
 func TestClock_ZoneIsSuggestedWithoutSharedEvents(t *testing.T) {
+	t.Parallel()
 	var log strings.Builder
 	for hour := range 9 {
 		fmt.Fprintf(&log, `{"file":"router/a.go:1","level":"info","msg":"NAME","time":"2026-03-02T0%d:10:00.123Z"}`+"\n", hour)
@@ -85,6 +88,7 @@ func TestClock_ZoneIsSuggestedWithoutSharedEvents(t *testing.T) {
 }
 
 func TestClock_PipeTakesYearFromLaterLog(t *testing.T) {
+	t.Parallel()
 	const journal = "Mar 15 21:00:00 pc ziti-edge-tunnel[71]: (71)[ 9.000]    INFO ziti-sdk:a.c:1 f() started\n"
 	const dated = `{"level":"info","msg":"started","time":"2021-03-15T21:00:03.000Z"}` + "\n"
 	if s := diagnoseJSON(t, journal+dated).Sources[0]; s.First.Year() != 2021 || s.Last.Year() != 2021 || s.YearAssumed {
@@ -96,6 +100,7 @@ func TestClock_PipeTakesYearFromLaterLog(t *testing.T) {
 }
 
 func TestTimeRange_SpellingsAgree(t *testing.T) {
+	t.Parallel()
 	const dir = "testdata/networks/backend-stopped"
 	for _, clock := range []string{"17:00", "17:50"} {
 		want := diagnoseJSON(t, "", "--until", "2026-09-13T"+clock+":00Z", dir)
@@ -110,6 +115,7 @@ func TestTimeRange_SpellingsAgree(t *testing.T) {
 }
 
 func TestTimeRange_FailureAtFirstLineIsSinceAtLeast(t *testing.T) {
+	t.Parallel()
 	for _, dir := range []string{"one-router-down", "controller-certificate-expired"} {
 		l := readWholeLog(t, logsIn(t, "testdata/tunnelers/"+dir)[0])
 		for from, want := range map[int]bool{0: false, len(l.lines) * 3 / 4: true} {

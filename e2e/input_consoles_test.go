@@ -17,8 +17,8 @@ import (
 
 // Logs keep their diagnosis after a web console exports them or after mail or chat software alters them.
 func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dir := filepath.Join("testdata", "logs", "two-bootstrapped-join")
 	want, _ := diagnoseDir(t, dir)
 	var all []nodeLine

@@ -14,8 +14,8 @@ import (
 
 // Each log gets a random line prefix, is mixed with lines from another program and is split at random points.
 func TestInput_PrefixesNoiseAndRotationKeepDiagnosis(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	r := rand.New(rand.NewPCG(5, 24))
 	for _, name := range []string{"two-bootstrapped-join", "certificate-expired", "failover", "never-initialized"} {
 		dir := filepath.Join("testdata", "logs", name)

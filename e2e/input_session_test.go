@@ -40,6 +40,7 @@ func diagnosePasted(t *testing.T, text string) (r diagnosis.Result, findings str
 }
 
 func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct{ text, want string }{
 		"a later run fails differently": {
 			"[ops@c1 ~]$ ziti pki create server \\\n  --key-file web\n" + keyMissing +
@@ -95,6 +96,7 @@ func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
 }
 
 func TestSession_HealthyOnlyIfCommandsSucceed(t *testing.T) {
+	t.Parallel()
 	created := "ziti edge create identity a\n" + restyNoise + "New identity a created with id: x1\n"
 	for text, want := range map[string]diagnosis.Verdict{
 		created: diagnosis.Healthy,
@@ -108,6 +110,7 @@ func TestSession_HealthyOnlyIfCommandsSucceed(t *testing.T) {
 }
 
 func TestPasted_AnswerKeepsErrorAndNames(t *testing.T) {
+	t.Parallel()
 	for text, want := range map[string]string{
 		"one or more advertise addresses are invalid: [invalid link.listeners.advertise: 192.0.2.7:443,\n" +
 			"error: identity is not valid for provided host: [192.0.2.7]]\n": "not valid for provided host",
@@ -124,6 +127,7 @@ func TestPasted_AnswerKeepsErrorAndNames(t *testing.T) {
 }
 
 func TestWinston_OtherProgramsAreNotBrowZer(t *testing.T) {
+	t.Parallel()
 	r, _ := diagnosePasted(t, `{"level":"info","message":"listening","timestamp":"2026-03-03T10:00:00.600Z"}`+"\n")
 	if r.Sources[0].Events != 0 {
 		t.Errorf("%d records, want none", r.Sources[0].Events)

@@ -14,8 +14,8 @@ import (
 // rotation and one directory per host. A log may then remain unattributed, but it must never be attributed to the wrong
 // node.
 func TestInput_TruncatedLogIsNeverMisattributed(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dirs, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)

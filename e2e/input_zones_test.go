@@ -51,6 +51,7 @@ func hourlyLog(name, day string, from, to int) string {
 }
 
 func TestZone_NamingTheDefaultChangesNothing(t *testing.T) {
+	t.Parallel()
 	dir := writeLogs(t, withShiftedLog(t, "logs/quorum-loss", "ctrl1.log", -5*time.Hour))
 	_, want, _ := runZlog(t, "", "diagnose", "-v", dir)
 	for _, zone := range []string{"UTC", "+00:00"} {
@@ -61,6 +62,7 @@ func TestZone_NamingTheDefaultChangesNothing(t *testing.T) {
 }
 
 func TestZone_OfOneNode(t *testing.T) {
+	t.Parallel()
 	files := map[string]string{
 		"a.log": hourlyLog("a", "2026-03-02", 6, 14), "b.log": hourlyLog("b", "2026-03-02", 8, 16),
 	}
@@ -100,6 +102,7 @@ func TestZone_OfOneNode(t *testing.T) {
 
 // One controller's log turns out to be five hours behind. A quiet log is suspect only if that zone would suit it.
 func TestZone_HintOnlyIfAnotherZoneFits(t *testing.T) {
+	t.Parallel()
 	files := withShiftedLog(t, "logs/quorum-loss", "ctrl1.log", -5*time.Hour)
 	begin := diagnoseFiles(t, rewriteFixture(t, "logs/quorum-loss", unchanged)).Sources[0].First
 	line := begin.Format(`{"file":"router/a.go:X","level":"info","msg":"x","time":"2006-01-02T15:04:05.000Z"}`) + "\n"
@@ -112,6 +115,7 @@ func TestZone_HintOnlyIfAnotherZoneFits(t *testing.T) {
 }
 
 func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
+	t.Parallel()
 	const unknown = `{"file":"a.go:1","level":"fatal","msg":"the flux capacitor broke","time":"%s"}` + "\n"
 	files := withShiftedLog(t, "logs/quorum-loss", "ctrl1.log", -5*time.Hour)
 	logged := jsonTime.FindAllString(files["ctrl1.log"], -1)

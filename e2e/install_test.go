@@ -13,6 +13,7 @@ import (
 // TestInstallScript installs a release from a directory twice, without root, and checks that a wrong checksum prevents
 // installation.
 func TestInstallScript(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	const release = `set -e
 		mkdir -p zlog_1/man zlog_1/completions release

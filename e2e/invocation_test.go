@@ -36,6 +36,7 @@ func runProcess(t *testing.T, stdin *os.File, args ...string) (string, int) {
 
 // Without a command, zlog prints the same answer as "zlog diagnose", however the log is passed.
 func TestDiagnose_IsTheDefaultCommand(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"two-bootstrapped-join", "healthy-join", "quorum-loss"} {
 		log := logPaths(t, name)[0]
 		want, code := runProcess(t, nil, "diagnose", "-q", log)

@@ -7,6 +7,7 @@ import (
 )
 
 func TestLimits_AnswerSaysWhenAPeriodWasGivenUp(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for episodes, want := range map[int]bool{60_000: false, 310_000: true} {
 		var log strings.Builder
@@ -22,6 +23,7 @@ func TestLimits_AnswerSaysWhenAPeriodWasGivenUp(t *testing.T) {
 }
 
 func TestLimits_OnlyUnusedSignaturesAreOnlyCounted(t *testing.T) {
+	t.Parallel()
 	set := builtInPack(t)
 	for id, want := range map[string]bool{
 		"tls-handshake-failed":  true,

@@ -112,6 +112,7 @@ func (a *assistant) cpuSeconds() float64 {
 }
 
 func TestMCP(t *testing.T) {
+	t.Parallel()
 	bin := buildZlog(t)
 	for name, test := range map[string]func(*testing.T, string){
 		"investigation": testMCPInvestigation, "dial": testMCPDial, "bad requests": testMCPBadRequests,

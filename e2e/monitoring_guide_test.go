@@ -30,6 +30,7 @@ var monitoringGuideTexts = []struct{ page, logged, signature string }{
 }
 
 func TestMonitoringGuide_TextsMatch(t *testing.T) {
+	t.Parallel()
 	set := builtInPack(t)
 	m := set.Matcher()
 	for _, x := range monitoringGuideTexts {
@@ -72,6 +73,7 @@ var monitoringGuideSymptoms = map[string][]string{
 }
 
 func TestMonitoringGuide_SymptomsHaveRules(t *testing.T) {
+	t.Parallel()
 	set := builtInPack(t)
 	if len(monitoringGuideSymptoms) != 7 {
 		t.Errorf("%d symptoms", len(monitoringGuideSymptoms))
@@ -86,6 +88,7 @@ func TestMonitoringGuide_SymptomsHaveRules(t *testing.T) {
 }
 
 func TestMonitoringGuide_FlappingConnectionIsReported(t *testing.T) {
+	t.Parallel()
 	log := func(times, every int) string {
 		s := controllerLine("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
 		for i := range times {
@@ -114,6 +117,7 @@ func TestMonitoringGuide_FlappingConnectionIsReported(t *testing.T) {
 }
 
 func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
+	t.Parallel()
 	start := controllerLine("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
 	for name, log := range map[string]string{
 		"one peer that disconnects": start + controllerLine("info", "peer disconnected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
@@ -131,6 +135,7 @@ func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
 }
 
 func TestPack_DiagnosesAreComplete(t *testing.T) {
+	t.Parallel()
 	set := builtInPack(t)
 	for _, d := range set.Diagnoses {
 		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Alternatives.Get()) == 0 || len(d.References) == 0 {
@@ -143,6 +148,7 @@ const routineJournalLine = `2026-11-22T03:00:00.000000+0000 york ziti[7]: ` +
 	`{"level":"info","msg":"all is well","time":"2026-11-22T03:00:00.000Z"}` + "\n"
 
 func TestMetrics_LogWithoutKnownMessagesHasTimestamp(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, routineJournalLine, "diagnose", "-o", "prometheus")
 	for _, want := range []string{`_timestamp_seconds{node="york"} 1795316400`, "zlog_nodes 1", "zlog_verdict_reason{"} {
 		if !strings.Contains(out, want) {

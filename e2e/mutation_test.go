@@ -58,6 +58,8 @@ func mutateLogs(t *testing.T, r *rand.Rand, dir string) string {
 
 // The whole analysis and every view of it survive damaged logs. ZLOG_MUTATIONS sets the number of seeds per fixture.
 func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
 	seeds, _ := strconv.Atoi(os.Getenv("ZLOG_MUTATIONS"))
 	views := [][]string{
 		{"diagnose", "-v"}, {"diagnose", "-o", "html"}, {"diagnose", "--since", "20s"}, {"timeline"}, {"state"}, {"dial"},
@@ -78,6 +80,7 @@ func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
 
 // A record is held until its continuation lines are known, which must not put it after a line from systemd.
 func TestTunnelerRestart_IsNoClockJump(t *testing.T) {
+	t.Parallel()
 	code, out, errOut := runZlog(t, `2026-03-05T08:10:00+0000 gw ziti-edge-tunnel[411]: (411)[    90210.004]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated
 2026-03-05T08:10:20+0000 gw systemd[1]: Started ziti-edge-tunnel.service - Ziti Edge Tunnel.
 `, "-v")

@@ -12,6 +12,7 @@ import (
 // A bootstrapped controller is reported as uninitialized only while it is alone. A cluster with other members is in
 // use, and its log may simply lack the line about initialization.
 func TestNotInitialized_NotReportedWithOtherMembers(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join("testdata", "logs", "never-initialized"))); err != nil {
 		t.Fatal(err)
@@ -37,6 +38,7 @@ func TestNotInitialized_NotReportedWithOtherMembers(t *testing.T) {
 
 // A controller that a member dialed was being added: what went wrong is told by the log of who dialed, if it is here.
 func TestNotInitialized_NotReportedAfterPeerDials(t *testing.T) {
+	t.Parallel()
 	from := filepath.Join("testdata", "logs", "never-joined-v2.0.3")
 	waits := func(dir string) []string {
 		r, _ := diagnoseDir(t, dir)

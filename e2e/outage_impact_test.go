@@ -35,6 +35,7 @@ func (logs dialLogs) continueWorking() {
 }
 
 func TestImpact_RestartExcusesOnlyBriefOutage(t *testing.T) {
+	t.Parallel()
 	for minutes, want := range map[int]diagnosis.Verdict{2: diagnosis.Healthy, 12: diagnosis.Problem} {
 		logs := workingNetwork()
 		logs["router-b.log"] += goLine("08:00:00", "info", "shutting down ziti router") +
@@ -58,6 +59,7 @@ func TestImpact_RestartExcusesOnlyBriefOutage(t *testing.T) {
 }
 
 func TestImpact_OutageSpreadOverNodes(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for i := range 8 {
 		logs.failDial(i*70, "unused", fmt.Sprintf("router-%d.log", i), "unused")
@@ -70,6 +72,7 @@ func TestImpact_OutageSpreadOverNodes(t *testing.T) {
 }
 
 func TestImpact_OutageSeenByOneHopAfterAnother(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for i := range 4 {
 		logs.failDial(i*50, "unused", "router-a.log", "unused")
@@ -83,6 +86,7 @@ func TestImpact_OutageSeenByOneHopAfterAnother(t *testing.T) {
 }
 
 func TestImpact_UnrelatedFailureDuringOutageIsNoFinding(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for second := 0; second < 1200; second += 30 {
 		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
@@ -95,6 +99,7 @@ func TestImpact_UnrelatedFailureDuringOutageIsNoFinding(t *testing.T) {
 }
 
 func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.continueWorking()
 	for _, at := range []string{"10:30:01", "10:30:09", "10:55:00"} {
@@ -108,6 +113,7 @@ func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
 }
 
 func TestImpact_MistypedPasswordDuringOutageIsNoFinding(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.continueWorking()
 	for second := 9030; second < 10200; second += 30 {
@@ -122,6 +128,7 @@ func TestImpact_MistypedPasswordDuringOutageIsNoFinding(t *testing.T) {
 }
 
 func TestImpact_LateMistypedPasswordIsNotTheCause(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.continueWorking()
 	for second := 9030; second < 10200; second += 30 {
@@ -134,6 +141,7 @@ func TestImpact_LateMistypedPasswordIsNotTheCause(t *testing.T) {
 }
 
 func TestImpact_GreenAnswerMentionsFailureWithoutRecovery(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.continueWorking()
 	for i := range 300 {
@@ -146,6 +154,7 @@ func TestImpact_GreenAnswerMentionsFailureWithoutRecovery(t *testing.T) {
 }
 
 func TestImpact_GreenAnswerMentionsLostPeer(t *testing.T) {
+	t.Parallel()
 	const note = "ctrl1 lost the connection to ctrl2 at"
 	peerLine := func(at, msg string) string {
 		return goLine(at, "info", msg, "peerId", "ctrl2", "peerAddr", "tls:ctrl2.example:6262")
@@ -169,6 +178,7 @@ func TestImpact_GreenAnswerMentionsLostPeer(t *testing.T) {
 }
 
 func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		retries int
 		want    string
@@ -185,6 +195,7 @@ func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
 }
 
 func TestOutage_RouterThatLogsNoRedials(t *testing.T) {
+	t.Parallel()
 	lost := goLine("07:00:00", "info", "starting ziti router", "routerId", "ra") + goLine("08:00:00", "info", "underlay closed",
 		"func", "ctrlchan.(*DialCtrlChannel).HandleUnderlayClose", "id", "ch{ctrl/ctrl1}->u{classic}->i{ctrl1/a}", "underlays", "{}")
 	for i := range 300 {
@@ -199,6 +210,7 @@ func TestOutage_RouterThatLogsNoRedials(t *testing.T) {
 }
 
 func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.continueWorking()
 	for i := range 4 {
@@ -214,6 +226,7 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 }
 
 func TestImpact_LinkOutageAlarmsIfDialsHadNoPath(t *testing.T) {
+	t.Parallel()
 	for dials, want := range map[int]diagnosis.Verdict{0: diagnosis.Healthy, 3: diagnosis.Problem} {
 		logs := workingNetwork()
 		up := func(at string) string { return goLine(at, "info", "link registered", "dest", "rb", "newLinkId", "l1") }
@@ -232,6 +245,7 @@ func TestImpact_LinkOutageAlarmsIfDialsHadNoPath(t *testing.T) {
 }
 
 func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for _, second := range []int{0, 20, 40, 290, 310, 330} {
 		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
@@ -243,6 +257,7 @@ func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
 }
 
 func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
+	t.Parallel()
 	started := func(minute int) string {
 		return goLine(secondsAfterEight(minute*60), "info", "tunnel started", "circuitId", fmt.Sprint("c", minute),
 			"dst-local", "zitiConn connId=7 svcId=billing sourceIdentity=")
@@ -273,6 +288,7 @@ func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
 }
 
 func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for _, second := range []int{0, 60, 160, 180, 320, 380, 440, 500} {
 		logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
@@ -285,6 +301,7 @@ func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
 }
 
 func TestImpact_ReconnectToOneControllerLeavesAnotherDown(t *testing.T) {
+	t.Parallel()
 	channel := func(id string) string { return "u{reconnecting}->i{" + id + "/a1} @tls:" + id + ".example:6262" }
 	log := goLine("07:00:01", "info", "starting ziti router", "routerId", "ra") +
 		goLine("08:00:00", "error", "rx error. closed peer and starting reconnection process", "_context", channel("ctrl3"), "error", "EOF")

@@ -11,6 +11,7 @@ import (
 )
 
 func TestOutage_EndsOnlyWhenEveryControllerIsReached(t *testing.T) {
+	t.Parallel()
 	for reached, want := range []string{
 		"Router cannot connect to ctrl1 and ctrl2:",
 		"Router cannot connect to ctrl2:",
@@ -32,6 +33,7 @@ func TestOutage_EndsOnlyWhenEveryControllerIsReached(t *testing.T) {
 }
 
 func TestOutage_RouterRecoversWithItsFirstLink(t *testing.T) {
+	t.Parallel()
 	for linked, want := range map[string]diagnosis.Status{"rb": diagnosis.Resolved, "rc": diagnosis.Ongoing} {
 		log := workingNetwork()["ctrl1.log"] + goLine("08:00:00", "warning", "disconnected", "routerId", "rb")
 		fail := func(from, to int, reason string) {
@@ -52,6 +54,7 @@ func TestOutage_RouterRecoversWithItsFirstLink(t *testing.T) {
 }
 
 func TestOutage_RestartedRouterIsNotCalledStopped(t *testing.T) {
+	t.Parallel()
 	start := goLine("08:20:00", "info", "starting ziti router", "routerId", "rb")
 	for want, later := range map[string]string{"process-stopped": "", "process-restarted": start} {
 		logs := dialLogs{"er-b.log": goLine("07:00:00", "info", "starting ziti router", "routerId", "rb") +
@@ -68,6 +71,7 @@ func TestOutage_RestartedRouterIsNotCalledStopped(t *testing.T) {
 }
 
 func TestOutage_ReconnectAttemptsOutlastTheDials(t *testing.T) {
+	t.Parallel()
 	const attempt = "ch[0] failed to connect to ER[er-b] [-111/connection refused]"
 	connected := cLine("08:21:00", "INFO", "ch[0] connected. EdgeRouter version: v1.6.8")
 	for between, want := range map[string]string{"": "08:58:20", connected: "08:19:40"} {
@@ -96,6 +100,7 @@ func TestOutage_ReconnectAttemptsOutlastTheDials(t *testing.T) {
 }
 
 func TestOutage_DialsThatStopAreNoRecovery(t *testing.T) {
+	t.Parallel()
 	const dialed = "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection"
 	nextDay := func(line string) string { return strings.Replace(line, "04-02", "04-03", 1) }
 	end := goLine("09:00:00", "info", "still running")
@@ -124,6 +129,7 @@ func TestOutage_DialsThatStopAreNoRecovery(t *testing.T) {
 }
 
 func TestOutage_RestartOfAnotherRouterIsNoRecovery(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	delete(logs, "host.log")
 	delete(logs, "router-b.log")
@@ -141,6 +147,7 @@ func TestOutage_RestartOfAnotherRouterIsNoRecovery(t *testing.T) {
 }
 
 func TestOutage_RetriesOutlastLogsThatFallSilent(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for second := 0; second < 600; second += 20 {
 		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
@@ -154,6 +161,7 @@ func TestOutage_RetriesOutlastLogsThatFallSilent(t *testing.T) {
 }
 
 func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
+	t.Parallel()
 	refusal := func(second int, reason, host string) string {
 		return goLine(secondsAfterEight(second), "error", "handshake failed",
 			"error", "remote error: tls: "+reason, "remote", fmt.Sprint(host, ":", 40000+second))
@@ -171,6 +179,7 @@ func TestOutage_ScannerElsewhereDoesNotExtendIt(t *testing.T) {
 }
 
 func TestOutage_ScannerOnTheSameNodeDoesNotExtendIt(t *testing.T) {
+	t.Parallel()
 	failure := func(second int, reason, host string) string {
 		return goLine(secondsAfterEight(second), "error", "handshake failed", "error", reason, "remote", fmt.Sprint(host, ":", 40000+second))
 	}
@@ -187,6 +196,7 @@ func TestOutage_ScannerOnTheSameNodeDoesNotExtendIt(t *testing.T) {
 }
 
 func TestOutage_RequestFailsWhileUnloggedControllerRestarts(t *testing.T) {
+	t.Parallel()
 	const channel = "u{reconnecting}->i{ctrl2/a1} @tls:ctrl2.example:6262"
 	restart := goLine("10:27:00", "error", "rx error. closed peer and starting reconnection process", "_context", channel, "error", "EOF") +
 		goLine("10:27:20", "info", "resending link states after reconnect", "ctrlId", "ctrl2")
@@ -209,6 +219,7 @@ func TestOutage_RequestFailsWhileUnloggedControllerRestarts(t *testing.T) {
 }
 
 func TestOutage_ElectionEndsStepDown(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs["ctrl1.log"] += goLine("09:00:00", "warning", "failed to contact quorum of nodes, stepping down") +
 		goLine("09:00:10", "info", "entering leader state")
@@ -219,6 +230,7 @@ func TestOutage_ElectionEndsStepDown(t *testing.T) {
 }
 
 func TestOutage_LinkStaysDownWhileRedialsBackOff(t *testing.T) {
+	t.Parallel()
 	const channel = "ch{l/l1}->u{classic}->i{l1/a1}"
 	log := goLine("07:00:01", "info", "starting ziti router", "routerId", "ra") +
 		goLine("07:00:05", "info", "link registered", "linkId", "l1", "iteration", "1", "dest", "rx")
@@ -240,6 +252,7 @@ func TestOutage_LinkStaysDownWhileRedialsBackOff(t *testing.T) {
 }
 
 func TestOutage_ControllerRestartDoesNotRestoreRouter(t *testing.T) {
+	t.Parallel()
 	log := workingNetwork()["ctrl1.log"] + goLine("08:00:00", "warning", "disconnected", "routerId", "rb") +
 		goLine("08:14:50", "info", "shutting down ziti-controller") +
 		goLine("08:15:00", "info", "starting ziti-controller", "nodeId", "ctrl1")

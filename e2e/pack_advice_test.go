@@ -8,6 +8,7 @@ import (
 )
 
 func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
+	t.Parallel()
 	home := builtInPack(t).InstallationDetector().ByWrapper("kubectl", "ctrl1")
 	for _, c := range []struct {
 		command, version string
@@ -41,6 +42,7 @@ var (
 
 // A controller or router exits at startup if it advertises a name that is not in its certificate.
 func TestPackSteps_ChangeOfAdvertisedNameMentionsSANs(t *testing.T) {
+	t.Parallel()
 	pack, seen := builtInPack(t), 0
 	for _, l := range packStepLists(pack) {
 		for _, st := range l.expand(pack, plainValues) {
@@ -60,6 +62,7 @@ func TestPackSteps_ChangeOfAdvertisedNameMentionsSANs(t *testing.T) {
 
 // TestPackCommands_KnownPitfalls checks every command for mistakes that a shell would accept.
 func TestPackCommands_KnownPitfalls(t *testing.T) {
+	t.Parallel()
 	variable := regexp.MustCompile(`--[a-z]+-port "\$\{(\w+):`)
 	copiesDirectory := regexp.MustCompile(`cp -a "\$\{MY_(DATA)?DIR:[^}]*\}" `)
 	for _, c := range packCommands(t, builtInPack(t), func(string) string { return "" }) {

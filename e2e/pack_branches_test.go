@@ -54,6 +54,7 @@ func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.St
 }
 
 func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
+	t.Parallel()
 	const both, procedure = `without-quorum --ziti-version "\$.* --installation "\$`, `snapshot-db`
 	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), both, procedure)
 	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation "\$`, procedure)
@@ -66,6 +67,7 @@ func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 
 // The backup leaves the container before that stops, and the vulnerable version is replaced before the ports open.
 func TestQuorumRecovery_ShowsOneCompleteBranch(t *testing.T) {
+	t.Parallel()
 	foreign := map[string]string{"package": "docker|kubectl", "docker": "sudo|kubectl", "kubernetes": "sudo|docker"}
 	for _, c := range []struct{ version, installation, want string }{
 		{"v2.0.3", "package", `restore-from-db.*apt-get install.*agent list.*unblock`},
@@ -102,6 +104,7 @@ func checkOneVariablePerValue(t *testing.T, name string, steps []diagnosis.Step)
 }
 
 func TestPackProcedures_OneVariablePerValue(t *testing.T) {
+	t.Parallel()
 	for _, p := range packStepLists(builtInPack(t)) {
 		if slices.ContainsFunc(p.steps, func(st rules.RemediationStep) bool { return st.Recipe != "" }) {
 			checkOneVariablePerValue(t, p.id, p.expand(builtInPack(t), noneSet))
@@ -114,6 +117,7 @@ func TestPackProcedures_OneVariablePerValue(t *testing.T) {
 
 // After its check, a repair may only undo its temporary changes.
 func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
+	t.Parallel()
 	cleanup := regexp.MustCompile("^Unblock|^Delete the test|`raft.minClusterSize` back")
 	check := regexp.MustCompile(`(?i)confirm that|^wait `)
 	for _, r := range builtInPack(t).Recipes() {
@@ -137,6 +141,7 @@ func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
 }
 
 func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
+	t.Parallel()
 	const sequence = `systemctl restart.*systemctl restart|turn off its renewal|do not do this in a cluster`
 	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired-2.0")),
 		`recipe-renew-certificates --ziti-version 2.*recipe-controller-certificate.*restart.*-enddate`, sequence)
@@ -145,11 +150,13 @@ func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 }
 
 func TestRenewal_UpgradedPackageFallsBackToReissuing(t *testing.T) {
+	t.Parallel()
 	checkText(t, stepsText(recipeBranch(t, "recipe-renew-certificates", "2.0.3", "package")),
 		`upgraded from 1.x.*systemctl cat.*recipe-controller-certificate --ziti-version 2.0.3 --installation package.*systemctl start`, "")
 }
 
 func TestTwoBootstraps_ExportsWhatMustBeRecreated(t *testing.T) {
+	t.Parallel()
 	text := stepsText(remediation(t, "testdata/logs/two-bootstrapped-join"))
 	for _, kind := range strings.Fields(`identities services edge-routers configs config-types service-policies
 		edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers`) {

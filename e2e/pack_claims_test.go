@@ -18,6 +18,7 @@ func checkText(t *testing.T, text, want, not string) {
 }
 
 func TestKnownBug_IsNotClaimedInFixedVersion(t *testing.T) {
+	t.Parallel()
 	for _, s := range builtInPack(t).Signatures {
 		for i := 0; s.Bug != nil && i < len(s.Bug.Fixed); i++ {
 			if fixed := s.Bug.Fixed[i]; rules.IsVersion(fixed) {
@@ -35,6 +36,7 @@ func TestKnownBug_IsNotClaimedInFixedVersion(t *testing.T) {
 }
 
 func TestPackCommands_SearchMatchesWholeIndex(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	steps := stepList{steps: pack.Signature("cluster-change-failed-here").Steps.Get()}
 	_, filter, _ := strings.Cut(steps.expand(pack, func(string) string { return "11" })[0].Command, " | ")
@@ -52,6 +54,7 @@ func TestPackCommands_SearchMatchesWholeIndex(t *testing.T) {
 
 // A value that is used as a plain pattern also matches parts of dates and of other values.
 func TestPackCommands_SearchForValueIsExact(t *testing.T) {
+	t.Parallel()
 	loose := regexp.MustCompile(`grep (-[^wF ]+ )*["']?` + regexp.QuoteMeta(plainValue))
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		if loose.MatchString(c.command) {
@@ -61,6 +64,7 @@ func TestPackCommands_SearchForValueIsExact(t *testing.T) {
 }
 
 func TestPack_MissingPathNamesEveryCause(t *testing.T) {
+	t.Parallel()
 	for _, id := range []string{"circuit-no-path", "dial-no-path", "dial-no-path-between-routers"} {
 		_, out, _ := runZlog(t, "", "rules", "show", id)
 		checkText(t, out, "no-traversal.*disconnected from this controller", "")
@@ -68,6 +72,7 @@ func TestPack_MissingPathNamesEveryCause(t *testing.T) {
 }
 
 func TestPack_OnlyMissingConfigurationMeansUnconfigured(t *testing.T) {
+	t.Parallel()
 	for file, want := range map[string]bool{"config.yml": true, "/srv/ctrl.yaml": true, "JWT file /srv/a.jwt": false} {
 		_, out, _ := runZlog(t, "ERROR: "+file+" does not exist\n", "diagnose")
 		if strings.Contains(out, "package-not-configured") != want {
@@ -77,6 +82,7 @@ func TestPack_OnlyMissingConfigurationMeansUnconfigured(t *testing.T) {
 }
 
 func TestPack_MessageOfCustomBuildIsNotExpected(t *testing.T) {
+	t.Parallel()
 	for _, s := range builtInPack(t).Signatures {
 		if strings.Contains(s.Meaning.Get(), "No official version") && s.HarmlessNote != "" {
 			t.Errorf("%s: %s", s.ID, s.HarmlessNote)

@@ -122,6 +122,7 @@ func (v *verb) countArguments(words []string) (n int, unknownFlag string) {
 }
 
 func TestPackCommands_ExistInTheirVersions(t *testing.T) {
+	t.Parallel()
 	table := loadVerbTable(t)
 	set := builtInPack(t)
 	seen := 0
@@ -177,6 +178,7 @@ func TestPackCommands_ExistInTheirVersions(t *testing.T) {
 }
 
 func TestVerbTable_Validate(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		command, versions string
 		prose, right      bool

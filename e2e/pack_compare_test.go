@@ -12,6 +12,7 @@ import (
 
 // Two controllers that started from one database have the same names and IDs, whatever was edited since.
 func TestCompareClusters_ShowsEdits(t *testing.T) {
+	t.Parallel()
 	if _, err := exec.LookPath("jq"); err != nil {
 		t.Skip("jq is not installed")
 	}
@@ -53,6 +54,7 @@ func TestCompareClusters_ShowsEdits(t *testing.T) {
 
 // In the chart, a clustered controller's agent listens only on TCP.
 func TestRecipes_ReachTheAgentInKubernetes(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	in, _ := pack.InstallationDetector().ByID("kubernetes")
 	for _, r := range pack.Recipes() {
@@ -68,6 +70,7 @@ func TestRecipes_ReachTheAgentInKubernetes(t *testing.T) {
 }
 
 func TestRecovery_AcceptsBackupFromBeforeTheDowngrade(t *testing.T) {
+	t.Parallel()
 	const older, newer = `the running version or an older one`, `2.0.2 can read a backup from 2.0.3`
 	checkText(t, stepsText(recipeBranch(t, "recipe-recover-without-quorum", "2.0.3", "docker")), newer, older)
 	checkText(t, stepsText(recipeBranch(t, "recipe-recover-without-quorum", "2.0.2", "docker")), older, newer)

@@ -91,6 +91,7 @@ func fileCommandFaults(t *testing.T, command string) (faults []string, writes bo
 var movesRaftLog = regexp.MustCompile(`mv [^;&|]*raft\.db`)
 
 func TestPackCommands_LoseNoFileAndFailClosed(t *testing.T) {
+	t.Parallel()
 	commands, writers := fileCommands(t), 0
 	for _, command := range slices.Sorted(maps.Keys(commands)) {
 		faults, writes := fileCommandFaults(t, command)
@@ -108,6 +109,7 @@ func TestPackCommands_LoseNoFileAndFailClosed(t *testing.T) {
 
 // TestFileCommandFaults checks that the sandbox detects unsafe commands.
 func TestFileCommandFaults(t *testing.T) {
+	t.Parallel()
 	if runtime.GOOS != "linux" {
 		t.Skip("the commands need GNU tools")
 	}
@@ -128,6 +130,7 @@ func TestFileCommandFaults(t *testing.T) {
 
 // bbolt holds an flock on an open database. Unlike the sandbox, this test uses the real flock.
 func TestPackCommands_MoveDataRespectsLocks(t *testing.T) {
+	t.Parallel()
 	if _, err := exec.LookPath("flock"); err != nil {
 		t.Skip("flock is not installed")
 	}
@@ -149,6 +152,7 @@ func TestPackCommands_MoveDataRespectsLocks(t *testing.T) {
 
 // The reset raises minClusterSize, and must later leave the configuration as it found it.
 func TestPackCommands_MinClusterSizeIsRestored(t *testing.T) {
+	t.Parallel()
 	var edits []string
 	for command := range fileCommands(t) {
 		if strings.HasPrefix(command, "sudo sed") && strings.Contains(command, "#reset") {

@@ -16,6 +16,7 @@ func posixInstallations(pack *rules.Set, name string) map[string]rules.DetectedI
 }
 
 func TestPackCommands_AdaptToInstallation(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	at := posixInstallations(pack, "ziti-router-7d9c6bb5f4-x2x9k")
 	at["compose"] = pack.InstallationDetector().ByWrapper("compose", "ziti-router-1")
@@ -54,6 +55,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 }
 
 func TestPack_HasNoMisspelledPlaceholders(t *testing.T) {
+	t.Parallel()
 	for _, err := range builtInPack(t).Misspellings() {
 		t.Error(err)
 	}
@@ -61,6 +63,7 @@ func TestPack_HasNoMisspelledPlaceholders(t *testing.T) {
 
 // A rule file from before actions may have its own installation types, with rewrites.
 func TestRules_FormerRewritesStillApply(t *testing.T) {
+	t.Parallel()
 	set, err := rules.Load([]rules.File{{Name: "mine.yaml", Text: `version: 1
 installations:
   types:
@@ -78,6 +81,7 @@ installations:
 }
 
 func TestPackCommands_AddressTunnelerPod(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	pod := pack.InstallationDetector().ByWrapper("kubectl", "ziti-edge-tunnel-q4w8z")
 	for _, c := range packCommands(t, pack, plainValues) {

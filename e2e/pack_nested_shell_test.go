@@ -39,6 +39,7 @@ func hasValueInNestedScript(t *testing.T, command string) bool {
 // A nested shell parses its script again, which changes a value such as the password Pa$$word. It also cannot see the
 // user's unexported variables. Values must be passed as arguments instead.
 func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	installations := posixInstallations(pack, plainValue)
 	seen := map[[2]string]bool{}
@@ -61,6 +62,7 @@ func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 }
 
 func TestHasValueInNestedScript(t *testing.T) {
+	t.Parallel()
 	for command, want := range map[string]bool{
 		`sudo sh -c 'ls ` + plainValue + `'`:                        true,
 		`sudo sh -c 'ls '"${DIR:?the directory}"`:                   true,

@@ -68,6 +68,7 @@ func checkNoAlarm(t *testing.T, what string, lines []string) {
 // Lines are sampled at random and keep their order, as they do after filtering in a log store. zlog must not draw
 // conclusions from the missing lines.
 func TestPack_SampledHealthyLinesRaiseNoAlarm(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	names, logs := healthyLogs(t)
 	r := rand.New(rand.NewPCG(3, 2026))
@@ -102,6 +103,7 @@ var (
 )
 
 func TestPack_ProseRaisesNoAlarm(t *testing.T) {
+	t.Parallel()
 	r := rand.New(rand.NewPCG(5, 2026))
 	pick := func(words []string) string { return words[r.IntN(len(words))] }
 	var lines []string

@@ -54,6 +54,7 @@ func confirmedCause(m *rules.Meaning) string {
 const inventedError = "the quux lattice drifted past its third anchor while the second spindle was being rewound"
 
 func TestWrapper_InventedErrorHasNoCause(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	forEachWrapper(t, inventedError, func(sig *rules.Signature, wrapper, msg string) {
 		m := describeLine(pack, sig, msg)
@@ -67,6 +68,8 @@ func TestWrapper_InventedErrorHasNoCause(t *testing.T) {
 }
 
 func TestWrapper_InventedErrorIsQuotedWhole(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
 	seen := map[string]bool{}
 	forEachWrapper(t, inventedError, func(sig *rules.Signature, _, msg string) {
 		if seen[sig.ID] {
@@ -81,6 +84,7 @@ func TestWrapper_InventedErrorIsQuotedWhole(t *testing.T) {
 }
 
 func TestWrapper_KnownErrorChoosesTheCause(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	for _, inner := range []string{
 		"permission denied", "no space left on device", "connection refused", "x509: certificate signed by unknown authority",
@@ -94,6 +98,7 @@ func TestWrapper_KnownErrorChoosesTheCause(t *testing.T) {
 }
 
 func TestWrapper_ServerErrorStatusConfirmsNothing(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	for _, sig := range pack.Signatures {
 		for _, status := range []string{"500 Internal Server Error", "502 Bad Gateway", "503 Service Unavailable"} {
@@ -124,6 +129,8 @@ func linesOf(sig *rules.Signature) string {
 var advisedVersion = regexp.MustCompile(`(?i)\bup(?:grade|date)\b[^.]*? (\d+\.\d+\.\d+)`)
 
 func TestKnownBug_NeedsEvidence(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
 	pack, reported := builtInPack(t), 0
 	for _, sig := range pack.Signatures {
 		if sig.Bug == nil || linesOf(sig) == "" {
@@ -155,6 +162,8 @@ func TestKnownBug_NeedsEvidence(t *testing.T) {
 }
 
 func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
 	linux := regexp.MustCompile(`(?m)(?:^|[;|] *)(?:sudo|systemctl|journalctl|grep|ls|ss|ip|chmod|chown|resolvectl) `)
 	clue := cLine("07:00:00", "INFO", `loading identity: c:\windows\system32\config\anna.json`)
 	for _, sig := range builtInPack(t).Signatures {
@@ -174,6 +183,7 @@ func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 }
 
 func TestAnswer_ClaimsOnlyWhatItsLinesProve(t *testing.T) {
+	t.Parallel()
 	crash := strings.Replace(linesOf(builtInPack(t).Signature("defect-ziti-2064")), "channel.", "channel/vN.", 1)
 	unknown := func(at, print string) string {
 		return goLine(at, "error", "failed to find authenticator by fingerprint", "fingerprint", print)

@@ -69,6 +69,7 @@ func checkFollowedBy(t *testing.T, all []procedure, first, then string) {
 }
 
 func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
+	t.Parallel()
 	all := packProcedures(t)
 	for change, undo := range map[string]string{
 		`(?i)\btemporarily\b|(Create|Assign) \w+ temporary`: `^(Restore|Remove|Delete) `,
@@ -87,11 +88,13 @@ func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 
 // Files that root writes must be handed to the service user before the service needs them.
 func TestPackProcedures_EnrollmentAsRootRestoresOwnership(t *testing.T) {
+	t.Parallel()
 	checkFollowedBy(t, packProcedures(t), `\$ .*ziti router enroll`, `\$ .*chown .*/var/lib/ziti-router`)
 }
 
 // The packages, images and charts act on an empty data directory at startup.
 func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
+	t.Parallel()
 	move := regexp.MustCompile(`\$ .*mv .*raft\.db`)
 	start := regexp.MustCompile(`\$ .*systemctl (start|enable --now) ziti-controller`)
 	agent := regexp.MustCompile(`\$ .*ziti agent (cluster|controller)`)
@@ -135,6 +138,7 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 
 // Without a filter, ziti agent fails on a host that also runs a router.
 func TestPackCommands_AgentSelectsTheController(t *testing.T) {
+	t.Parallel()
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		if !strings.Contains(c.command, "ziti agent c") {
 			continue
@@ -151,6 +155,7 @@ func TestPackCommands_AgentSelectsTheController(t *testing.T) {
 
 // With the 1.x package, "@agent stack" runs in the controller's mount namespace, where it cannot reach a router.
 func TestPackCommands_StackDumpIsOfTheController(t *testing.T) {
+	t.Parallel()
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		if strings.HasPrefix(c.command, "ziti agent stack") && strings.Contains(c.step.Do+c.command, "router") {
 			t.Errorf("%s: %q has the command %s", c.ruleID, c.step.Do, c.command)
@@ -160,6 +165,7 @@ func TestPackCommands_StackDumpIsOfTheController(t *testing.T) {
 
 // Limiting steps to versions must not remove the step for which a procedure exists.
 func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	const restores = `\$ .*(restore-from-db|init-from-db|cluster recover|zlog rules show recipe-)`
 	for id, purpose := range map[string]string{
@@ -181,6 +187,7 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 
 // Every recipe is complete for every version and installation of a controller, or is known to be withheld.
 func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	withheld := map[string]bool{
 		"kubernetes recipe-controller-certificate": true, "kubernetes recipe-model-from-snapshot": true,
@@ -204,6 +211,7 @@ func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 
 // The steps that a reset, a restore or an enrollment depends on must have a command for every installation.
 func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	installations := posixInstallations(pack, "ctrl1")
 	restore := []string{`mv .*raft\.db`, `cat > .*restore\.db`, `(restore|init)-from-db`}
@@ -228,6 +236,7 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 }
 
 func TestPackProcedures_CommandDoesWhatTheStepSays(t *testing.T) {
+	t.Parallel()
 	promises := map[*regexp.Regexp]*regexp.Regexp{}
 	for instruction, command := range map[string]string{
 		`(?:^|, )(?i:install|reinstall|downgrade) `:   `install|modprobe|zlog rules`,
@@ -250,6 +259,7 @@ func TestPackProcedures_CommandDoesWhatTheStepSays(t *testing.T) {
 
 // Ports differ between installations, so a connectivity test must not assume one.
 func TestPackCommands_AssumeNoPort(t *testing.T) {
+	t.Parallel()
 	fixedPort := regexp.MustCompile(`nc -vz .* (1280|3022|6262|8441|10080)\b`)
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		if fixedPort.MatchString(c.command) {
@@ -260,6 +270,7 @@ func TestPackCommands_AssumeNoPort(t *testing.T) {
 
 // A workaround that needs one particular version must not reach versions that nobody has checked.
 func TestPackProcedures_PinnedVersionHasClosedRange(t *testing.T) {
+	t.Parallel()
 	pins := regexp.MustCompile(`(?i)(install|downgrade to|roll back to) (OpenZiti )?\d+\.\d+\.\d+( |,|\.$)|openziti=\d`)
 	seen := 0
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
@@ -276,6 +287,7 @@ func TestPackProcedures_PinnedVersionHasClosedRange(t *testing.T) {
 
 // The SDKs, the tunnelers and zrok are numbered independently of OpenZiti and of each other.
 func TestPack_ClientVersionNamesItsProduct(t *testing.T) {
+	t.Parallel()
 	version := regexp.MustCompile(`(?:^| )v?\d\.\d+(?:\.\d+)?(?:[ ,]|\.?$)`)
 	product := regexp.MustCompile(`(?i)ziti|sdk|controller|router|tunneler|zrok|desktop|TLS|polkit`)
 	for _, s := range builtInPack(t).Signatures {
@@ -299,6 +311,7 @@ func TestPack_ClientVersionNamesItsProduct(t *testing.T) {
 
 // A rule is useless if another one always answers for its messages.
 func TestPack_EveryTextReachesItsRule(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	verbs := regexp.MustCompile(`%[sdv]`)
 	for _, s := range pack.Signatures {
@@ -339,6 +352,7 @@ func diagnoseMessages(t *testing.T, messages ...string) []diagnosis.Diagnosis {
 
 // When a restart would lose data, the answer about the underlying fault must not advise one first.
 func TestPack_NoRestartWhereAnotherRuleForbidsIt(t *testing.T) {
+	t.Parallel()
 	restart := regexp.MustCompile(`\$ .*systemctl restart`)
 	for _, failure := range []string{
 		"failed to copy snapshot db to primary db location",
@@ -369,6 +383,7 @@ func TestPack_NoRestartWhereAnotherRuleForbidsIt(t *testing.T) {
 
 // Messages that look alike, but need different advice.
 func TestPack_AdviceFitsTheMessage(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct{ message, want, not string }{
 		{"E: Unable to locate package openziti-controller", "bash -s openziti-controller", "openziti-router"},
 		{"E: Unable to locate package ziti-edge-tunnel", "install-ubuntu.bash", "install.bash"},
@@ -392,6 +407,7 @@ func TestPack_AdviceFitsTheMessage(t *testing.T) {
 
 // A file that replaces a database must get the service's owner, whoever owns the backup.
 func TestPackCommands_RestoredDatabaseGetsItsOwner(t *testing.T) {
+	t.Parallel()
 	restores := regexp.MustCompile(`(cp|install) [^&;$]*\$\{?COPY|gzip -dc`)
 	seen := 0
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
@@ -407,6 +423,7 @@ func TestPackCommands_RestoredDatabaseGetsItsOwner(t *testing.T) {
 }
 
 func TestPack_InotifyLimitIsNotAResourceFault(t *testing.T) {
+	t.Parallel()
 	for _, cause := range []string{"too many open files", "no space left on device"} {
 		line := `{"level":"warning","msg":"could not enable file watching on identity","error":"` + cause +
 			`","time":"2026-03-04T03:00:00Z"}`

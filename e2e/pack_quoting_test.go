@@ -80,6 +80,7 @@ func checkInertEverywhere(t *testing.T, pack *rules.Set, script, hostile string)
 }
 
 func TestActions_KeepHostileValuesInert(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	for _, a := range pack.Actions() {
 		for _, first := range []string{" {x}", " ziti-edge-tunnel", " ziti-router", " ziti-controller"} {
@@ -96,6 +97,7 @@ func TestActions_KeepHostileValuesInert(t *testing.T) {
 }
 
 func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	values := hostileValues
 	if testing.Short() {
@@ -114,6 +116,7 @@ func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
 
 // PowerShell would expand "${NAME:?}" to nothing and run the command.
 func TestPackCommands_HaveNoPOSIXVariablesOnWindows(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	windows, _ := pack.InstallationDetector().ByID("windows")
 	for _, c := range packCommands(t, pack, noneSet) {
@@ -124,6 +127,7 @@ func TestPackCommands_HaveNoPOSIXVariablesOnWindows(t *testing.T) {
 }
 
 func TestActions_OmitHostileContainerNames(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	for _, a := range pack.Actions() {
 		call := "@" + a.Name + strings.Repeat(" ziti-router", len(a.Args))

@@ -15,6 +15,7 @@ var stopsController = regexp.MustCompile(`(?:@|systemctl )(stop|restart|disable|
 
 // zlog can warn about the loss of quorum only if a step declares that it stops a controller.
 func TestPackCommands_DeclareControllerStop(t *testing.T) {
+	t.Parallel()
 	seen := 0
 	for _, l := range packStepLists(builtInPack(t)) {
 		for _, st := range l.steps {
@@ -39,6 +40,7 @@ var (
 
 // Repeating an interrupted step must not destroy the only good copy.
 func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
+	t.Parallel()
 	seen := 0
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		for _, copied := range backupCommand.FindAllString(c.command, -1) {
@@ -54,6 +56,7 @@ func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
 
 // The default answer may show only the reference to a procedure, so the reference needs a warning of its own.
 func TestPackCommands_ReferenceToDestructiveRecipeHasWarning(t *testing.T) {
+	t.Parallel()
 	commands := packCommands(t, builtInPack(t), plainValues)
 	destructive := map[string]bool{}
 	for _, c := range commands {
@@ -74,6 +77,7 @@ func TestPackCommands_ReferenceToDestructiveRecipeHasWarning(t *testing.T) {
 
 // Prose cannot carry a warning or name a member, so a reset must be a step.
 func TestPack_ProseRemedyDoesNotReferToReset(t *testing.T) {
+	t.Parallel()
 	pack := builtInPack(t)
 	var resetsMember func(rules.RemediationStep) bool
 	resetsMember = func(st rules.RemediationStep) bool {

@@ -142,6 +142,7 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 
 // A command whose required variable is unset must fail without doing anything.
 func TestPackCommands_UnsetVariableRunsNothing(t *testing.T) {
+	t.Parallel()
 	for _, c := range packCommands(t, builtInPack(t), noneSet) {
 		if !strings.Contains(c.command, ":?") {
 			continue
@@ -161,6 +162,7 @@ var literalCapitals = regexp.MustCompile(`DB_DIR/save-RAFT_INDEX\.db|\b(ADVERTIS
 var barePlaceholder = regexp.MustCompile(`<[^>"]*>|\b[A-Z][A-Z_]{2,}\b`)
 
 func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
+	t.Parallel()
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		for _, call := range shellCalls(t, c.command, allSet) {
 			for _, arg := range call {
@@ -174,6 +176,7 @@ func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
 
 // A step that changes something locally must name its host. A step that can lose data or cause an outage must have a warning.
 func TestPackCommands_HaveHostAndWarning(t *testing.T) {
+	t.Parallel()
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		for _, call := range shellCalls(t, c.command, allSet) {
 			if c.readOnly && isMutating(call) {
@@ -228,6 +231,7 @@ func hasCommandPrefix(call, prefixes []string) bool {
 
 // When a controller is down or unreachable, ziti commands do not work, so a remedy must not start with one.
 func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
+	t.Parallel()
 	down := []string{"asymmetric-network-partition", "database-corrupt", "database-locked", "database-too-new", "disk-full", "join-unreachable",
 		"network-partition", "quorum-loss", "storage-unwritable",
 		"advertise-address-unresolvable", "config-file-missing", "config-malformed", "config-missing-advertise-address",
@@ -249,6 +253,7 @@ func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
 
 // TestShellCalls checks that the helpers in this file detect dangerous commands.
 func TestShellCalls(t *testing.T) {
+	t.Parallel()
 	for command, want := range map[string][]string{
 		`sudo mkdir old && sudo mv "${DATADIR:?the folder}" old/`: {"sudo mkdir old"}, // mkdir would still run
 		`sudo mv "${DATADIR:?the folder}" old/; sudo rm -r old`:   nil,

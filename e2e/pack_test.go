@@ -61,13 +61,13 @@ func anyMatches(alternatives []rules.Condition, e *event.Event) bool {
 // runZlog runs zlog in the test's process.
 func runZlog(t *testing.T, stdin string, args ...string) (code int, out, errOut string) {
 	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	var o, e bytes.Buffer
 	code = cmd.Main(args, strings.NewReader(stdin), &o, &e, defaultRules)
 	return code, o.String(), e.String()
 }
 
 func TestPack_SamplesPass(t *testing.T) {
+	t.Parallel()
 	if code, out, errOut := runZlog(t, "", "rules", "test"); code != 0 {
 		t.Errorf("exit %d\n%s%s", code, out, errOut)
 	}
@@ -90,6 +90,7 @@ func TestPack_SamplesPass(t *testing.T) {
 
 // A typo in an alternative would go unnoticed if no sample matched it. One wording of a quote is enough.
 func TestPack_EveryAlternativeHasASample(t *testing.T) {
+	t.Parallel()
 	for _, sig := range builtInPack(t).Signatures {
 		met, quoted := make([]bool, len(sig.When)), map[string]bool{}
 		for _, text := range sig.Samples.Get().Match {
@@ -113,6 +114,7 @@ func TestPack_EveryAlternativeHasASample(t *testing.T) {
 // Match evaluates only the alternatives whose literal text occurs in a record. That must find the same signatures as
 // evaluating all of them.
 func TestPack_IndexedMatchEqualsFullScan(t *testing.T) {
+	t.Parallel()
 	set := builtInPack(t)
 	n := 0
 	for _, of := range set.Signatures {

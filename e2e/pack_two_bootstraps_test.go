@@ -154,6 +154,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 }
 
 func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
+	t.Parallel()
 	// Only the API port and, without labels in the log, the Kubernetes names are left to the reader.
 	unknown, allowed := regexp.MustCompile(`\$\{\w+:\?|<[a-z-]+>`), regexp.MustCompile(`(?i)port|namespace|deployment|claim`)
 	for _, c := range separateClusterCases {
@@ -190,6 +191,7 @@ func matchesPattern(pattern, text string) bool { return regexp.MustCompile(patte
 
 // A cluster with two other voters keeps quorum during the join, and a running controller needs no start.
 func TestTwoBootstraps_AddsVoterToLargerCluster(t *testing.T) {
+	t.Parallel()
 	dir := separateClusterCases[1].install(t, controllerInstallations[1])
 	for _, node := range []string{"ctrl1", "ctrl2"} {
 		path := filepath.Join(dir, node+".log")
@@ -211,6 +213,7 @@ func TestTwoBootstraps_AddsVoterToLargerCluster(t *testing.T) {
 
 // The procedure ends by comparing the new logs with a report of the old ones.
 func TestTwoBootstraps_LastStepConfirmsRepair(t *testing.T) {
+	t.Parallel()
 	logs, before := separateClusterCases[0].install(t, controllerInstallations[0]), filepath.Join(t.TempDir(), "before.json")
 	runZlog(t, "", "-o", before, logs)
 	if status, out, _ := runZlog(t, "", "--after", before, logs); status == 0 {

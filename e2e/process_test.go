@@ -50,6 +50,7 @@ func exitStatus(t *testing.T, err error) string {
 }
 
 func TestOutput_FailedWriteKeepsOldReport(t *testing.T) {
+	t.Parallel()
 	log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), diskFullLine)
 	for _, old := range []string{"", "the report before\n"} {
 		dir := t.TempDir()
@@ -241,6 +242,7 @@ func (r *repeatReader) Read(p []byte) (int, error) {
 
 // Long lines, NUL bytes and unterminated records must not increase memory use without limit.
 func TestInput_MemoryIsBounded(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	const maxRSS = 160 << 20 // an empty log takes about 40 MB
 

@@ -326,6 +326,7 @@ func TestTUI_LogsOnStdin(t *testing.T) {
 }
 
 func TestTUI_WithoutTerminalPrintsReport(t *testing.T) {
+	t.Parallel()
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -29,6 +29,7 @@ func hasLimitation(r *diagnosis.Result, id string) bool {
 }
 
 func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
+	t.Parallel()
 	connects := func(minutesApart int) (log string) {
 		for i := range 3 {
 			log += fmt.Sprintf("(7)[2026-04-02T%s.000Z]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() "+
@@ -56,6 +57,7 @@ func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
 }
 
 func TestQuiet_LongControllerLogNeedsNoStartup(t *testing.T) {
+	t.Parallel()
 	for hours, want := range map[int]bool{1: true, 8: false} {
 		log := ""
 		for i := range hours * 120 {
@@ -68,6 +70,7 @@ func TestQuiet_LongControllerLogNeedsNoStartup(t *testing.T) {
 }
 
 func TestQuiet_LogsThatEndWithAnOutageDoNotEndTheInput(t *testing.T) {
+	t.Parallel()
 	logs := busyRouters(3, 4)
 	for i := range 4 {
 		for second := 3600; second < 4800; second += 20 {
@@ -81,6 +84,7 @@ func TestQuiet_LogsThatEndWithAnOutageDoNotEndTheInput(t *testing.T) {
 }
 
 func TestQuiet_GreenAnswerMentionsEarlierRunOfFailedDials(t *testing.T) {
+	t.Parallel()
 	for want, seconds := range [][]int{{0, 100}, {0, 130, 770, 790, 810, 830}} {
 		logs := busyRouters(3, 4)
 		for _, second := range seconds {
@@ -94,6 +98,7 @@ func TestQuiet_GreenAnswerMentionsEarlierRunOfFailedDials(t *testing.T) {
 }
 
 func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
+	t.Parallel()
 	noDNS := func(from, to int) (log string) {
 		for second := from; second <= to; second += 10 {
 			log += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
@@ -123,6 +128,7 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 }
 
 func TestQuiet_BriefLoginFailureIsNotBlamed(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		logins          []string
 		failing, blamed bool
@@ -149,6 +155,7 @@ func TestQuiet_BriefLoginFailureIsNotBlamed(t *testing.T) {
 }
 
 func TestQuiet_WakingLaptopDoesNotBeginOutage(t *testing.T) {
+	t.Parallel()
 	logs := busyRouters(3, 4)
 	logs["laptop.log"] = cLine("09:52:00", "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
 	for second := 7200; second < 8400; second += 20 {

@@ -35,6 +35,7 @@ time="2026-11-22T19:00:05Z" level=info msg="entering leader state" leader="Node 
 
 // The wait is logged in nanoseconds in JSON and as a duration in text.
 func TestRaft_TimeoutsTooTightNeedsShortWait(t *testing.T) {
+	t.Parallel()
 	for wait, want := range map[string]bool{"60.5ms": true, "60500000": true, "299.9ms": true, "301ms": false, "3.0004s": false, "3000400000": false, "1m2s": false} {
 		lines := electedLeaderLines
 		for i := range 6 {
@@ -59,6 +60,7 @@ func TestRaft_TimeoutsTooTightNeedsShortWait(t *testing.T) {
 // A joining controller with a higher term had its own cluster, unless it first accepted entries from the leader. In
 // that case it won an ordinary election.
 func TestRaft_ElectionAfterJoinIsNotASecondCluster(t *testing.T) {
+	t.Parallel()
 	const (
 		joins  = `time="2026-11-22T19:01:00Z" level=info msg="updating configuration" command=AddVoter server-addr="tls:127.0.0.2:6262" server-id=ctrl2` + "\n"
 		takes  = `time="2026-11-22T19:01:01Z" level=info msg="pipelining replication" peer="{Voter ctrl2 tls:127.0.0.2:6262}"` + "\n"

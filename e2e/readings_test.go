@@ -13,6 +13,7 @@ import (
 
 // The stages read only one of the records that have the same digest. Reading each of them must give the same.
 func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
+	t.Parallel()
 	type key struct {
 		signature string
 		digest    uint64

@@ -12,7 +12,6 @@ import (
 
 // Each example in the README must show the start of the command's actual output.
 func TestReadme_ShowsActualOutput(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
 		t.Setenv(name, "")
 	}
@@ -42,6 +41,7 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 }
 
 func TestReadme_CheckCommandMatchesCI(t *testing.T) {
+	t.Parallel()
 	if !strings.Contains(readText(t, "README.md"), "$ ./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\n./check.sh </dev/null") {
 		t.Error("the README and .ci/run do not run the same command")
 	}

@@ -39,6 +39,7 @@ func firstFinding(t *testing.T, logs dialLogs) *diagnosis.Diagnosis {
 }
 
 func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
+	t.Parallel()
 	shutdown := goLine("07:59:59", "info", "shutting down ziti router")
 	start := goLine("08:19:58", "info", "starting ziti router", "routerId", "rb")
 	stray := goLine("07:58:00", "error", "failure accepting edge channel", "error", "no api session found for token [x], fingerprint: [y], subjects [z]")
@@ -73,6 +74,7 @@ func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
 }
 
 func TestReasoning_MissingLogIsNotChecked(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	logs.loseRouter(0, refusedInC)
 	logs.continueWorking()
@@ -96,6 +98,7 @@ func relatedChanges(d *diagnosis.Diagnosis) (labels []string) {
 }
 
 func TestReasoning_UnrelatedChangesAreOnlyListed(t *testing.T) {
+	t.Parallel()
 	for _, reason := range []string{refusedInC, timedOutInC} {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += modelWrite("07:59:50", "EdgeRouterPolicy")
@@ -110,6 +113,7 @@ func TestReasoning_UnrelatedChangesAreOnlyListed(t *testing.T) {
 }
 
 func TestReasoning_ChangeMustBeAbleToCauseTheFailure(t *testing.T) {
+	t.Parallel()
 	for entity, want := range map[string]int{"ServicePolicy": 1, "AuthPolicy": 0} {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += modelWrite("07:59:50", entity)
@@ -125,6 +129,7 @@ func TestReasoning_ChangeMustBeAbleToCauseTheFailure(t *testing.T) {
 }
 
 func TestReasoning_RestartOfTheFailingNode(t *testing.T) {
+	t.Parallel()
 	for hasEarlierLines, want := range map[bool]int{true: 1, false: 0} {
 		logs := workingNetwork()
 		if !hasEarlierLines {
@@ -140,6 +145,7 @@ func TestReasoning_RestartOfTheFailingNode(t *testing.T) {
 }
 
 func TestReasoning_BackendAddressChanged(t *testing.T) {
+	t.Parallel()
 	for address, want := range map[string]int{"10.1.1.5:5432": 0, "10.1.1.5:543": 1} {
 		logs := workingNetwork()
 		logs["host.log"] += cLine("07:59:30", "INFO", "hosting server_address[tcp:"+address+"] service[billing]")
@@ -154,6 +160,7 @@ func TestReasoning_BackendAddressChanged(t *testing.T) {
 }
 
 func TestReasoning_OnlyATimeoutIsCalledOne(t *testing.T) {
+	t.Parallel()
 	for reason, want := range map[string]bool{"connection timed out": true, "address not available": false, "no buffer space available": false} {
 		logs := workingNetwork()
 		for second := 0; second < 1200; second += 30 {
@@ -167,6 +174,7 @@ func TestReasoning_OnlyATimeoutIsCalledOne(t *testing.T) {
 }
 
 func TestReasoning_NewMessageNeedsNoRule(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	say := func(clock, text string) {
 		logs["router-b.log"] += goLine(clock, "info", text, "func", "github.com/openziti/ziti/router.run",
@@ -187,6 +195,7 @@ func TestReasoning_NewMessageNeedsNoRule(t *testing.T) {
 }
 
 func TestReasoning_CommonFactorNeedsSuccesses(t *testing.T) {
+	t.Parallel()
 	for _, othersSucceed := range []bool{true, false} {
 		logs := workingNetwork()
 		for second := 0; second < 1200; second += 30 {
@@ -204,6 +213,7 @@ func TestReasoning_CommonFactorNeedsSuccesses(t *testing.T) {
 }
 
 func TestReasoning_Schedule(t *testing.T) {
+	t.Parallel()
 	for third, want := range map[int]bool{8: true, 11: false} {
 		logs := workingNetwork()
 		for _, hour := range []int{0, 4, third} {
@@ -216,6 +226,7 @@ func TestReasoning_Schedule(t *testing.T) {
 }
 
 func TestReasoning_SharedIdentityNeedsTwoHosts(t *testing.T) {
+	t.Parallel()
 	for hosts, want := range map[int]bool{1: false, 2: true} {
 		logs := workingNetwork()
 		for i := range 30 {
@@ -229,6 +240,7 @@ func TestReasoning_SharedIdentityNeedsTwoHosts(t *testing.T) {
 }
 
 func TestReasoning_ResetNamesItsTargetOrIsWithheld(t *testing.T) {
+	t.Parallel()
 	for mismatchAt, want := range map[string]bool{"08:00:09": true, "15:00:00": false} {
 		d := firstFinding(t, dialLogs{"ctrl2.log": goLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
 			goLine("08:00:03", "info", "raft cluster bootstrap complete") +
@@ -243,6 +255,7 @@ func TestReasoning_ResetNamesItsTargetOrIsWithheld(t *testing.T) {
 }
 
 func TestReasoning_FaultNameSelectsItsFinding(t *testing.T) {
+	t.Parallel()
 	const network = "testdata/networks/router-machine-dead"
 	for flag, want := range map[string]bool{"--only": true, "--skip": false} {
 		found := slices.ContainsFunc(diagnoseJSON(t, "", flag, "node-down", network).Diagnoses,
@@ -254,6 +267,7 @@ func TestReasoning_FaultNameSelectsItsFinding(t *testing.T) {
 }
 
 func TestReasoning_ChangeOrdersTheCauses(t *testing.T) {
+	t.Parallel()
 	for entity, first := range map[string]bool{"ServicePolicy": true, "AuthPolicy": false} {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += modelWrite("07:59:50", entity)
@@ -268,6 +282,7 @@ func TestReasoning_ChangeOrdersTheCauses(t *testing.T) {
 }
 
 func TestReasoning_StepsDoNotAskWhatIsAnswered(t *testing.T) {
+	t.Parallel()
 	rejected := func(why string) string { return goLine("08:00:00", "error", "responded with error", "error", why) }
 	lost := goLine("08:00:00", "warning", "disconnected", "routerId", "rb",
 		"file", "github.com/openziti/ziti/controller/handler_ctrl/close.go:49")
@@ -286,6 +301,7 @@ func TestReasoning_StepsDoNotAskWhatIsAnswered(t *testing.T) {
 }
 
 func TestReasoning_RouterThatRestartsIntoAnOutage(t *testing.T) {
+	t.Parallel()
 	logs := workingNetwork()
 	for second := 0; second < 600; second += 20 {
 		at := secondsAfterEight(second)

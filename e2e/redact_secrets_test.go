@@ -134,11 +134,11 @@ func plantSecrets(t *testing.T) (dir string, secrets []string) {
 
 // No planted value may appear in any report, bundle or redacted copy.
 func TestRedact_PlantedSecretsNeverLeak(t *testing.T) {
+	t.Parallel()
 	if len(plantedSecrets) < 60 {
 		t.Fatalf("only %d places", len(plantedSecrets))
 	}
 	dir, secrets := plantSecrets(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	out := t.TempDir()
 	for _, args := range [][]string{
 		{"report", dir, "-o", out + "/r.html", "-o", out + "/r.md", "-o", out + "/r.json", "-o", out + "/r.sarif", "-o", out + "/r.xml", "-o", out + "/r.txt"},

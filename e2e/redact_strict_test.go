@@ -12,6 +12,7 @@ import (
 
 // Strict redaction removes unknown words, but must leave the messages that rules match unchanged.
 func TestRedact_StrictKeepsPackTexts(t *testing.T) {
+	t.Parallel()
 	data, err := fs.ReadFile(defaultRules, "pack/redaction/statements.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -48,6 +48,7 @@ func incidents(r *diagnosis.Result) string {
 
 // The way in which logs are handed over does not change what is decided about them.
 func TestFindings_SameInEveryContainer(t *testing.T) {
+	t.Parallel()
 	for i, dir := range fixtureDirs(t) {
 		if testing.Short() && i%8 != 0 {
 			continue
@@ -70,6 +71,7 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 }
 
 func TestFindings_SameFromMCP(t *testing.T) {
+	t.Parallel()
 	bin := buildZlog(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
@@ -106,6 +108,8 @@ func unrelatedCluster(t *testing.T) string {
 }
 
 func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
 	healthy := unrelatedCluster(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
@@ -131,6 +135,7 @@ func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
 
 // An error that no rule matches counts against the cluster that logged it, and only against that one.
 func TestClusters_UnknownErrorBelongsToItsCluster(t *testing.T) {
+	t.Parallel()
 	for level, want := range map[string]diagnosis.Verdict{"fatal": diagnosis.Problem, "error": diagnosis.NotAssessable} {
 		broken := unrelatedCluster(t)
 		_, data := readLog(t, filepath.Join(broken, "zeta2.log"))

@@ -1,4 +1,11 @@
 // Package e2e tests zlog from the command line. It also checks the pack, the documentation and the source tree.
+//
+// A test calls t.Parallel unless it does one of the following:
+//   - It changes the environment or the working directory.
+//   - It sends a signal or uses a terminal, and so depends on timing.
+//   - It writes a program and runs it, or closes a pipe and expects the other end to notice. A process that another test
+//     is starting would briefly hold the file open (golang/go#22315).
+//   - It picks a free port for a server.
 package e2e
 
 import (
@@ -7,6 +14,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"testing"
 
 	"zlog/cmd"
@@ -30,9 +38,15 @@ func (r rootDirRunner) Run() int {
 	if err != nil {
 		panic(err)
 	}
-	if err := errors.Join(os.Chdir(root), os.Setenv(rootEnv, root)); err != nil {
+	if err := errors.Join(
+		os.Chdir(root),
+		os.Setenv(rootEnv, root),
+		os.Setenv("XDG_CONFIG_HOME", os.DevNull), // not a directory, so none of the user's rules are found below it
+		os.Unsetenv("GOGC"),                      // a child process tunes its garbage collector as it does for a user
+	); err != nil {
 		panic(err)
 	}
+	debug.SetGCPercent(400) // every run of zlog loads the rules, which causes several collections at the default of 100
 	defaultRules = os.DirFS(root)
 	return r.M.Run()
 }
@@ -46,6 +60,7 @@ func TestMain(m *testing.M) {
 
 // TestScript runs the scripts in e2e/testdata/script, in which $LOGS is testdata/logs.
 func TestScript(t *testing.T) {
+	t.Parallel()
 	logs, err := filepath.Abs(filepath.Join("testdata", "logs"))
 	if err != nil {
 		t.Fatal(err)

@@ -29,6 +29,7 @@ var restrictedImports = map[string]map[string]string{
 
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
 func TestSecurity_RestrictedImports(t *testing.T) {
+	t.Parallel()
 	for _, file := range goFiles(t) {
 		if !isInProduct(file) {
 			continue
@@ -51,6 +52,7 @@ func TestSecurity_RestrictedImports(t *testing.T) {
 
 // Only the code that handles --from may create an HTTP client.
 func TestSecurity_StoreIsOpenedInOnePlace(t *testing.T) {
+	t.Parallel()
 	opened := map[string]int{}
 	for _, file := range goFiles(t) {
 		if strings.HasSuffix(file, "_test.go") {
@@ -94,7 +96,6 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 		}
 		return c.ProcessState.ExitCode()
 	}
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	logs := filepath.Join("testdata", "logs", "two-bootstrapped-join")
 	for _, args := range [][]string{{"diagnose", logs}, {"timeline", logs}, {"state", logs}, {"preflight", "--joiner", "ctrl2", logs}, {"report", "-o", "html=-", logs},
 		{"bundle", "-o", filepath.Join(t.TempDir(), "t.tar.gz"), logs}, {"version"}, {"rules", "list"}} {
@@ -119,12 +120,13 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 // The linker keeps only reachable code, so the symbol table shows that neither zlog nor its dependencies can accept
 // connections.
 func TestSecurity_BinaryCannotListen(t *testing.T) {
+	t.Parallel()
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("NOT TESTED: builds the binary and needs Linux symbol names")
 	}
 	bin := filepath.Join(t.TempDir(), "zlog")
 	build := exec.Command("go", "build", "-trimpath", "-o", bin, ".") // as a release is built
-	build.Env = append(build.Environ(), "CGO_ENABLED=0")
+	build.Env = append(build.Environ(), "CGO_ENABLED=0", "GOGC=400")  // GOGC speeds up the compiler
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

@@ -12,6 +12,8 @@ import (
 // An incident that is ongoing at the end of the logs is reported for any range that includes the end, and one that was
 // resolved earlier is not.
 func TestSince_ReportsWhatReachesIntoTheRange(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			whole := diagnoseJSON(t, "", dir)

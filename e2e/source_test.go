@@ -33,6 +33,7 @@ func isInProduct(file string) bool {
 
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
 func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	texts := signatureTexts(t)
 	if len(texts) < 100 {
@@ -64,6 +65,7 @@ func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 
 // An effect compared with a string literal would compile even if the literal were misspelled.
 func TestSource_EffectsUseConstants(t *testing.T) {
+	t.Parallel()
 	seen := 0
 	effects := func(e ast.Expr) bool {
 		sel, ok := e.(*ast.SelectorExpr)
@@ -162,6 +164,7 @@ func collectTexts(want any, into map[string]bool) {
 
 // Paths on a developer's machine must not be published.
 func TestSource_HasNoLocalPaths(t *testing.T) {
+	t.Parallel()
 	place := regexp.MustCompile(`(^|[^A-Za-z0-9_])/(tmp|root|work|farm)/[A-Za-z0-9_]`)
 	walkProject(t, func(name string) {
 		data, err := os.ReadFile(name)

@@ -10,6 +10,7 @@ import (
 // A certificate problem at startup must not be reported as a malformed configuration. Loading an identity does not
 // check its dates, its issuer or that its key matches, so those never fail the startup.
 func TestStartup_FailureNamesItsCause(t *testing.T) {
+	t.Parallel()
 	for reason, want := range map[string]string{
 		"error loading [edge.enrollment.signingCert]: detected existing key [/etc/ca.key] and failed to load it: " +
 			"x509: failed to parse EC private key": "start-certificate-not-valid",

@@ -93,7 +93,6 @@ func protoField(field uint64, data []byte) []byte {
 // Logs sent by each collector must have the same diagnoses as the files, without any additional flag.
 func TestVictoriaLogs_EveryCollector(t *testing.T) {
 	base := victoriaLogsURL(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	client := putFile(t, filepath.Join(t.TempDir(), "laptop.log"), `(77)[        0.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:1153 run() starting ziti-edge-tunnel
 (77)[      120.250]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2c3D4/Connecting](billing) failed to connect, reason=service sv1 has no terminators
 `)

@@ -20,7 +20,6 @@ import (
 // the same verdict for each cluster.
 func TestVictoriaLogs_SameDiagnosesAsFiles(t *testing.T) {
 	base := victoriaLogsURL(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	run := strconv.FormatInt(time.Now().UnixNano(), 36) // identifies this run's lines in a long-running store
 	cases := fixtureLogs(t)
 	for name, files := range cases {
@@ -55,11 +54,11 @@ func TestVictoriaLogs_SameDiagnosesAsFiles(t *testing.T) {
 
 // OpenSearch must yield the same diagnoses as the files when it uses the mapping from docs/stores.md.
 func TestOpenSearch_SameDiagnosesAsFiles(t *testing.T) {
+	t.Parallel()
 	base := strings.TrimSuffix(os.Getenv("ZLOG_TEST_OPENSEARCH_URL"), "/")
 	if base == "" {
 		t.Skip("NOT RUN: set ZLOG_TEST_OPENSEARCH_URL to an OpenSearch server on loopback that the test may write to")
 	}
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	manual, err := os.ReadFile("docs/stores.md")
 	if err != nil {
 		t.Fatal(err)

@@ -33,8 +33,8 @@ type variant struct {
 
 // Logs have the same diagnoses regardless of their formatter, their collector's wrapper and their archive format.
 func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	for i, name := range transcodedFixtures {
 		dir := filepath.Join("testdata", "logs", name)
 		logs := loadFixture(t, dir)
@@ -301,8 +301,8 @@ func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 }
 
 func TestPrefilter_DoesNotChangeReport(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("no cases (%v)", err)

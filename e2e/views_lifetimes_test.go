@@ -17,6 +17,7 @@ func zrokLine(after time.Duration, level, message string) string {
 }
 
 func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
+	t.Parallel()
 	const ready = "access your zrok share: https://demo.share.example.com"
 	log := zrokLine(0, "info", ready) + zrokLine(time.Hour, "info", ready)
 	for i := range 6 {
@@ -44,6 +45,7 @@ func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
 
 // zrok prints its fatal errors without a timestamp, and only a reserved share logs a line before it is ready.
 func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
+	t.Parallel()
 	const (
 		ready   = "access your zrok share: https://demo.share.example.com"
 		target  = "sharing target: 'http://127.0.0.1:3000'"
@@ -75,6 +77,7 @@ func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
 }
 
 func TestViews_LineWithoutTimestampHasOnlyALowerBound(t *testing.T) {
+	t.Parallel()
 	for _, last := range []string{
 		"panic: runtime error: index out of range [3] with length 3\n",
 		"[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n",
@@ -101,6 +104,7 @@ func TestViews_LineWithoutTimestampHasOnlyALowerBound(t *testing.T) {
 }
 
 func TestViews_FailedStartsWithoutTimestamps(t *testing.T) {
+	t.Parallel()
 	const failure = "[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n"
 	log := zrokLine(0, "info", "[] -> GET /") + strings.Repeat(failure, 3) +
 		zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
@@ -112,6 +116,7 @@ func TestViews_FailedStartsWithoutTimestamps(t *testing.T) {
 
 // A server that logs nothing while all is well has not been asleep.
 func TestViews_QuietApplicationHasRecovered(t *testing.T) {
+	t.Parallel()
 	const failure = "failed to check if service list update is available"
 	log := zrokLine(0, "info", "access your zrok share: https://demo.share.example.com")
 	for minute := 60; minute <= 90; minute++ {
@@ -124,6 +129,7 @@ func TestViews_QuietApplicationHasRecovered(t *testing.T) {
 }
 
 func TestViews_RestartWithoutShutdownLine(t *testing.T) {
+	t.Parallel()
 	var log string
 	for hour := range 3 {
 		start := time.Duration(hour) * time.Hour
@@ -142,6 +148,7 @@ func TestViews_RestartWithoutShutdownLine(t *testing.T) {
 }
 
 func TestViews_RemovedMemberFollowsNobody(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "state", "--at", "2026-11-22 19:32:35", "testdata/logs/two-bootstrapped-join")
 	if !strings.Contains(out, "ctrl2: removed from the cluster at 19:32:32") {
 		t.Error(out)
@@ -149,6 +156,7 @@ func TestViews_RemovedMemberFollowsNobody(t *testing.T) {
 }
 
 func TestViews_SilenceBetweenRequestsIsNoRecovery(t *testing.T) {
+	t.Parallel()
 	const failure = "error proxying: dial tcp 127.0.0.1:3000: connect: connection refused"
 	log := zrokLine(0, "info", "access your zrok share: https://demo.share.example.com")
 	for _, start := range []time.Duration{time.Hour, 6 * time.Hour} {

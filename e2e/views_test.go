@@ -102,6 +102,7 @@ func (v *views) checkIncidents(t *testing.T) {
 }
 
 func TestViews_AgreeWithAnswer(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
@@ -113,6 +114,7 @@ func TestViews_AgreeWithAnswer(t *testing.T) {
 }
 
 func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
+	t.Parallel()
 	skipIfShort(t)
 	for name, want := range map[string]struct {
 		involved  string
@@ -138,6 +140,7 @@ func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 }
 
 func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "state", "--at", "2026-08-31 10:40", "testdata/networks/site-uplink-down")
 	if strings.Count(unwrap(out), "but not yet noticed here") != 3 {
 		t.Error(out)
@@ -145,6 +148,7 @@ func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
 }
 
 func TestViews_LogsDoNotEndWithTheTimeRange(t *testing.T) {
+	t.Parallel()
 	args := []string{"--until", "2026-08-31 11:00", "testdata/networks/site-uplink-down"}
 	for _, command := range [][]string{{"timeline"}, {"diagnose", "-v"}} {
 		if _, out, _ := runZlog(t, "", append(command, args...)...); strings.Contains(unwrap(out), "log ends") {
@@ -154,6 +158,7 @@ func TestViews_LogsDoNotEndWithTheTimeRange(t *testing.T) {
 }
 
 func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
+	t.Parallel()
 	_, events := runJSON[[]diagnosis.Moment](t, "timeline", "--node", "ctrl1", "testdata/networks/site-uplink-down")
 	i := slices.IndexFunc(events,
 		func(m diagnosis.Moment) bool { return m.What == "control channel to er-bergen down" })
@@ -163,6 +168,7 @@ func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
 }
 
 func TestViews_HostingIsDoubtedDuringAnIncident(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "timeline", "testdata/networks/partial-upgrade")
 	if !strings.Contains(unwrap(out), "configured to host pacs, but it is unavailable") {
 		t.Error(out)
@@ -173,6 +179,7 @@ func TestViews_HostingIsDoubtedDuringAnIncident(t *testing.T) {
 }
 
 func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
+	t.Parallel()
 	inIncident := map[string]bool{"link-heartbeat-missing": true, "tls-handshake-failed": false}
 	for _, name := range []string{"site-uplink-down", "partial-upgrade"} {
 		r := diagnoseJSON(t, "", "testdata/networks/"+name)
@@ -192,6 +199,7 @@ func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
 }
 
 func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
+	t.Parallel()
 	r := diagnoseJSON(t, "", "testdata/networks/partial-upgrade")
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "dial-nobody-hosts" })
 	if d := r.Diagnoses[i]; d.Headline != "" || !strings.Contains(d.Summary, "billing-api, inventory and pacs") {
@@ -201,6 +209,7 @@ func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
 
 // The router is back at 12:22:53, and nobody dials its services for some time.
 func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
+	t.Parallel()
 	for until, want := range map[string]string{"12:20": "ongoing since", "12:28": "resolved · 31 Aug 10:32:21 to 12:2"} {
 		_, out, _ := runZlog(t, "", "--until", "2026-08-31 "+until, "testdata/networks/site-uplink-down")
 		if !strings.Contains(out, want) {
@@ -210,6 +219,7 @@ func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
 }
 
 func TestViews_NodeFilterKeepsTheIncidentThatAffectsTheNode(t *testing.T) {
+	t.Parallel()
 	for _, node := range []string{"ci-runner", "turku-app01"} {
 		if code, out, _ := runZlog(t, "", "--node", node, "testdata/networks/partial-upgrade"); code != 1 ||
 			!strings.Contains(out, "The cluster is read-only") {
@@ -219,6 +229,7 @@ func TestViews_NodeFilterKeepsTheIncidentThatAffectsTheNode(t *testing.T) {
 }
 
 func TestViews_ExitKeepsItsTimeAtTheEndOfTheRange(t *testing.T) {
+	t.Parallel()
 	_, out, _ := runZlog(t, "", "timeline", "--until", "2026-05-04 15:23:45", "testdata/networks/partial-upgrade")
 	if !strings.Contains(out, "15:23:25.261  turku-app01: stopped cleanly") {
 		t.Error(out)
@@ -226,6 +237,7 @@ func TestViews_ExitKeepsItsTimeAtTheEndOfTheRange(t *testing.T) {
 }
 
 func TestViews_InformationalLineIsNoError(t *testing.T) {
+	t.Parallel()
 	for level, want := range map[event.Level]bool{event.LevelInfo: false, event.LevelError: true} {
 		const text = "the frobnicator was closed"
 		if m := builtInPack(t).Meaning(&event.Event{Level: level, Msg: text, Text: text}); (m != nil) != want {
@@ -235,6 +247,7 @@ func TestViews_InformationalLineIsNoError(t *testing.T) {
 }
 
 func TestViews_LinkOutageIsPartOfItsIncident(t *testing.T) {
+	t.Parallel()
 	r := diagnoseJSON(t, "", "testdata/networks/site-uplink-down")
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
 	if i < 0 || r.Diagnoses[i].Role != diagnosis.Consequence || r.Diagnoses[i].ExplainedBy != r.Diagnoses[0].ID {
