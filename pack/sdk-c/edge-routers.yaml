@@ -281,7 +281,7 @@ signatures:
     program: sdk-c
     operation: connect to an edge router
     texts:
-      - 'removing channel[%s]: no longer available' # ziti-sdk-c/library/ziti.c, from 0.26.0
+      - {text: 'removing channel[%s]: no longer available', level: info} # ziti-sdk-c/library/ziti.c, from 0.26.0
       - {text: 'ztx[%s] router %s removed', quote: edge-removed} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - no edge routers found # ziti-sdk-c/library/ziti.c
     capture: {router: [router, {field: msg, regex: 'removing channel\[(.*)\]:'}, {field: msg, regex: '\] router (.+) removed$'}], identity: identity}

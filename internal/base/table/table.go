@@ -33,7 +33,7 @@ var (
 	disabled string
 )
 
-// New returns a table and adds its rows to those that Names lists. It must be called during initialization.
+// New returns a table, and panics if the name of a row is taken. It must be called during initialization.
 func New[In, Out any](rows []Row[In, Out]) Table[In, Out] {
 	for _, row := range rows {
 		if slices.Contains(names, row.Name) {
@@ -56,9 +56,6 @@ func (t Table[In, Out]) Decide(in In) (Out, Rule) {
 	var none Out
 	return none, Rule{}
 }
-
-// Names returns the names of the rows of all tables.
-func Names() []string { return slices.Clone(names) }
 
 // Without calls f while the named row is skipped, so that a test can show what the row is for. No other goroutine may
 // use a table meanwhile.

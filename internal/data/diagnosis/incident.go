@@ -43,17 +43,23 @@ type DialTally struct {
 	Dials   int    `json:"dials,omitempty"` // all from First to Last; 0 if the logs cannot tell
 }
 
-// Amount returns how many dials failed, as "at least 42 of 50", without the total if that is unknown.
-func (t DialTally) Amount() string {
-	if t.Dials == 0 {
-		return "at least " + textutil.Thousands(t.Failed)
-	}
-	return "at least " + textutil.Thousands(t.Failed) + " of " + textutil.Thousands(t.Dials)
+// Phrase says how many dials failed, as "at least 42 of 50 dials". Logs that were not provided may show more.
+func (t DialTally) Phrase() string {
+	return t.describe(textutil.Plural(max(t.Dials, t.Failed), " dial", " dials"))
 }
 
-// Phrase returns Amount with its noun.
-func (t DialTally) Phrase() string {
-	return t.Amount() + textutil.Plural(max(t.Dials, t.Failed), " dial", " dials")
+// Amount is Phrase without the noun.
+func (t DialTally) Amount() string { return t.describe("") }
+
+func (t DialTally) describe(noun string) string {
+	failed := "at least " + textutil.Thousands(t.Failed)
+	switch {
+	case t.Dials > t.Failed:
+		return failed + " of " + textutil.Thousands(t.Dials) + noun
+	case t.Dials > 1:
+		return failed + noun + " in a row"
+	}
+	return failed + noun
 }
 
 // Total adds up the dials of all services.

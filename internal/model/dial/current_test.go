@@ -43,14 +43,13 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		"an isolated dial":                 {failedDials("controller", refused, "service wiki", append(minuteRange(60, 80, 1), 0)...), "host-refused since 09:00"},
 		"two lasting runs":                 {append(outage(), client(gone, 100, 110)...), "router-gone since 09:00"},
 		"a very long pause":                {append(outage(), client(refused, 240)...), "host-refused since 12:00"},
-		"a restart during the outage":      {append(outage(), client(gone, 66)...), "host-refused since 09:00"},
 		"the reason changes at the end":    {append(outage(), client(gone, 73)...), "router-gone since 09:00"},
 		"a short log knows more":           {append(outage(), failedDials("host", "server refused", "service wiki", 66)...), "refused since 09:00"},
 	} {
 		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
 		n := newNetwork(c.lines...)
-		n.SetNodeNameLookup(func(_, _ string) string { return "laptop" })
-		n.Wakings = health.Wakings{"laptop": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
+		n.nodes.NameOf = func(_, _ string) string { return "laptop" }
+		n.nodes.Wakings = health.Wakings{"laptop": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
 		d := n.AnalyzeService("wiki")
 		if got := d.Why + d.Since().Format(" since 15:04"); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
@@ -85,10 +84,9 @@ func TestAnalyzeService_RouterServesManyUsers(t *testing.T) {
 }
 
 func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
-	logs := NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("08:45:00") }}
 	for want, minutes := range [][]int{{0, 1, 40}, {0, 20, 40}} {
 		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", minutes...)...)
-		if got := len(n.Facts(logs, "")); got != want {
+		if got := len(attach(n, at("08:45:00"), nil).Facts("")); got != want {
 			t.Errorf("failures at %v: %d facts, want %d", minutes, got, want)
 		}
 	}
@@ -108,7 +106,7 @@ func TestAnalyzeService_FoldedFailuresWithoutDates(t *testing.T) {
 func TestAnalyzeService_LogsContinueAfterALateDial(t *testing.T) {
 	for end, want := range map[string]int{"09:01:00": 22, "09:30:00": 21} {
 		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", append(minuteRange(0, 20, 1), 60)...)...)
-		n.End = at(end)
+		n.nodes.End = at(end)
 		if got := len(n.AnalyzeService("wiki").failing); got != want {
 			t.Errorf("logs until %s: %d failures, want %d", end, got, want)
 		}

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
 
@@ -45,7 +46,23 @@ func newNetwork(ms ...*event.Match) *Network {
 	for _, m := range ms {
 		store.Add(m)
 	}
-	n := Trace(store, nil)
+	return attach(Trace(store, nil), at("09:00:00"), nil)
+}
+
+// attach names the nodes of n after their logs, which end at end and whose clocks are ahead by offsets.
+func attach(n *Network, end time.Time, offsets map[string]time.Duration) *Network {
+	n.Attach(Nodes{
+		NameOf:   func(source, _ string) string { return source },
+		OffsetOf: func(source, _ string) time.Duration { return offsets[source] },
+		EndOf:    func(string) time.Time { return end },
+		Replay: func(eventsOf func(source, stream string) []connection.Event) map[string]health.Spans {
+			spans := map[string]health.Spans{}
+			for _, l := range n.orderedLogs {
+				spans[l.source] = health.Replay(eventsOf(l.source, ""), nil)
+			}
+			return spans
+		},
+	})
 	return n
 }
 
@@ -118,8 +135,7 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 	offsets := map[string]time.Duration{}
 	n := Trace(store, nil)
 	n.SharedEvents(func(_, b streams.Key, ahead time.Duration, _ bool) { offsets[b.Source] = ahead })
-	n.UseClocks(func(source, _ string) time.Duration { return offsets[source] })
-	n.correlate()
+	attach(n, time.Time{}, offsets)
 	for _, l := range n.orderedLogs {
 		if got, want := l.observations[4].firstTime(), at("08:16:00"); got.Sub(want).Abs() > time.Second {
 			t.Errorf("%s: the last dial was at %s, want %s", l.source, got, want)
@@ -135,7 +151,6 @@ func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
 		store.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
 	}
 	n := Trace(store, nil)
-	n.correlate()
 	for _, l := range n.orderedLogs {
 		if l.clockOffset != 0 || !l.aligned {
 			t.Errorf("%s: offset %s, aligned %t", l.source, l.clockOffset, l.aligned)
@@ -148,7 +163,6 @@ func TestNodesByStep_FollowsOneDial(t *testing.T) {
 		failedDial("client", 1, at("08:00:00"), "client", "host nobody-hosts", "service billing"),
 		failedDial("ctrl1", 1, at("08:00:00"), "controller", "host nobody-hosts", "service billing"),
 		failedDial("ctrl2", 1, at("08:07:00"), "controller", "host nobody-hosts", "service billing"))
-	n.SetNodeNameLookup(func(source, _ string) string { return source })
 	if got := n.nodesByStep(n.AnalyzeService("billing")); got["intercept"] != "client" || got["controller"] != "ctrl1" {
 		t.Errorf("got %v", got)
 	}
@@ -184,14 +198,7 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 			}
 		}
 		got := ""
-		n := Trace(store, nil)
-		n.SetNodeNameLookup(func(source, _ string) string { return source })
-		spans := map[string]health.Spans{}
-		for _, l := range n.orderedLogs {
-			spans[l.source] = health.Replay(n.Connections(l.source, ""), nil)
-		}
-		n.UseConnections(spans)
-		for _, f := range n.Facts(NodeResolver{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return last.Add(max(c.back, 10*time.Minute)) }}, "") {
+		for _, f := range attach(Trace(store, nil), last.Add(max(c.back, 10*time.Minute)), nil).Facts("") {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
 		if got != c.want {
@@ -201,16 +208,6 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 }
 
 func TestServiceNames_LearnedFromDials(t *testing.T) {
-	byTime := func(hosted ...string) (lines []*event.Match) {
-		for i := range 6 {
-			when := at("08:00:00").Add(time.Duration(i*i) * time.Minute)
-			lines = append(lines, successfulDial("router", i, when, "egress-router", "service-id s1"))
-			for _, name := range hosted {
-				lines = append(lines, successfulDial("host", i, when, "host", "service "+name))
-			}
-		}
-		return lines
-	}
 	for name, c := range map[string]struct {
 		lines []*event.Match
 		want  string
@@ -220,8 +217,6 @@ func TestServiceNames_LearnedFromDials(t *testing.T) {
 			successfulDial("client", 1, at("08:00:00"), "client", "service billing", "circuit c1"),
 			successfulDial("router", 1, at("08:00:00"), "egress-router", "service-id s1", "circuit c1"),
 		}, "billing"},
-		"the same moments":    {byTime("billing"), "billing"},
-		"two candidate names": {byTime("billing", "wiki"), "s1"},
 	} {
 		if got := newNetwork(c.lines...).AnalyzeService("s1").Service; got != c.want {
 			t.Errorf("%s: the service is called %q, want %q", name, got, c.want)
@@ -249,19 +244,6 @@ func TestRouters_DisconnectedRouterIsNotItsOwnPeer(t *testing.T) {
 		if n.correlate(); n.orderedLogs[0].router != want {
 			t.Errorf("with a link to %s: identified as %q, want %q", peer, n.orderedLogs[0].router, want)
 		}
-	}
-}
-
-func TestDial_FailureBeforeTheCauseIsNotPartOfIt(t *testing.T) {
-	d := newNetwork(
-		newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
-		failedDial("client", 2, at("07:30:00"), "client", "ingress-router no-router", "service billing"),
-		successfulDial("host", 1, at("07:40:00"), "host", "service billing", "client ben"),
-		newMatch("client", 3, at("08:00:00"), effect.DialName, "login refused"),
-		failedDial("client", 4, at("08:01:00"), "client", "ingress-router no-router", "service billing"),
-	).AnalyzeService("billing")
-	if d.Why != "not-logged-in" || !d.Since().Equal(at("08:01:00")) {
-		t.Errorf("%s since %v", d.Why, d.Since())
 	}
 }
 

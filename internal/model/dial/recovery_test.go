@@ -91,7 +91,7 @@ func TestRestored(t *testing.T) {
 	n := newNetwork(newTerminator("08:31:00"))
 	lost := &health.Span{Until: at("09:31:00"), Recovery: &health.Span{}}
 	lost.Time, lost.Kind = at("09:00:00"), diagnosis.ControlChannel
-	n.UseConnections(map[string]health.Spans{"ctrl": {lost}})
+	n.spans = map[string]health.Spans{"ctrl": {lost}}
 	for _, c := range []struct {
 		name, service, from, last string
 		want                      bool

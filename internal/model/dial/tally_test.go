@@ -25,7 +25,7 @@ func TestHostSuccesses_FoldedDialsKeepTheirTimes(t *testing.T) {
 	store.Add(failedDial("host", 2*dials, timeOf(dials), "host", "server refused", "service unlogged"))
 
 	n := Trace(store, nil)
-	n.SetNodeNameLookup(func(source, _ string) string { return source })
+	attach(n, time.Time{}, nil)
 	if _, logged := n.HostSuccesses("host", "unlogged", timeOf(dials)); logged {
 		t.Error("a service without arrivals logs its successes")
 	}

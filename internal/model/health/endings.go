@@ -24,13 +24,13 @@ type ending struct {
 
 var stillOngoing = ending{status: diagnosis.Ongoing}
 
-func resolvedAt(t time.Time) ending { return ending{diagnosis.Resolved, t} }
+func endedAt(t time.Time) ending { return ending{diagnosis.Resolved, t} }
 
 // endings decides whether an incident is over. docs/outages.md explains it to operators.
 var endings = table.New([]table.Row[*Incident, ending]{
 	// A router's clock is a year ahead until 09:20, when it is set right and its failures stop.
 	{Name: "clock-corrected", Says: "It ended when the node's clock was set right.",
-		Try: func(in *Incident) (ending, bool) { return resolvedAt(in.Last), in.ClockCorrected }},
+		Try: func(in *Incident) (ending, bool) { return endedAt(in.Last), in.ClockCorrected }},
 	// A controller crashes at 09:00, 09:10 and 09:20, and the logs end at 09:25.
 	{Name: "crash-loop", Says: "It is ongoing, because the next crash is not yet overdue.",
 		Try: func(in *Incident) (ending, bool) { return stillOngoing, in.any(in.isLooping) }},
@@ -42,7 +42,7 @@ var endings = table.New([]table.Row[*Incident, ending]{
 	// The cluster elects a leader at 09:10, and a client's request still fails at 09:15.
 	{Name: "cluster-recovered", Says: "It ended when the controllers' logs show that the cluster recovered.",
 		Try: func(in *Incident) (ending, bool) {
-			return resolvedAt(in.Lead.Until.Time), in.Lead.Concluded && in.Lead.Status == diagnosis.Resolved
+			return endedAt(in.Lead.Until.Time), in.Lead.Concluded && in.Lead.Status == diagnosis.Resolved
 		}},
 	// The cluster has had no leader since 09:00, and a dial succeeds at 09:10.
 	{Name: "cluster-not-recovered", Says: "It is ongoing, because the controllers' logs show no recovery.",
@@ -59,30 +59,30 @@ var endings = table.New([]table.Row[*Incident, ending]{
 	{Name: "cause-recovered", Says: "It ended, because its cause recovered and its effects stopped within three minutes.",
 		Try: func(in *Incident) (ending, bool) {
 			until := in.Lead.Until.Time
-			return resolvedAt(event.Later(until, in.Last)), in.Lead.Status == diagnosis.Resolved &&
+			return endedAt(event.Later(until, in.Last)), in.Lead.Status == diagnosis.Resolved &&
 				in.Last.Sub(until) <= lateFailure
 		}},
 	// A router reconnects at 09:10, and its links are back at 09:18.
 	{Name: "all-recovered", Says: "It ended when the last of its failures recovered.",
 		Try: func(in *Incident) (ending, bool) {
-			return resolvedAt(in.end()), !in.any(func(s Symptom) bool { return s.Status != diagnosis.Resolved })
+			return endedAt(in.end()), !in.any(func(s Symptom) bool { return s.Status != diagnosis.Resolved })
 		}},
 	// Dials to a service fail until 09:10, and one succeeds at 09:11.
 	{Name: "works-again", Says: "It ended, because its services were dialed again or the exhausted process restarted.",
-		Try: func(in *Incident) (ending, bool) { return resolvedAt(in.Recovered), !in.Recovered.IsZero() }},
+		Try: func(in *Incident) (ending, bool) { return endedAt(in.Recovered), !in.Recovered.IsZero() }},
 	// Dials fail until 09:10, when their router reconnects. Nobody dials afterwards.
 	{Name: "reconnected", Says: "It ended, because a connection that it broke came back as the failures stopped.",
 		Try: func(in *Incident) (ending, bool) {
-			return resolvedAt(event.Later(in.Reconnected, in.Last)), !in.Reconnected.IsZero() && !in.any(in.mayStillRetry)
+			return endedAt(event.Later(in.Reconnected, in.Last)), !in.Reconnected.IsZero() && !in.any(in.mayStillRetry)
 		}},
 	// A retry fails every 30 seconds until 09:10, and the log continues until 09:20.
 	{Name: "attempts-stopped", Says: "It ended, because the logs continue for ten missed attempts and eight minutes.",
 		Try: func(in *Incident) (ending, bool) {
-			return resolvedAt(in.Last), (!in.Lead.Concluded || in.Lead.Repeats) && in.hasFallenSilent()
+			return endedAt(in.Last), (!in.Lead.Concluded || in.Lead.Repeats) && in.hasFallenSilent()
 		}},
 	// Routers retry a controller every 15 seconds until 09:10. A client that retries every ten minutes is not yet due.
 	{Name: "cause-stopped", Says: "It ended, because the failed attempts that show its cause have stopped.",
-		Try: func(in *Incident) (ending, bool) { return resolvedAt(in.Last), in.hasCauseEnded() }},
+		Try: func(in *Incident) (ending, bool) { return endedAt(in.Last), in.hasCauseEnded() }},
 	// A retry fails every 30 seconds until the logs end.
 	{Name: "still-failing", Says: "It is ongoing, because the logs end before another failure is overdue.",
 		Try: func(in *Incident) (ending, bool) {
@@ -91,7 +91,7 @@ var endings = table.New([]table.Row[*Incident, ending]{
 		}},
 	// A router reconnects at 09:10, and an error that has no success line is logged once at 09:19.
 	{Name: "nothing-fails", Says: "It ended, because its cause recovered and nothing still fails.",
-		Try: func(in *Incident) (ending, bool) { return resolvedAt(in.end()), in.Lead.Status == diagnosis.Resolved }},
+		Try: func(in *Incident) (ending, bool) { return endedAt(in.end()), in.Lead.Status == diagnosis.Resolved }},
 })
 
 // recoveryUnproven replaces the row of an incident that has only stopped, in logs that would have shown a recovery.

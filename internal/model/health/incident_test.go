@@ -87,6 +87,8 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 		{"failures just after the lead recovered", outcome(plain, 1, over(Symptom{}, -3), open), "over 0"},
 		{"failures long after", outcome(plain, 1, over(Symptom{}, -4), open), "ongoing"},
 		{"all symptoms recovered", outcome(plain, 9, over(Symptom{}, -9), over(Symptom{}, 2)), "over 2"},
+		{"all recovered, whatever the next dial", outcome(Incident{Recovered: minute(8)}, 9, over(Symptom{}, -9), over(Symptom{}, 2)), "over 2"},
+		{"one controller is still down", outcome(plain, 1, over(Symptom{StillDown: true, Lines: steady}, 0)), "ongoing"},
 		{"no symptom is ongoing", outcome(plain, 9, over(Symptom{}, -9), unknown), "over 0"},
 		{"nothing is known", outcome(plain, 500, unknown), "unknown"},
 		{"a dial dates the end", outcome(Incident{Recovered: minute(1)}, 2, open), "over 1"},

@@ -36,7 +36,7 @@ func TestCourse_Following(t *testing.T) {
 	follow := func(incident diagnosis.Occurrence, conclusive bool) any {
 		var own Course
 		own.SetOccurrences(list(ongoingSince(1)))
-		got := own.Following(list(Share{incident, own.Occurrences, conclusive}), Outcome{incident, true})
+		got := own.Following(list(Share{incident, own.Occurrences, conclusive}), Outcome{Occurrence: incident, Stale: true})
 		if own.Occurrences[0].Status != diagnosis.Ongoing {
 			t.Errorf("the finding's own outage was changed: %v", own)
 		}

@@ -9,7 +9,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
-	"zlog/internal/model/connection"
 	"zlog/internal/model/history"
 	"zlog/internal/model/intake"
 )
@@ -19,7 +18,7 @@ var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
 // routerHistory returns the history of one router's log. Each line is "SECOND start", "SECOND stop" or "SECOND KIND
 // STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
 func routerHistory(lines ...string) *Views {
-	b, c := intake.NewCollector(record.New(nil, record.BatchBudget)), &connection.Log{}
+	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
 		f := append(strings.Fields(line), "", "", "")
 		second, _ := strconv.Atoi(f[0])
@@ -33,10 +32,10 @@ func routerHistory(lines ...string) *Views {
 		for k, key := range []string{"connection-type", "state", "remote", "instance"} {
 			m.Captures = append(m.Captures, event.Field{Key: key, Value: f[k+1]})
 		}
-		c.Add(m)
+		m.Effect = effect.DialName
+		b.Record.Add(m)
 	}
 	s := history.Build(b)
-	s.AttachConnections(func(_, _ string) []connection.Event { return c.Events() })
 	return New(s, nil)
 }
 

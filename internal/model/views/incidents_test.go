@@ -26,7 +26,7 @@ func networkHistory(log string, incidents ...Incident) *Views {
 			Time: v.Begin().Add(after),
 		})
 	}
-	v.AttachConnections(func(source, _ string) []connection.Event { return events[source] })
+	v.ReplayConnections(func(source, _ string) []connection.Event { return events[source] })
 	return New(v.History, incidents)
 }
 

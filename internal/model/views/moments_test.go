@@ -85,7 +85,7 @@ func TestMoments_StartupEndsWithAConnection(t *testing.T) {
 		for i := range events {
 			events[i].Time = v.Begin().Add(time.Second)
 		}
-		v.AttachConnections(func(_, _ string) []connection.Event { return events })
+		v.ReplayConnections(func(_, _ string) []connection.Event { return events })
 		if got := v.MomentsOf(""); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
 			t.Errorf("got %+v, want %q", got, want)
 		}

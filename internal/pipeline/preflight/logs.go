@@ -26,7 +26,7 @@ func (logs logChecker) check(candidate string) (joiner string, checks []diagnosi
 		return "", nil
 	}
 	members := slices.DeleteFunc(slices.Clone(logs.Nodes),
-		func(n *nodes.Node) bool { return n == j || !n.IsController() })
+		func(n *nodes.Node) bool { return n == j || n.Kind() != diagnosis.Controller })
 	return j.Name, []diagnosis.Check{
 		logs.checkUninitialized(j, members), checkIDs(j, members), logs.checkClusterIDs(j, members),
 		checkVersions(j, members),

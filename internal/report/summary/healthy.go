@@ -34,6 +34,10 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	changes := a.Clock.membershipNotes(r)
 	if len(changes) > 0 {
 		a.Members = a.Clock.Members(&r.Memberships[0].Table, false)
+		if a.Members != nil && !slices.ContainsFunc(a.Members.Rows, func(m MemberRow) bool { return m.IsAway }) &&
+			len(r.Stopped) > 0 {
+			a.Members.Title = "Members before the shutdown"
+		}
 	}
 	a.Explanation = cmp.Or(a.Explanation, strings.Join(append(a.openFailureNotes(r), changes...), " "))
 	a.Notes = slices.Concat(a.eventNotes(r), dispositionNotes(r))
@@ -47,6 +51,7 @@ func (a *Answer) describeStops(all []diagnosis.Stop) string {
 		names = append(names, stop.Node)
 		last.Time = event.Later(last.Time, stop.At.Time)
 	}
+	slices.Sort(names)
 	when := ""
 	if at := a.Clock.At(last); at != "" {
 		when = textutil.Plural(len(all), " at ", " by ") + at
@@ -228,6 +233,10 @@ func dispositionNotes(r *diagnosis.Result) []string {
 	}
 	if total == 0 {
 		return nil
+	}
+	if len(parts) == 1 {
+		_, reason, _ := strings.Cut(parts[0], " ")
+		return []string{"Ignored " + textutil.Count(total, "type", "types") + " of " + reason + " warning or error."}
 	}
 	return []string{"Ignored " + textutil.Count(total, "type", "types") + " of warning or error: " +
 		textutil.And(parts) + "."}

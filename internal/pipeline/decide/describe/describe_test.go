@@ -10,7 +10,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
-	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/candidates"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
@@ -298,9 +297,7 @@ func TestFindings_Dials(t *testing.T) {
 		}
 		c := linked("failed 0; failed@c2 0", append(options, asRule("quorum"))...)
 		c.Scope.Dials, c.Nodes = traceDials(log), list("c1")
-		c.Best.Evidence = c.Scope.Dials.Facts(dial.NodeResolver{
-			Node: func(source, _ string) string { return source }, End: func(string) time.Time { return minute(10) },
-		}, "")
+		c.Best.Evidence = c.Scope.Dials.Facts("")
 		d := One(c, nil)
 		return show(d.Dial != nil, d.Nodes, d.Headline, placeholderValues(c)("dial.services"))
 	}

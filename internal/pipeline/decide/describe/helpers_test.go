@@ -58,8 +58,7 @@ func traceDials(log string) *dial.Network {
 		store.Add(m)
 	}
 	n := dial.Trace(store, nil)
-	n.SetNodeNameLookup(func(source, _ string) string { return source })
-	return n
+	return logtest.AttachDials(n, minute(10), nil)
 }
 
 var testRules = logtest.LoadRules(`

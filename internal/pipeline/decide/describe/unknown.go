@@ -24,7 +24,7 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 		who.node = ""
 	}
 	what := "an error"
-	if g.Severity < event.LevelError {
+	if c.Severity == diagnosis.Warning {
 		what = "a warning"
 	}
 	verb := "logged " + what
@@ -33,7 +33,7 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 		verb = "exited with an error"
 	case c.Status == diagnosis.Ongoing:
 		verb = "keeps logging " + what
-	case !c.Conditional:
+	case g.Runs.Lasting.Lasts():
 		verb = "kept logging " + what
 	}
 	d.Title = fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, rules.Shorten(f.Error, maxHeadlineErrorLen))

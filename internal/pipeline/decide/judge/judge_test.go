@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -107,7 +108,7 @@ func withDials(log string) option {
 			store.Add(m)
 		}
 		s.Dials = dial.Trace(store, nil)
-		s.Dials.SetNodeNameLookup(func(source, _ string) string { return source })
+		logtest.AttachDials(s.Dials, time.Time{}, nil)
 	}
 }
 
@@ -304,18 +305,31 @@ func TestRun_Unknown(t *testing.T) {
 	logged := func(level event.Level, count int, from, to float64) any {
 		return grade(rules.UnknownGroup{Severity: level, Unknown: diagnosis.Unknown{Count: count, First: stamp(from), Last: stamp(to)}})
 	}
+	repeated := func(from, to float64) any { // ten times a minute
+		g := rules.UnknownGroup{Severity: event.LevelWarning}
+		g.Nodes, g.First, g.Last = []string{""}, stamp(from), stamp(to)
+		for at := from; at <= to; at += .1 {
+			g.Runs.Add(minute(at))
+			g.Count++
+		}
+		return grade(g)
+	}
 	output := func(program string, loose bool, text string, line int) any {
 		return grade(rules.UnknownGroup{Severity: event.LevelError, Program: program, Loose: loose, End: event.Position{Line: line}, Unknown: diagnosis.Unknown{Text: text}})
 	}
 	check(t, []row{
 		{"it begins and recurs to the end", logged(event.LevelError, 50, 50, 100), "error [ongoing] stands"},
-		{"a warning never stands alone", logged(event.LevelWarning, 50, 50, 100), "warning [unknown]"},
+		{"a warning that comes now and then", logged(event.LevelWarning, 50, 50, 100), "warning [unknown]"},
 		{"too few", logged(event.LevelError, 9, 90, 100), "error [unknown]"},
-		{"too brief", logged(event.LevelError, 50, 96, 100), "error [unknown]"},
+		{"too brief", logged(event.LevelError, 50, 98, 100), "error [unknown]"},
 		{"it was always there", logged(event.LevelError, 50, 5, 100), "error [unknown]"},
-		{"it stopped", logged(event.LevelError, 50, 50, 90), "error [unknown]"},
+		{"it stopped", logged(event.LevelError, 50, 50, 80), "error [over]"},
+		{"a warning that repeats to the end", repeated(50, 100), "warning [ongoing] stands"},
+		{"a warning that repeated", repeated(50, 70), "warning [over] stands"},
+		{"a warning that always did", repeated(0, 100), "warning [unknown]"},
+		{"a warning for two minutes", repeated(50, 52), "warning [unknown]"},
 		{"its node's log continues in another source", grade(rules.UnknownGroup{Severity: event.LevelError, Node: "a",
-			Unknown: diagnosis.Unknown{Count: 50, First: stamp(50), Last: stamp(100)}}), "error [unknown]"},
+			Unknown: diagnosis.Unknown{Count: 50, First: stamp(50), Last: stamp(100)}}), "error [over]"},
 		{"fatal", logged(event.LevelFatal, 1, 5, 5), "error [unknown] stands"},
 		{"the last words of a command", output("cli", false, "Error: no", 100), "error [] stands"},
 		{"the last words after a log", output("", true, "Error: no", 100), "error [] stands"},

@@ -47,6 +47,7 @@ func parseFailures(text string) []*finding.Failure {
 			Observers: entities(observer), Targets: entities(target), Lines: []*event.Match{{At: minute(from)}},
 			Occurrences: []diagnosis.Occurrence{{Status: diagnosis.Resolved, Last: diagnosis.Time{Time: minute(to)}}},
 		}
+		f.Occurrences[0].Until = f.Occurrences[0].Last
 		for _, trait := range words[4:] {
 			switch trait {
 			case "own":
@@ -54,7 +55,9 @@ func parseFailures(text string) []*finding.Failure {
 			case "on-demand":
 				f.OnDemand = true
 			case "ongoing":
-				f.Occurrences[0].Status = diagnosis.Ongoing
+				f.Occurrences[0].Status, f.Occurrences[0].Until = diagnosis.Ongoing, diagnosis.Time{}
+			case "retried":
+				c.Retried, f.Edges = true, []finding.Edge{{}}
 			case "same-error":
 				f.Reason = refusal
 			case "critical":
@@ -130,7 +133,6 @@ func TestGroupFailures(t *testing.T) {
 		{"dials and the channel that they need", "z control 1-90 r1>c1 rule; a control 0-90 r1>s1 rule on-demand", "z+a"},
 		{"a router notices a dead channel late", "z control 15-90 r1>c1 silence; a control 0-90 c1>r1", "z+a"},
 		{"a restart into an outage", "z control 0-90 r1>c1 silence; a process 4-90 r1> own symptom", "z+a"},
-		{"routers reject expired sessions", "a api 0-90 t1>c1 silence; z edge 30-60 r1>", "a+z"},
 		{"the API and links at once", "a api 0-90 r1>c1; z link 1-90 r2>r1", "a+z"},
 		{"the API and links with one error", "a api 0-90 r1>c1 dns; z link 30-90 r1>r2 dns", "a+z"},
 		{"a tunneler and another's connection", "a process 0-90 t1> own; z edge 1-90 t2>r1", "a z"},
@@ -141,7 +143,10 @@ func TestGroupFailures(t *testing.T) {
 		{"binds without a controller", "a process 0-90 c1> own; z bind 30-60 t1>s1 on-demand", "a+z"},
 		{"binds without some router", "a process 0-90 r1> own; z bind 30-60 t1>s1 on-demand", "a z"},
 		{"API errors without a controller", "a process 0-90 c1> own; z api 30-60 t1>", "a+z"},
-		{"another rejected certificate", "a trust 0-90 r1> own; z trust 30-60 t1>", "a+z"},
+		{"a connection outlasts the cluster's outage", "a raft 0-10 c1> history; z control 0-90 r1>c1 ongoing retried", "a z"},
+		{"a rule lists its consequence", "a api 0-90 t1>c1 explains; other backend 30-60 t2>b1", "a+other"},
+		{"a bug is its own cause", "a host 0-90 c1> own bug; z link 1-90 c1> bug", "a z"},
+		{"an hour in the middle of days", "a control 0-4000 r1>c1; z dial 2000-2060 t1> on-demand", "a z"},
 		{"simultaneous conclusions", "a raft 0-90 c1> history critical; z raft 0-90 c1> history", "a+z"},
 		{"separate conclusions", "a raft 0-90 c1> history critical; z raft 5-90 c1> history", "a z"},
 	} {

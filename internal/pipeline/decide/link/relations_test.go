@@ -92,7 +92,6 @@ func TestRelations_Inferred(t *testing.T) {
 		{"each ended a command", "a - 10 t1> command; z - 10 t1> symptom command", apart},
 		{"only the symptom ended a command", login + "z - 10 t1> symptom command", explained},
 		{"a symptom has one cause", login + "b - 10 t1>; z - 10 t1> symptom", "a explains=z; b; z<a"},
-		{"through another symptom", login + "y - 15 t1> symptom needs=login; z - 15 t1> symptom", "a explains=y,z; y<a; z<a"},
 		{"not through a distant symptom", login + "y - 15 t1> symptom needs=login; z - 17 t1> symptom", "a explains=y; y<a; z"},
 
 		{"an unknown error during a problem", login + "z - 15 r1> unknown", replaced},

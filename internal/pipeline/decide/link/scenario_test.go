@@ -21,6 +21,7 @@ import (
 	"zlog/internal/model/history"
 	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -305,8 +306,7 @@ func (s *scenario) buildScope() {
 		n.Connections = health.Replay(s.connections[n.Name], nil)
 		in.Nodes, spans[n.Name] = append(in.Nodes, diagnosis.Node{Name: n.Name}), n.Connections
 	}
-	s.Dials.SetNodeNameLookup(s.History.NodeOf)
-	s.Dials.UseConnections(spans)
+	logtest.AttachDials(s.Dials, s.History.End(), spans)
 	s.Logs = solve.NewLogs(s.Rules, in)
 	*s.elsewhere = *s.Scope
 	s.elsewhere.Cluster = "elsewhere"
@@ -315,7 +315,7 @@ func (s *scenario) buildScope() {
 // setPath makes a candidate rest on dials of s1 with a path such as "t1,r1,c?,link,r2!,t2,b1". They fail at "!", and
 // "?" is a hop without a name.
 func (s *scenario) setPath(c *finding.Judged, path string) {
-	fact := s.Dials.Facts(dial.NodeResolver{Node: s.History.NodeOf, End: s.End}, "s1")[0]
+	fact := s.Dials.Facts("s1")[0]
 	c.Best = &solve.Solution{Evidence: []*event.Match{c.Lines[0], fact}}
 	roles := map[byte]string{'t': "client", 'r': "router", 'c': "controller", 'l': "link", 'b': "server"}
 	var hops []diagnosis.Hop
@@ -348,7 +348,6 @@ func (s *scenario) failures() (all []*finding.Failure) {
 // incident returns all failures as one incident, with its fault, impact and times.
 func (s *scenario) incident() *group {
 	all := s.failures()
-	s.net.anchorByOnset(all)
 	g := newGroup(all...)
 	g.Fault = s.net.blame(g)
 	s.net.findImpact(g)

@@ -1,0 +1,187 @@
+package e2e
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/rules"
+)
+
+// healthyLogWith returns the records of a controller that logs a routine line every ten minutes for two hours, and a
+// message at a level at each of some seconds.
+func healthyLogWith(level, file, msg string, seconds ...int) string {
+	var log strings.Builder
+	write := func(second int, level, file, msg string) {
+		at := time.Date(2026, 3, 4, 8, 0, second, 0, time.UTC).Format("2006-01-02T15:04:05.000Z")
+		line, _ := json.Marshal(map[string]string{"file": file + ":1", "level": level, "msg": msg, "time": at})
+		log.WriteString(string(line) + "\n")
+	}
+	for second := 0; second <= 7200; second += 10 {
+		if second%600 == 0 {
+			write(second, "info", "github.com/openziti/ziti/controller/network/network.go", "routine work is done")
+		}
+		if slices.Contains(seconds, second) {
+			write(second, level, file, msg)
+		}
+	}
+	return log.String()
+}
+
+func everyTenSeconds(from, to int) (seconds []int) {
+	for ; from <= to; from += 10 {
+		seconds = append(seconds, from)
+	}
+	return seconds
+}
+
+// forEachErrorRule calls f with a message of each signature that reports an error.
+func forEachErrorRule(t *testing.T, f func(sig *rules.Signature, file, msg string)) {
+	t.Helper()
+	pack, checked := builtInPack(t), 0
+	for _, sig := range pack.Signatures {
+		if sig.Severity.Rank() < diagnosis.Error.Rank() || len(sig.Texts) == 0 {
+			continue
+		}
+		text := sig.Texts[0]
+		msg := exampleOf(text)
+		e := &event.Event{Msg: msg, Text: msg, Level: event.LevelError, File: text.File}
+		if slices.ContainsFunc(pack.Match(e), func(m *event.Match) bool { return m.Signature == sig.ID }) {
+			checked++
+			f(sig, text.File, msg)
+		}
+	}
+	if checked < 400 {
+		t.Errorf("only %d rules were checked", checked)
+	}
+}
+
+func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	forEachErrorRule(t, func(sig *rules.Signature, file, msg string) {
+		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, 3610))
+		if r.Verdict != diagnosis.Healthy || len(r.Diagnoses) > 0 {
+			return
+		}
+		hasReason := func(s diagnosis.Signature) bool {
+			return s.Disposition == diagnosis.Isolated || s.Disposition == diagnosis.Recovered ||
+				s.Disposition == diagnosis.Harmless && s.Normal != ""
+		}
+		if !slices.ContainsFunc(r.Signatures, hasReason) {
+			t.Errorf("%s: healthy without a reason: %+v", sig.ID, r.Signatures)
+		}
+	})
+}
+
+func TestVerdict_NoErrorRepeatsUnderAGreenCheck(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	forEachErrorRule(t, func(sig *rules.Signature, file, msg string) {
+		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, everyTenSeconds(6000, 7200)...))
+		// A rule may state when its lines are harmless, and those of an unproven bug belong to an ordinary rule.
+		isExcused := len(sig.Harmless) > 0 || sig.Bug != nil && !sig.Bug.IsConclusive()
+		if r.Verdict == diagnosis.Healthy && len(r.Diagnoses) == 0 && !isExcused {
+			t.Errorf("%s: healthy although it repeats for the last 20 minutes", sig.ID)
+		}
+	})
+}
+
+func TestVerdict_InventedMessageThatRepeatsIsQuoted(t *testing.T) {
+	t.Parallel()
+	const file = "github.com/openziti/ziti/controller/gears/gears.go"
+	for _, level := range []string{"warning", "error"} {
+		for _, msg := range []string{"gears are stuck", "sprocket 17 slipped: rc=-104", "no answer from the widget"} {
+			for _, c := range []struct {
+				from, to int
+				want     diagnosis.Status // "" for no finding
+			}{{6000, 7200, diagnosis.Ongoing}, {3000, 3300, diagnosis.Resolved}, {3000, 3020, ""}} {
+				r, _ := diagnosePasted(t, healthyLogWith(level, file, msg, everyTenSeconds(c.from, c.to)...))
+				var got diagnosis.Status
+				if len(r.Diagnoses) > 0 && strings.Contains(r.Diagnoses[0].Title, msg) {
+					got = r.Diagnoses[0].Status
+				}
+				if got != c.want {
+					t.Errorf("%s %q from %d to %d: status %q, want %q", level, msg, c.from, c.to, got, c.want)
+				}
+			}
+		}
+	}
+}
+
+func TestVerdict_TunnelerAsItLogs(t *testing.T) {
+	t.Parallel()
+	const tunnel = "ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event "
+	once := func(minute int, line string) phase { return phase{minute, minute, line} }
+	lostRouter := once(100, "   WARN ziti-sdk:channel.c:812 on_channel_close() ch[1] disconnected from edge router[er1] "+
+		"-103(software caused connection abort)")
+	for name, c := range map[string]struct {
+		log  []phase
+		want string // the ID or the fault of the first finding
+	}{
+		"dials get no answer": {[]phase{{200, 240, "  ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() " +
+			"client=tcp:100.64.0.1:5000 err=-13, terminating connection"}}, "client-dial-unanswered"},
+		"a backend resets": {
+			[]phase{{200, 240, "   WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104"}},
+			"host-server-breaks-connections"},
+		"a hung router": {[]phase{{200, 240, "  ERROR ziti-sdk:channel.c:700 hello_reply_cb() ch[1] failed to receive " +
+			"Hello response due to -20(operation did not complete in time)"},
+			once(0, "   INFO ziti-sdk:channel.c:270 new_ziti_channel() ch[1] (er1) new channel for ztx[1] identity[a]"),
+		}, "router-not-responding"},
+		"a proxy": {[]phase{apiFails(200, 240, "-111(connection refused)"),
+			once(0, "   INFO ziti-edge-tunnel:ziti-edge-tunnel.c:1271 init_proxy_connector() connecting to OpenZiti "+
+				"controller and edge routers through proxy 'proxy.test:3128'")}, "proxy-failing"},
+		"an edit": {[]phase{once(100, "   INFO "+tunnel+"(removed) - wiki:s1 ==============="),
+			once(100, "   INFO "+tunnel+"(added) - wiki:s1 ===============")}, ""},
+		"a lost router": {[]phase{lostRouter}, "client-edge-router-lost"},
+		"a removed router": {[]phase{lostRouter,
+			once(101, "   INFO ziti-sdk:ziti.c:1500 edge_routers_cb() ztx[1] removing channel[er1]: no longer available"),
+			once(101, "   INFO ziti-sdk:channel.c:297 ziti_channel_close() ch[1] closing[er1]")}, "edge-router-removed"},
+	} {
+		_, out, _ := runZlog(t, "", "diagnose", "-o", "json", writeTunnelers(t, map[string][]phase{"a": c.log, "b": nil}))
+		var r diagnosis.Result
+		if err := json.Unmarshal([]byte(out), &r); err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		if len(r.Diagnoses) > 0 {
+			got = cmp.Or(r.Diagnoses[0].Fault, r.Diagnoses[0].ID)
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestDial_OldSuccessSaysNothingAboutNow(t *testing.T) {
+	t.Parallel()
+	const host = "tunnel-cbs:ziti_hosting.c:700 on_hosted_client_connect() hosted_service[wiki] client[%s] " +
+		"client_src_addr[tcp:100.64.0.1:4004] dst_addr[tcp:wiki.test:80]: incoming connection"
+	dir := writeTunnelers(t, map[string][]phase{"host": {
+		{10, 20, "   INFO " + fmt.Sprintf(host, "anna")}, {10, 240, "   INFO " + fmt.Sprintf(host, "laptop")},
+		backendFails(180, 240, "wiki", "connection refused"),
+	}})
+	code, out, _ := runZlog(t, "", "dial", "wiki", dir, "--node", "anna")
+	if code != 1 || !strings.Contains(out, "No dial from anna to service wiki since 2 Mar 08:20") {
+		t.Errorf("dial: exit %d\n%s", code, out)
+	}
+	if code, out, _ := runZlog(t, "", "diagnose", dir, "--node", "anna"); code != 1 {
+		t.Errorf("diagnose: exit %d\n%s", code, out)
+	}
+	count := regexp.MustCompile(`at least \d+( of \d+)?`)
+	var counts []string
+	for _, args := range [][]string{{"diagnose"}, {"dial"}, {"dial", "wiki"}} {
+		_, out, _ := runZlog(t, "", append(args, dir)...)
+		counts = append(counts, count.FindString(strings.Join(strings.Fields(out), " ")))
+	}
+	if len(slices.Compact(slices.Clone(counts))) != 1 || counts[0] == "" {
+		t.Errorf("the counts differ: %q", counts)
+	}
+}
