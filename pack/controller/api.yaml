@@ -451,7 +451,6 @@ diagnoses:
     kind: client
     severity: info
     summary: '{source} probed the TLS ports of several nodes, as a scanner or a health check does.'
-    suppresses: [client-auth-noise]
     cause: Its connections are not TLS, so they are rejected and do no harm.
     remedy:
       - do: If {source} is not a scanner or a monitor of yours, block it in the firewall.

@@ -97,13 +97,13 @@ diagnoses:
       - do: If the hosting tunneler or application is not running, start it.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: If it is running, check that its identity has Bind access and an online edge router.
+      - do: >-
+          If it is running, check that its identity has Bind access and an online edge router. If it has both, the
+          hosting application may need a restart.
         command: ziti edge policy-advisor services {dial.service} -q
       - do: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
-      - do: If it is running and has access, restart the hosting tunneler or application.
-        warning: restarting drops the connections to its other services.
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     confirm:

@@ -62,7 +62,7 @@ signatures:
     operation: refresh the service list
     texts:
       - {text: 'service unavailable: %s', level: info, quote: service-unavailable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
-    capture: [service]
+    capture: {service: {field: msg, regex: 'service unavailable: (.+)$'}}
     harmless-note: This is expected when the identity is disabled or the tunneler stops.
     harmless:
       - {stop: 1m}

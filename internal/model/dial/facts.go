@@ -153,7 +153,7 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 	}
 	var lacks []string
 	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
-		if client.hasAccess[service] {
+		if _, wasOffered := client.hasAccess[service]; wasOffered { // a line of its own reports a removal
 			continue
 		}
 		if d := n.AnalyzeService(service); d.Why == "not-offered" && len(d.successes) > 0 {

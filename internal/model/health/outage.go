@@ -105,6 +105,8 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 		floor = DemandPatience
 	}
 	switch {
+	case e.End == PeerSuccess && quiet < min(event.Nearby, e.requiredSilence(0)): // it has paused for longer before
+		e.End = Open
 	case pattern == "" && (e.End != Open || loggedOnce), pattern == diagnosis.Persistent && e.End == Success:
 	case quiet <= e.requiredSilence(floor):
 		e.End = Open

@@ -154,6 +154,21 @@ func markKeyEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 }
 
+// lineWithReason returns a line with the error that the fault of an incident is named after, unless the first of its
+// failing connections has that error.
+func lineWithReason(inc *finding.Incident, edges []finding.Edge) *event.Match {
+	reason := cmp.Or(inc.Fault, &finding.Fault{}).Reason
+	if reason == nil || len(edges) == 0 || edges[0].Reason == reason {
+		return nil
+	}
+	for _, f := range inc.Members {
+		if i := slices.IndexFunc(f.Lines, func(m *event.Match) bool { return f.Of.ReasonIn(m) == reason }); i >= 0 {
+			return f.Lines[i]
+		}
+	}
+	return nil
+}
+
 // addIncidentEvidence adds what shows an incident beyond the lines of its lead. The first failing connection of two
 // observers is key evidence of a fault, and one line stands for each further layer.
 func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
@@ -179,6 +194,9 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	slices.SortStableFunc(edges, func(a, b finding.Edge) int { return event.ByTime(a.Line, b.Line) })
 	for i := 1; i < len(d.Evidence) && len(edges) > 0; i++ {
 		d.Evidence[i].Key = false
+	}
+	if m := lineWithReason(inc, edges); m != nil {
+		add(m, true)
 	}
 	for _, e := range edges {
 		if !observers[e.Observer] && len(observers) < maxObservers {
