@@ -3,7 +3,7 @@
 #
 #   ./check.sh              run the linters and the tests
 #   ./check.sh release      test with real servers, a browser and the race detector, cross-compile and package
-#   ./check.sh quick        run gofmt, go vet and go test -short
+#   ./check.sh quick        run gofmt, go vet, the rule samples and the fast tests
 #   ./check.sh test lint    run the named steps
 #   ./check.sh fuzz         fuzz every target for FUZZTIME (default 5s)
 #
@@ -30,6 +30,8 @@ platforms=(linux/amd64 darwin/arm64 windows/amd64)
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 export XDG_CONFIG_HOME="$scratch/config" NO_COLOR=1
+# With fewer garbage collections, the compiler and the tests use less CPU time. The tests hide this setting from zlog.
+export GOGC=400
 
 # skip REASON ends the current step as skipped.
 skip() {
@@ -67,6 +69,7 @@ do_modules() {
 
 do_lint() {
   GOBIN=$scratch/bin go install "$golangci"
+  export GOGC=100 # the linters keep a large heap
   "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...
   (cd lab/raft && "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...)
 }
@@ -96,16 +99,36 @@ do_lab() {
   lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
 }
 
-do_quick() { do_format; go vet ./...; go test -short ./...; }
+# go_test runs go test without its built-in vet, which would repeat the work of go vet.
+go_test() { go test -vet=off "$@"; }
+
+# Of the tests that run whole commands, the quick step has those of the fixtures, the golden files, the rule samples,
+# the documentation and the source tree.
+quick_tests='Golden|^Test(Fixtures|Cluster_|Answer_|Incidents_|Dial_|Explain_|Pack_|Docs_|Readme_|Source_)'
+
+do_quick() {
+  local packages status=0
+  do_format
+  do_generate
+  go vet ./...
+  go_test -short -run "$quick_tests" ./cmd ./e2e >"$scratch/quick" 2>&1 &
+  packages=$(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./... | grep -vxE 'zlog/(cmd|e2e)')
+  # shellcheck disable=SC2086 # split into one argument per package
+  go_test -short $packages || status=1
+  wait $! || status=1
+  cat "$scratch/quick"
+  return "$status"
+}
 
 # The tests that need other programs have steps of their own, which report whether they ran.
 kubernetes_test=TestCollect_RealKubernetes logql_test=TestLogQLParsesWithLogcli
+browser_tests=$(sed -n 's/^func \(Test[^(]*\)(.*/\1/p' internal/report/browser_test.go | paste -sd '|' -)
 
-do_test() { go test -timeout 30m -skip "^($kubernetes_test|$logql_test)\$" ./...; }
+do_test() { go_test -timeout 30m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" ./...; }
 
 # run_optional_test PACKAGE TEST runs a test that skips itself with "NOT RUN" if a program is missing.
 run_optional_test() {
-  capture "$scratch/optional" go test -count 1 -v -run "^$2\$" "$1"
+  capture "$scratch/optional" go_test -count 1 -v -run "^$2\$" "$1"
   ! grep -q 'NOT RUN' "$scratch/optional" || skip "$2: $(sed -n 's/.*NOT RUN:* *//p' "$scratch/optional" | head -1)"
   grep -e "^--- PASS: $2 " "$scratch/optional" || { echo "$1 has no test $2"; exit 1; }
 }
@@ -121,7 +144,7 @@ do_stores() {
   GOBIN=$scratch/bin go install "$victorialogs" >"$scratch/stores" 2>&1 ||
     skip "log stores: $(tail -1 "$scratch/stores")"
   ZLOG_TEST_VICTORIALOGS=$scratch/bin/victoria-logs \
-    capture "$scratch/stores" go test -v -run 'VictoriaLogs|OpenSearch' ./e2e
+    capture "$scratch/stores" go_test -v -run 'VictoriaLogs|OpenSearch' ./e2e
   grep -e '^--- ' -e 'NOT RUN' "$scratch/stores"
 }
 
@@ -139,24 +162,31 @@ do_page() {
   command -v npm >/dev/null || skip "accessibility: npm is not installed"
   npm install --prefix "$scratch/npm" --no-save --ignore-scripts --no-fund --no-audit "$axe" >"$scratch/npm.log" 2>&1 ||
     skip "accessibility: cannot download axe-core"
-  local tests
-  tests=$(sed -n 's/^func \(Test[^(]*\)(.*/\1/p' internal/report/browser_test.go | paste -sd '|' -)
   ZLOG_AXE=$scratch/npm/node_modules/axe-core/axe.min.js \
-    capture "$scratch/page" go test -v -run "^($tests)\$" ./internal/report
+    capture "$scratch/page" go_test -v -run "^($browser_tests)\$" ./internal/report
   ! grep -q 'NOT RUN' "$scratch/page" || skip "HTML report: $(grep -m1 -o 'NOT RUN.*' "$scratch/page")"
   grep -e '^ *--- ' "$scratch/page"
 }
 
-# Runs the benchmarks once to check that they work.
+# Runs the benchmarks once, on small logs, to check that they work.
 do_bench() {
   command -v rg >/dev/null || skip "benchmarks: ripgrep is not installed"
-  capture "$scratch/bench" go test -run '^$' -bench Whole -benchtime 1x ./cmd
+  capture "$scratch/bench" go_test -short -run '^$' -bench Whole -benchtime 1x ./cmd
   grep -o '^Benchmark[^ ]*\|[0-9.]* cpu-.*' "$scratch/bench" | paste - -
 }
 
-# Tests only the packages that start goroutines, and only with -short, because the race detector is ten times slower.
+# The race detector is ten times slower, so it runs only on the packages that start goroutines, and only with -short.
+# Most tests of the three largest packages are sequential, or repeat the same concurrent path on other input. These
+# patterns select the tests of their concurrent code.
+race_tui='Follows|Loader|Result|Index|Compare|Saved|Plain'
+race_filters=(
+  "./cmd=^Test(Follow|Pipe|Progress|Read_|Store|Map_|Completion|TUI_($race_tui))|MCP_Rem|Fleet|Busy|Interrupt|Determin"
+  './internal/share/redact=^Test(Batch|FastPaths|Stream)_'
+  './parser=^Test(ReadAhead|LineReader|LiveReader|SkipRecords)_'
+)
+
 do_race() {
-  local cc packages most='^Test[A-S]' status=0
+  local cc packages filter pid pids=() status=0
   cc=$(go env CC)
   command -v "${cc%% *}" >/dev/null || skip "data races: the race detector needs a C compiler"
   packages=$(git ls-files '*.go' | grep -v _test.go | xargs grep -lE '^\s*go |\.Go\(' |
@@ -164,12 +194,17 @@ do_race() {
   export CGO_ENABLED=1
   # shellcheck disable=SC2086 # split into one argument per package
   go build -race $packages
-  # The tests of cmd take longest and cannot run in parallel, so a second process runs most of them.
-  go test -race -timeout 40m -short -run "$most" ./cmd &
+  for filter in "${race_filters[@]}"; do
+    packages=$(grep -vx "${filter%%=*}" <<<"$packages")
+    go_test -race -timeout 40m -short -run "${filter#*=}" "${filter%%=*}" &
+    pids+=($!)
+  done
   # shellcheck disable=SC2086
-  go test -race -timeout 40m -short -p 1 $(grep -vx ./cmd <<<"$packages") || status=1
-  go test -race -timeout 40m -short -skip "$most" ./cmd || status=1
-  wait $! && return "$status"
+  go_test -race -timeout 40m -short -p 1 $packages || status=1
+  for pid in "${pids[@]}"; do
+    wait "$pid" || status=1
+  done
+  return "$status"
 }
 
 do_fuzz() {
@@ -203,13 +238,14 @@ fuzz() {
   done
 }
 
-# Builds without cgo, as a release does.
+# Compiles and links without cgo, as a release does. The binaries never run, so they are not optimized, which halves
+# the time. The package and reproducible steps make a real release build for this host.
 do_cross() {
   local p
   for p in "${platforms[@]}"; do
-    CGO_ENABLED=0 GOOS=${p%/*} GOARCH=${p#*/} go build -trimpath -o "$scratch/zlog-${p/\//-}" .
-    echo "$p: $(wc -c <"$scratch/zlog-${p/\//-}") bytes"
-    rm "$scratch/zlog-${p/\//-}"
+    [ "$p" != "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" ] || continue
+    CGO_ENABLED=0 GOOS=${p%/*} GOARCH=${p#*/} go build -gcflags 'all=-N -l -dwarf=false' -ldflags '-s -w' -o /dev/null .
+    echo "$p builds"
   done
 }
 
