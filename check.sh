@@ -168,7 +168,7 @@ do_page() {
   grep -e '^ *--- ' "$scratch/page"
 }
 
-# Runs the benchmarks once, on small logs, to check that they work.
+# Runs the benchmarks once, on small logs, to check that they work. For real figures, run make bench.
 do_bench() {
   command -v rg >/dev/null || skip "benchmarks: ripgrep is not installed"
   capture "$scratch/bench" go_test -short -run '^$' -bench Whole -benchtime 1x ./cmd
