@@ -32,17 +32,17 @@ type Incident struct {
 	AwaitsRecovery bool
 }
 
-// A Symptom is one kind of failure in an incident.
+// A Symptom is one kind of failure in an incident, such as a router's failed reconnects.
 type Symptom struct {
-	diagnosis.Occurrence // the last, as far as its own lines show
+	diagnosis.Occurrence // the last occurrence, as far as the symptom's own lines show
 	Lines                []*event.Match
 
-	OnDemand      bool // it shows only when a client makes a request
-	Repeats       bool // it is logged for as long as it lasts
-	Own           bool // a process reports it about itself
-	AwaitsSuccess bool // it is logged once, and the success that would follow is missing
-	StillDown     bool // a success line ended it, but one of its connections has not come up
-	Concluded     bool // the history of the cluster has weighed the logs of all controllers
+	OnDemand      bool // the failure shows only when a client makes a request
+	Repeats       bool // the failure is logged again and again for as long as it lasts
+	Own           bool // a process reports the failure about itself, as with a crash
+	AwaitsSuccess bool // the failure is logged once, and the success line that would follow is missing
+	StillDown     bool // a success line ended the failure, but one of its connections has not come up
+	Concluded     bool // the status comes from the cluster's history, which has weighed the logs of all controllers
 }
 
 const (

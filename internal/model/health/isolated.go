@@ -18,7 +18,7 @@ type Series struct {
 	Attempts []time.Time // see Attempts
 	End      time.Time   // of the logs
 	Source   Source
-	OneUser  bool // one client makes them all, and may give up for an hour
+	OneUser  bool // a single client makes all attempts, and its user may give up for an hour
 	// Sample describes the failures in a period.
 	Sample func(Outage) []Failure
 	// Successes returns the times, in order, at which a service worked in and around a period.

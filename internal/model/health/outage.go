@@ -1,5 +1,3 @@
-// Package health decides when something failed and when it recovered: an operation of one node, a connection, a service
-// or a whole incident. docs/design/episodes.md describes the model.
 package health
 
 import (
@@ -11,8 +9,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// An Outage is one uninterrupted failure of one subject on one node. Alarms, status, start times and occurrences are
-// all derived from outages; see docs/design/episodes.md.
+// An Outage is a period in which the attempts of one operation failed, and what ended it. Status, start times and
+// occurrences are all derived from such periods.
 type Outage struct {
 	From, Last time.Time // of the first and last failure
 	Until      time.Time // when it ended; zero if it is open

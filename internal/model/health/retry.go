@@ -38,19 +38,19 @@ type Retries struct {
 	minSilence time.Duration         // the silence after which a brief final episode has ended
 }
 
-// A Policy is how an operation is retried.
+// A Policy says how an operation is retried.
 type Policy struct {
-	Limit    time.Duration // how long it may fail
-	Noise    *Noise        // nil if no rate is harmless
-	RateOnly bool          // a brief episode is not harmless, only a rare one
-	Once     bool          // its failure is logged once, and not for each retry
-	OnDemand bool          // it happens only at a client's request
-	Provable bool          // every recovery of an on-demand failure logs a success line
-	Granted  bool          // it is about access to a service, which neither sleep nor waking changes
+	Limit    time.Duration // how long the operation may fail before that is an outage
+	Noise    *Noise        // the rate of failures that is harmless; nil if none is
+	RateOnly bool          // only the rate matters, so a brief episode above that rate is a problem
+	Once     bool          // the program logs the failure once, and not for each retry
+	OnDemand bool          // the operation happens only at a client's request
+	Provable bool          // the program logs a success line after every recovery of an on-demand operation
+	Granted  bool          // the failure is a loss of access to a service, which continues while the host sleeps
 
-	IsDial    bool // its lines are those of failed dials
-	AtHost    bool // it is a host's failure to reach a backend server
-	IsControl bool // it is a control channel
+	IsDial    bool // the operation is a dial
+	AtHost    bool // the operation is a hosting tunneler's connection to a backend server
+	IsControl bool // the operation is a router's connection to a controller
 }
 
 // A Subject is the failures, in order, toward one peer or of one service.

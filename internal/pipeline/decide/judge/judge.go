@@ -1,6 +1,6 @@
 // Package judge is the second stage of a decision. It decides which lines of each candidate are a problem, and sets the
 // status, times, severity and confidence that follow from them. A line counts for one candidate: rules are judged
-// first, and the lines that they account for are not judged again. docs/design/episodes.md describes the model.
+// first, and the lines that they account for are not judged again. docs/outages.md describes the model.
 package judge
 
 import (

@@ -1,0 +1,19 @@
+// Package health decides when something failed and when it recovered. docs/outages.md states its rules for operators,
+// and docs/design/thresholds.md has the remaining numbers.
+//
+// It uses these terms, from the smallest to the largest:
+//
+//   - An attempt is one try at an operation, such as a dial. A failed attempt can leave lines in several logs.
+//   - An episode is the failed attempts of one node toward one subject, up to a success or a pause. See Track.
+//   - An outage is an episode that lasts too long, or several that return too often. See Retries.Judge. The type Outage
+//     holds any period of failures, whether or not it has been judged.
+//   - A burst is at most two minutes of failures near an outage. The table bursts decides whether it counts.
+//   - An incident is the outages, on any nodes, that have one cause. The table endings decides whether it is over.
+//
+// Four more terms name the forms that its input and output take:
+//
+//   - A Series is the failed attempts of one operation on all nodes, and a run is a part of it without a pause.
+//   - A Pool is the failed dials of one service, router or client, of which each node may have seen only a few.
+//   - A Span is a period in which one connection was up or down.
+//   - A Course is the times and the status that a finding reports.
+package health
