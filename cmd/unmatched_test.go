@@ -77,7 +77,7 @@ func TestUnmatched_BecomesFinding(t *testing.T) {
 
 func TestUnmatched_OtherErrorsOnlyLeadTheAnswer(t *testing.T) {
 	t.Parallel()
-	for name, log := range map[string]string{"always there": routerLog(0, 119), "stopped": routerLog(30, 60)} {
+	for name, log := range map[string]string{"always there": routerLog(0, 119), "stopped soon": routerLog(30, 32)} {
 		code, r := diagnoseStdin(t, log)
 		if code != 0 || len(r.Inconclusive) == 0 || r.Inconclusive[0].Error != "kettle k7 is empty" {
 			t.Errorf("%s: exit status %d, inconclusive %+v", name, code, r.Inconclusive)

@@ -324,11 +324,11 @@ func TestDial_AgreesThatOutageIsResolved(t *testing.T) {
 	logs.continueWorking()
 	dir := logs.write(t, "")
 	for _, args := range [][]string{{"dial", dir}, {"dial", "billing", dir}} {
-		if code, out, _ := runZlog(t, "", args...); code != 0 || !strings.Contains(out, "recovered") {
+		if code, out, _ := runZlog(t, "", args...); code != 0 || !strings.HasPrefix(out, "✔") || !strings.Contains(out, "earlier") {
 			t.Errorf("%v: exit status %d:\n%s", args, code, out)
 		}
 	}
-	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "20 of 20") {
+	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "at least 20") {
 		t.Errorf("the answer does not count the dials:\n%s", out)
 	}
 }
@@ -342,7 +342,7 @@ func TestDial_ResolvedOutageWithoutSuccessIsNoRecovery(t *testing.T) {
 	logs["ctrl1.log"] += goLine("08:09:30", "warning", "route attempt for circuit failed", "serviceId", "sv1", "serviceName", "billing") +
 		goLine("09:00:00", "info", "still running")
 	dir := logs.write(t, "unused")
-	if _, out, _ := runZlog(t, "", "dial", dir); !strings.Contains(out, "● billing  20 of 20 dials failed earlier; no later success") {
+	if _, out, _ := runZlog(t, "", "dial", dir); !strings.Contains(out, "● billing  at least 20 dials failed earlier; no later success") {
 		t.Error(out)
 	}
 	if code, out, _ := runZlog(t, "", "dial", "billing", dir); code != 1 || !strings.HasPrefix(out, "●") {

@@ -41,7 +41,8 @@ func jsonSamples(set *rules.Set) (lines []sample, text int) {
 				continue
 			}
 			seen[line] = true
-			if !strings.HasPrefix(line, "{") && !isCrashHeader(line) {
+			isReply := strings.HasPrefix(line, `{"Success":`) // to a command; it never reaches a log store
+			if !strings.HasPrefix(line, "{") && !isCrashHeader(line) || isReply {
 				text++
 				continue
 			}

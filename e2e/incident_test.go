@@ -178,9 +178,10 @@ func TestIncidents_CountAndLastTimeCoverTheIncident(t *testing.T) {
 	t.Parallel()
 	r := diagnoseJSON(t, "", "testdata/tunnelers/one-router-down")
 	lead := r.Diagnoses[0]
-	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-edge-router-unreachable" })
-	if retries := r.Diagnoses[i]; lead.ID == retries.ID || lead.Count != 6+retries.Count || !lead.Last.Equal(retries.Last.Time) {
-		t.Errorf("%s: %d lines until %s, but %d retries until %s", lead.ID, lead.Count, lead.Last, retries.Count, retries.Last)
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-edge-router-lost" })
+	const retries = 24
+	if lost := r.Diagnoses[i]; lead.ID == lost.ID || lead.Count != retries+lost.Count || !lead.From.Equal(lost.From.Time) {
+		t.Errorf("%s: %d lines since %s, and %d losses since %s", lead.ID, lead.Count, lead.From, lost.Count, lost.From)
 	}
 }
 

@@ -52,7 +52,7 @@ func TestImpact_RestartExcusesOnlyBriefOutage(t *testing.T) {
 			continue
 		}
 		impact := r.Diagnoses[0].Impact
-		if len(impact.Dials) != 1 || impact.Dials[0].Failed != 24 || !strings.Contains(impact.Statement, "24 of 24") {
+		if len(impact.Dials) != 1 || impact.Dials[0].Failed != 24 || !strings.Contains(impact.Statement, "at least 24 in a row") {
 			t.Errorf("each dial must count once: %+v", impact)
 		}
 	}

@@ -28,7 +28,8 @@ var genericTexts = map[string]string{
 
 // isInProduct reports whether a Go file is compiled into zlog. The simulators in lab are modules of their own.
 func isInProduct(file string) bool {
-	return !strings.HasSuffix(file, "_test.go") && !strings.HasPrefix(file, "lab/")
+	isTest := strings.HasSuffix(file, "_test.go") || strings.Contains(file, "/tabletest/")
+	return !isTest && !strings.HasPrefix(file, "lab/")
 }
 
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.

@@ -186,6 +186,9 @@ func (t *textReport) dialCounts(s *diagnosis.DialSummary) string {
 		if s.HasTotal {
 			tally.Dials = s.IncidentDials
 		}
+		if s.Resolved {
+			return tally.Phrase() + " failed earlier"
+		}
 		if !summary.HasDate(s.First) {
 			return tally.Phrase() + " failed"
 		}
@@ -259,7 +262,7 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 		case s.Failed > 0:
 			outcome += "; recovered"
 		}
-		if s.Outdated || !s.IsRecent(r) {
+		if s.Outdated || !s.IsRecent(r) && s.IncidentFailures == 0 {
 			outcome += "; last dial " + p.dialTime(s.LastAttempt)
 		}
 		mark := statusSymbols[status]

@@ -163,8 +163,9 @@ func TestHTML_ListOfEarlierIncidentsSaysWhoWasAffected(t *testing.T) {
 		Verdict: diagnosis.Problem, Nodes: []diagnosis.Node{{Name: "laptop"}},
 		Diagnoses: []diagnosis.Diagnosis{earlier("a", nil), earlier("b", &diagnosis.Impact{Statement: "Dials to wiki failed."})},
 		Unrecognized: []diagnosis.Unknown{
-			{Level: "error", Count: 1, Source: "a.log", Line: 10}, {Level: "warning", Count: 1, Source: "a.log", Line: 20},
-			{Level: "error", Count: 1, Source: "a.log", Line: 30, Because: "timeout"},
+			{Level: "error", Count: 1, Source: "a.log", Line: 10, Disposition: diagnosis.Unexplained},
+			{Level: "warning", Count: 1, Source: "a.log", Line: 20},
+			{Level: "error", Count: 1, Source: "a.log", Line: 30, Because: "timeout", Disposition: diagnosis.Unexplained},
 		},
 		Sources: []diagnosis.Source{{Name: "a.log", Last: diagnosis.Time{Time: secondsAfterMidnight(0)}}},
 	}})

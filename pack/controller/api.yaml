@@ -460,6 +460,7 @@ diagnoses:
     alternatives:
       - cause: A load balancer sends the PROXY protocol.
         check: every connection through it would fail.
+    references: ["https://github.com/openziti/transport"]
     when:
       - {confidence: likely, steps: [{see: tls-not-tls, bind: {source: source}, times: 50, in: 1h, nodes: 2}]}
 

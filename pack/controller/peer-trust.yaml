@@ -242,7 +242,7 @@ signatures:
       - {msg: identity is not valid for provided host}
       - {error: identity is not valid for provided host}
     unless:
-      - {msg: {prefix: identity is not valid for provided host}, program: {is: router}}
+      - {msg: {prefix: identity is not valid for provided host}, text: /router/}
       - {msg: {prefix: identity is not valid for provided host}, level: {not: [warning, error, fatal, panic]}}
     effect: unreachable
     capture:

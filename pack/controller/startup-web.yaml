@@ -206,7 +206,7 @@ signatures:
       - 'identity is not valid for provided host: [%s]. is valid for: [%s]' # identity identity.go:926, from 1.4.0
     unless:
       - {msg: ctrl/options/advertiseAddress is invalid}
-      - {msg: {prefix: identity is not valid for provided host}, program: {is: router}}
+      - {msg: {prefix: identity is not valid for provided host}, text: /router/}
       - {msg: {prefix: identity is not valid for provided host}, level: {not: [warning, error, fatal, panic]}}
     meaning: >-
       The server certificate is not valid for `web[].bindPoints[].address`, so the controller panics at startup. The

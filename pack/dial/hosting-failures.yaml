@@ -507,6 +507,7 @@ diagnoses:
       - cause: The host with that ID is restarting.
         check: its terminator would be back within a minute.
     evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-terminator-for-instance, client-dial-no-terminators]
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-instance}}]}]
 
   - id: dial-host-config-missing
@@ -524,19 +525,20 @@ diagnoses:
     labels:
       dial-service-seen: "{by} has access"
     remedy:
-      - do: Check that the service has a `host.v1` config.
-        command: ziti edge list service configs {dial.service} -j
+      - do: Check that the `configs` of the service include one of type `host.v1`.
+        command: ziti edge list services 'name="{dial.service}"' -j
       - do: If it has none, create one and add it to the service, together with the service's other configs.
         warning: an update replaces the list of configs, so clients lose any that you leave out.
       - do: 'If it has one, check that the identity has `Bind: Y`.'
         command: ziti edge policy-advisor services {dial.service} -q
     confirm:
-      - command: ziti edge list service configs {dial.service}
-        expect: no config of type host.v1
+      - command: ziti edge list configs 'true limit none'
+        expect: none of the service's configs has the type host.v1
     alternatives:
       - cause: Another identity is meant to host the service, and its log is missing.
         check: 'the policy advisor would show `Bind: N` for this one.'
     evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-host-config}}]}]
 
   - id: dial-host-barred

@@ -279,12 +279,14 @@ diagnoses:
       - do: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'
+        warning: restarting drops the connections of the tunneler's other identities.
     confirm:
       - command: sudo ls -l {wait.file|the identity file}
         expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user
     alternatives:
       - cause: The log was cut off during startup.
         check: the full log would show `{quote:identity-loaded}`.
+    references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
     resolved-by:
       - {see: [identity-loaded, client-reached-controller], at: node}
     when:

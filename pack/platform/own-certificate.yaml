@@ -7,7 +7,7 @@ signatures:
     category: certificates
     severity: error
     when:
-      - {msg: {prefix: identity is not valid for provided host}, program: {is: router}}
+      - {msg: {prefix: identity is not valid for provided host}, text: /router/}
       - {msg: {prefix: identity is not valid for provided host}, level: {not: [warning, error, fatal, panic]}}
     capture:
       host: {field: msg, regex: 'provided host: \[?([^\s\],]+)'}

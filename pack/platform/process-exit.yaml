@@ -392,6 +392,7 @@ diagnoses:
     retried: {limit: 1m, once: true} # a service manager restarts it within seconds
     resolved-by:
       - {see: fact:came-up, at: node}
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     when:
       - confidence: likely
         blame: [node]

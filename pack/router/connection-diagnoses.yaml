@@ -17,6 +17,7 @@ diagnoses:
     alternatives:
       - cause: An edge router policy was changed by mistake.
         check: the router would still be listed.
+    references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     when:
       - {confidence: certain, steps: [{see: client-edge-router-removed, at: node, as: gone, where: {router: "!"}}]}
 

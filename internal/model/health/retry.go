@@ -51,6 +51,7 @@ type Policy struct {
 	IsDial    bool // the operation is a dial
 	AtHost    bool // the operation is a hosting tunneler's connection to a backend server
 	IsControl bool // the operation is a router's connection to a controller
+	IsAPI     bool // the operation is a request to a controller's API
 }
 
 // A Subject is the failures, in order, toward one peer or of one service.
@@ -63,6 +64,7 @@ type Subject struct {
 // Dials is what all logs together show about the dials of a network. Package dial documents its methods.
 type Dials interface {
 	Recovery(*Outage) time.Time
+	Restored(service string, failures Outage) bool
 	RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool)
 	HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool)
 }
@@ -299,8 +301,21 @@ func (r *Retries) track() *Track {
 	if !r.OnDemand && !r.IsDial { // a client whose dials work logs nothing, as if it were asleep
 		t.Asleep = r.Log.idleBetween
 	}
-	if r.IsDial && !r.Once && r.Dials != nil {
+	switch {
+	case r.Once || r.Dials == nil:
+	case r.IsDial:
 		t.Elsewhere = r.Dials.Recovery
+	case r.IsAPI:
+		t.Elsewhere = r.endOfRestart
 	}
 	return t
+}
+
+// endOfRestart returns the end of a burst that lasted only as long as a control channel was down, or the zero time. The
+// controller restarted, and a client may make its next request minutes later.
+func (r *Retries) endOfRestart(e *Outage) time.Time {
+	if e.Last.Sub(e.From) > RetryGap || !r.Dials.Restored("", *e) {
+		return time.Time{}
+	}
+	return e.Last
 }

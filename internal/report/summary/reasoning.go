@@ -2,6 +2,7 @@ package summary
 
 import (
 	"fmt"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -17,7 +18,7 @@ func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 		arguments.add(item)
 	}
 	for _, rule := range d.DecidedBy {
-		arguments.add(Item{Label: "Row " + rule.Name, Text: rule.Says})
+		arguments.add(Item{Label: "Decided", Text: strings.TrimSuffix(rule.Says, ".") + " (row " + rule.Name + ")."})
 	}
 	changes := Section{Kind: KindQuotes, Title: "Changes shortly before", Label: "Change"}
 	for _, e := range d.Changes {

@@ -227,30 +227,48 @@ type dialHop struct {
 	Evidence []record `json:"evidence,omitempty"`
 }
 
+// A dialedService is a diagnosis.DialSummary with its time as text, which the schema of a tool can describe.
+type dialedService struct {
+	Service          string `json:"service"`
+	Dials            int    `json:"dials"`
+	Failed           int    `json:"failed"`
+	IncidentFailures int    `json:"trouble"`
+	Step             string `json:"step"`
+	Resolved         bool   `json:"resolved,omitempty"`
+	LastAttempt      string `json:"last_attempt,omitempty"`
+	Outdated         bool   `json:"outdated,omitempty" jsonschema:"an outage began after the last dial"`
+}
+
 type dialResult struct {
-	Services []diagnosis.DialSummary `json:"services,omitempty" jsonschema:"the requested one, or all by failures"`
-	Path     []dialHop               `json:"path,omitempty"`
-	Finding  *finding                `json:"finding,omitempty"`
-	Missing  []string                `json:"missing,omitempty" jsonschema:"logs that would show more"`
+	Services []dialedService `json:"services,omitempty" jsonschema:"the requested one, or all by failures"`
+	Path     []dialHop       `json:"path,omitempty"`
+	Finding  *finding        `json:"finding,omitempty"`
+	Missing  []string        `json:"missing,omitempty" jsonschema:"logs that would show more"`
 }
 
 func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err error) {
 	var d struct {
 		diagnosis.Dial
-		Services []diagnosis.DialSummary
+		Services []dialedService
 	}
 	if err := s.queryJSON(ctx, &d, "dial", "--json", "--service="+args.Service, s.logs.dir); err != nil {
 		return out, err
 	}
 	if args.Service == "" {
-		slices.SortStableFunc(d.Services, func(a, b diagnosis.DialSummary) int { return b.Failed - a.Failed })
+		slices.SortStableFunc(d.Services, func(a, b dialedService) int { return b.Failed - a.Failed })
 		return dialResult{Services: limitList(d.Services)}, nil
 	}
 	if d.Unknown {
 		return out, errors.New("unknown service; real names are redacted, so call trace_dial without a service " +
 			"to list the aliases. The user can look them up in the file that zlog mcp --map writes")
 	}
-	out.Services = []diagnosis.DialSummary{d.Summary()}
+	out.Services = []dialedService{{
+		Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: d.IncidentFailures, Step: d.Step,
+		Resolved: d.Resolved, Outdated: d.Outdated,
+	}}
+	if !d.LastAttempt.IsZero() {
+		out.Services[0].LastAttempt = d.LastAttempt.UTC().Format(time.RFC3339)
+	}
 	out.Missing = limitList(d.Missing)
 	for _, st := range d.Steps {
 		hop := dialHop{Step: st.Step, Node: st.Node, State: string(st.State)}

@@ -34,6 +34,7 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	if a := s.Operation(sig.Operation); a != nil {
 		p.success = a.Success
 		p.IsControl = a.Layer == rules.ControlLayer
+		p.IsAPI = a.Layer == rules.APILayer
 		p.AtHost = p.OnDemand && a.Layer == rules.BackendLayer
 	}
 	if p.applyHarmless(s.HarmlessConditions(sig)) {

@@ -115,7 +115,8 @@ func (n *network) needsSuccess(f *finding.Failure) bool {
 func final(f *finding.Failure) diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
 
 // witnessedUntil returns until when a log that would show the incident continues. Clients do not log successful dials,
-// but the hosts of their services do. A log that ends long after the others may be in another time zone.
+// but the hosts of their services do. A log that ends long after the others may be in another time zone, unless it is
+// anchored.
 func (n *network) witnessedUntil(g *group) time.Time {
 	witnesses := inventory.Set{}
 	for _, f := range g.Members {
@@ -127,7 +128,7 @@ func (n *network) witnessedUntil(g *group) time.Time {
 	}
 	end := g.last
 	for e := range witnesses {
-		if _, last := n.Span(e.Name); e.Logged && !n.isAhead(last) {
+		if _, last := n.Span(e.Name); e.Logged && (!n.isAhead(last) || n.anchored[e.Name]) {
 			end = event.Later(end, last)
 		}
 	}
@@ -190,6 +191,7 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 // next dial, which would prove the recovery, may be hours away.
 func (n *network) reconnectedAtEnd(g *group) time.Time {
 	var times []time.Time
+	returned := inventory.Set{}
 	onset := g.start.Add(max(together, g.last.Sub(g.start)/4)) // a later loss may be a restart in the middle of it
 	for _, f := range datedMembers(g.Members) {
 		if f.Start.After(onset) {
@@ -202,7 +204,17 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
 			times = append(times, o.Until.Time)
 		}
-		times = append(times, n.restorations(keep(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))...)
+		restored := n.restorations(keep(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))
+		times = append(times, restored...)
+		allRestored := len(restored) > 0 && !slices.ContainsFunc(restored, time.Time.IsZero)
+		if f.Layer == rules.ControlLayer && n.Dials != nil && allRestored {
+			maps.Copy(returned, f.Targets.OfKind(inventory.Router))
+		}
+	}
+	for router := range returned { // its links back off for longer than its control channel, and dials need both
+		if at := n.Dials.NextLinkUp(router.Name, g.last); at.Sub(g.last) <= together {
+			times = append(times, at)
+		}
 	}
 	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together // a log with nothing to report is silent
 	times = keep(times, func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })

@@ -39,6 +39,7 @@ func TestDate_RecoveryBySilence(t *testing.T) {
 		{"its own log ends before the others", retries + "t1 logs 90; t2 logs 90", "unknown 10-"},
 		{"a host is no witness of that", "a edge 10-30 t1>r1 retried; z dial 10-30 t1>s1 op=dial retried; s1 needs t2; t2 logs 90", "unknown 10-"},
 		{"a timestamp far beyond the other logs proves nothing", retries + "r1 logs 900; t1 logs 30; t2 logs 30", "ongoing 10-"},
+		{"unless its log agrees on the incident", "a control 10-30 r1,r2,r3>c1 retried; r1 logs 900", "resolved 10-30"},
 		{"a loss in an excerpt stays in doubt", "a control 10,11 c1> retried once unconfirmed unclear; c1 logs 90", "unknown 10-"},
 		{"a late dial of the same service", dials + "z dial 75 t1>s1 op=dial; t1 logs 80", "ongoing 10-"},
 		{"a log that ends with the others counts", retries + "r1 logs 50; t1 logs 50; t2 logs 50", "resolved 10-30"},

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -27,6 +28,7 @@ type network struct {
 	*finding.Scope
 	from, to time.Time // the period that most logs cover; zero if there are too few
 	readings map[*event.Match]*reading
+	anchored map[string]bool // by node; see anchorByOnset
 }
 
 // A reading is what one line says about a failure.
@@ -40,7 +42,7 @@ type reading struct {
 
 // newNetwork resolves the entities that the lines of the candidates mention.
 func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
-	n := &network{Scope: s, readings: map[*event.Match]*reading{}}
+	n := &network{Scope: s, readings: map[*event.Match]*reading{}, anchored: map[string]bool{}}
 	if s.History != nil {
 		n.from, n.to = s.History.Period()
 	}
@@ -190,6 +192,36 @@ func (n *network) characterize(f *finding.Failure) {
 
 // isAhead reports whether a time is long after the end of most logs.
 func (n *network) isAhead(at time.Time) bool { return !n.to.IsZero() && at.Sub(n.to) > 3*lag }
+
+// anchorByOnset anchors the nodes that began to fail together with one whose log ends with the others, and clears
+// Displaced on their failures. Their clocks are right, and the others end earlier because they have nothing to report.
+func (n *network) anchorByOnset(all []*finding.Failure) {
+	var ahead, common []*event.Match // the first line of each node in each failure
+	for _, f := range all {
+		seen := map[string]bool{}
+		for _, m := range f.Lines {
+			if seen[m.Node] {
+				continue
+			}
+			seen[m.Node] = true
+			if _, end := n.Span(m.Node); n.isAhead(end) {
+				ahead = append(ahead, m)
+			} else {
+				common = append(common, m)
+			}
+		}
+	}
+	slices.SortFunc(common, event.ByTime)
+	for _, m := range ahead {
+		i := sort.Search(len(common), func(i int) bool { return m.At.Sub(common[i].At) <= event.Nearby })
+		n.anchored[m.Node] = n.anchored[m.Node] || i < len(common) && common[i].At.Sub(m.At) <= event.Nearby
+	}
+	for _, f := range all {
+		if f.Displaced && n.anchored[f.Lines[len(f.Lines)-1].Node] && n.clockCorrection(f) == 0 {
+			f.Displaced = false
+		}
+	}
+}
 
 // addTargets adds the entities in one line of an observer to a failure, with an edge to each that is a peer.
 func addTargets(f *finding.Failure, observer *inventory.Entity, m *event.Match, r *reading) {

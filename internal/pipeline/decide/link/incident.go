@@ -30,6 +30,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	for _, c := range problems {
 		failures = append(failures, n.failures(c)...)
 	}
+	n.anchorByOnset(failures)
 	var brief BriefFailures
 	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {

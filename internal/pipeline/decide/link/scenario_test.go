@@ -348,6 +348,7 @@ func (s *scenario) failures() (all []*finding.Failure) {
 // incident returns all failures as one incident, with its fault, impact and times.
 func (s *scenario) incident() *group {
 	all := s.failures()
+	s.net.anchorByOnset(all)
 	g := newGroup(all...)
 	g.Fault = s.net.blame(g)
 	s.net.findImpact(g)
