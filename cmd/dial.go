@@ -83,10 +83,11 @@ func pathExists(path string) bool {
 // listDials lists the services that were dialed.
 func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 	services := o.Network.ServiceSummaries(o.Result)
+	isFailing := func(s diagnosis.DialSummary) bool { return s.IncidentFailures > 0 || s.Outdated }
 	switch {
 	case o.ReadFailed || len(services) == 0:
 		e.exitCode = exitError
-	case slices.ContainsFunc(services, func(s diagnosis.DialSummary) bool { return s.IncidentFailures > 0 || s.Outdated }):
+	case slices.ContainsFunc(services, isFailing):
 		e.exitCode = exitFound
 	}
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}

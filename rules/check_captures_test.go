@@ -27,8 +27,8 @@ func TestCaptureWarnings(t *testing.T) {
 		{"misspelled name and value", "effect: dial, capture: {wnet: {text: ok}, at: {text: cleint}}", "", []string{
 			`3:27: effect "dial" does not accept capture "wnet", and no rule uses it; did you mean "went"?`,
 			`3:56: capture "at" does not accept "cleint"; did you mean "client"?`}},
-		{"list of fields", "effect: started, capture: [id, verison]", "", []string{
-			`3:34: effect "started" does not accept capture "verison", and no rule uses it; did you mean "version"?`}},
+		{"list of fields", "effect: started, capture: [id, vresion]", "", []string{
+			`3:34: effect "started" does not accept capture "vresion", and no rule uses it; did you mean "version"?`}},
 		{"name of another effect", "effect: started, capture: [circuit]", "", []string{`3:30: effect "started" …`}},
 		{"no close value", "effect: dial, capture: {went: {text: badly}}", "", []string{
 			`3:40: capture "went" does not accept "badly"; use ok or failed`}},
@@ -91,12 +91,12 @@ func TestCaptureWarnings(t *testing.T) {
 func TestCaptureWarnings_Override(t *testing.T) {
 	base := File{Name: "base.yaml", Builtin: true,
 		Text: strings.Replace(basePack, "{peer: peerId}", "{peer: peerId, rack: rack}", 1)}
-	override := File{Name: "site.yaml", Text: "signatures: [{id: peer-lost, capture: {adress: a}}]"}
+	override := File{Name: "site.yaml", Text: "signatures: [{id: peer-lost, capture: {addrses: a}}]"}
 	set, err := Load([]File{base, override}, facts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = `site.yaml:1:40: rule "peer-lost": effect "peer-disconnected" does not accept capture "adress", ` +
+	const want = `site.yaml:1:40: rule "peer-lost": effect "peer-disconnected" does not accept capture "addrses", ` +
 		`and no rule uses it; did you mean "address"?`
 	if got := set.CaptureWarnings().Error(); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)

@@ -45,8 +45,8 @@ func (s *Set) RetrySettings(sig *Signature) *Retry {
 // untilRecovery is how an error is retried that only a success or a restart ends.
 var untilRecovery = Retry{Once: true}
 
-// needsRecovery reports whether sig names a fault that its rule never calls harmless. Such a fault lasts although it may
-// be logged only once, as an exhausted address pool is. A request is different, because the next one tries again.
+// needsRecovery reports whether sig names a fault that its rule never calls harmless. Such a fault lasts although it
+// may be logged only once, as an exhausted address pool is. A request is different, because the next one tries again.
 func (s *Set) needsRecovery(sig *Signature) bool {
 	isFault := sig.Severity.Rank() >= diagnosis.Error.Rank() && !sig.Symptom && sig.HarmlessNote == ""
 	return isFault && !s.IsOnDemand(sig.Operation)

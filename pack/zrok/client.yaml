@@ -193,12 +193,11 @@ signatures:
     program: zrok
     texts: # zrok/tui/error.go exits after it prints the label
       - '[ERROR]: unable to create share'
-    when: [{msg: {prefix: '[ERROR]: '}, text: '{quote:zrok-access-not-created}'}]
+      - '[ERROR]: unable to create private access'
     effect: start-failed
     meaning: The error in parentheses is the reason.
     samples:
-      match: ['{"level":"error","msg":"[ERROR]: unable to create share (invalid backend mode)"}', '{"level":"error","msg":"[ERROR]: unable to create private access (no such share)"}']
-      no-match: ['{"level":"error","msg":"unable to create private access"}']
+      match: ['{"level":"error","msg":"[ERROR]: unable to create share (invalid backend mode)"}']
 
   - id: zrok-stopping
     title: zrok share was shutting down

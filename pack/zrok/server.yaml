@@ -340,7 +340,7 @@ signatures:
       - there was an error saving the new environment # zrok/cmd/zrok2/enable.go
       - unable to create name # zrok/cmd/zrok2/createName.go
       - controller config validation failed # zrok/cmd/zrok2/controllerValidate.go
-      - {text: unable to create private access, quote: zrok-access-not-created} # zrok/cmd/zrok2/accessPrivate.go
+      - unable to create private access # zrok/cmd/zrok2/accessPrivate.go
       - error enrolling agent # zrok/cmd/zrok2/agentEnroll.go
     capture: [error]
     meaning: The command exited with an error.

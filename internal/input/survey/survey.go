@@ -105,7 +105,8 @@ func (a *Appearance) includes(at time.Time) bool {
 	return at.Truncate(period).Sub(a.Until) <= period
 }
 
-// hasNovelError reports whether a warning or a line of text ends with an error that its call site has not had in this hour.
+// hasNovelError reports whether a warning or a line of text ends with an error that its call site has not had in this
+// hour.
 func (s *Survey) hasNovelError(e *event.Event) bool {
 	const endBytes = 16
 	if s.warnings == nil {

@@ -95,8 +95,8 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 	return suggestion, false
 }
 
-// analyzeWithResult analyzes a service for which r may have found no current outage. Many clients do not dial again, so the
-// success of any then shows the recovery. Without one, the failures keep their analysis, and resolved is set.
+// analyzeWithResult analyzes a service for which r may have found no current outage. Many clients do not dial again, so
+// the success of any then shows the recovery. Without one, the failures keep their analysis, and resolved is set.
 func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dial, resolved bool) {
 	d = n.AnalyzeService(service)
 	if len(d.failing) == 0 || r.CurrentOutage(d.Service) != nil {

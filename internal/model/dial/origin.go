@@ -66,9 +66,10 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			return atHost("host-barred", l.removed[q.Service], !l.hasAccess[q.Service])
 		})},
 	// The log of a tunneler that dials nothing has only failed logins.
-	{Name: "likely-host-logged-out", Says: "No log shows a host, and a tunneler that never dials was not authenticated.",
+	{Name: "likely-host-logged-out", Says: "No host is known, and a tunneler that never dials was logged out.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
-			return atHost("host-not-logged-in", l.authFailure, q.lacksHost() && !l.steps["client"] && q.isLoggedOut(q.Dial, l))
+			mayBeHost := q.lacksHost() && !l.steps["client"]
+			return atHost("host-not-logged-in", l.authFailure, mayBeHost && q.isLoggedOut(q.Dial, l))
 		})},
 	// A tunneler hosts "wiki", and logs that it starts to intercept "billing".
 	{Name: "host-intercepts-instead", Says: "A tunneler that hosts other services intercepts this one instead.",
@@ -76,7 +77,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			return atHost("host-may-not", l.intercepted[q.Service], q.lacksHost() && l.isHost() && !l.dialed(q.Dial))
 		})},
 	// A tunneler receives "wiki" and "billing" at its start, and hosts only "wiki".
-	{Name: "host-lacks-config", Says: "A tunneler that hosts other services received this one, and did nothing with it.",
+	{Name: "host-lacks-config", Says: "A tunneler that hosts other services received this one and ignored it.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
 			ignoresIt := l.hasAccess[q.Service] && l.started && !l.intercepts
 			return atHost("no-host-config", l.offered[q.Service], q.lacksHost() && l.isHost() && ignoresIt)

@@ -227,7 +227,8 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) bool {
 	}
 	accepted := selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait))
 	for s, isNamed := range failing {
-		if isNamed && slices.ContainsFunc(accepted, func(o *observation) bool { return s.is(server{o.log, o.server}) }) {
+		isSame := func(o *observation) bool { return s.is(server{o.log, o.server}) }
+		if isNamed && slices.ContainsFunc(accepted, isSame) {
 			return true
 		}
 	}

@@ -206,7 +206,9 @@ func (l *logSummary) isUnrelatedTo(o *logSummary) bool {
 	}
 	canCompare := sameID && len(l.addresses) > 0 && len(o.addresses) > 0 || l.showsAllPeers() && o.showsAllPeers()
 	related := textutil.Intersect(l.routers, o.routers) ||
-		slices.ContainsFunc(l.keys, func(key string) bool { return o.keySet[key] && strings.HasPrefix(key, "address ") })
+		slices.ContainsFunc(l.keys, func(key string) bool {
+			return o.keySet[key] && strings.HasPrefix(key, "address ")
+		})
 	return canCompare && !related || sameID && (l.startsEmptyAfter(o) || o.startsEmptyAfter(l))
 }
 

@@ -11,32 +11,33 @@ import (
 // A burst is at most two minutes of failed attempts, before or after an outage.
 type burst struct {
 	*run
-	outage  *run
-	alike   []*run // the other runs near the outage that have the error and the service of the burst
-	follows bool   // it comes after the outage
-	// recovered is set if the service worked between the two. Otherwise, awaited is set if that would have been logged.
-	recovered, awaited bool
+	outage    *run
+	alike     []*run // the other runs near the outage that have the error and the service of the burst
+	follows   bool   // it comes after the outage
+	recovered bool   // the service worked between the burst and the outage
+	awaited   bool   // the logs have successes of the service, so they would show a recovery
 }
 
 // bursts decides whether a burst counts as a problem, or is set aside as isolated. One that no row applies to is
-// isolated. In the examples, a dial fails every minute from 09:00 to 09:30.
+// isolated. Each Try returns whether the burst counts, and whether the row applies. In the examples, a dial fails every
+// minute from 09:00 to 09:30.
 var bursts = table.New([]table.Row[burst, bool]{
 	// Another dial fails at 09:38.
 	{Name: "burst-within-pace", Says: "A burst within ten missed attempts of the outage is part of it.",
 		Try: func(b burst) (bool, bool) { return true, !b.recovered && b.distance(b.outage) <= b.patience() }},
-	// A router logs three failed handshakes at 10:00, 10:20 and 10:40.
-	{Name: "burst-of-strangers", Says: "A server's failures count only from eight in a row, since strangers cause some.",
+	// A router logs three failed handshakes at 10:00, 10:20 and 10:40. They may be a scanner's, and do not count.
+	{Name: "burst-of-strangers", Says: "A router's failed incoming connections count only from eight.",
 		Try: func(b burst) (bool, bool) { return b.attempts >= minAttempts, b.series.Source == PeerRetries }},
 	// Dials to another service fail at 09:50, 10:10 and 10:30.
 	{Name: "burst-recurs", Says: "Three bursts with one error and service are a problem.",
-		Try: func(b burst) (bool, bool) { return true, len(b.alike) >= 2 }},
+		Try: func(b burst) (bool, bool) { return true, 1+len(b.alike) >= 3 }},
 	// The hosting tunneler restarts at 10:30: two dials fail, and its terminator is back at 10:31.
 	{Name: "burst-of-restart", Says: "A burst that ends with a new terminator or a reconnect is a separate restart.",
 		Try: func(b burst) (bool, bool) {
 			return false, b.isRestored(b.run) && (!b.follows || b.isRestored(b.outage))
 		}},
 	// Eight dials fail at 10:30 with another error, and the logs end at 10:35.
-	{Name: "burst-ends-logs", Says: "Eight failures, or any of the only client, may begin an outage if the logs end there.",
+	{Name: "burst-ends-logs", Says: "The logs end on eight failures, or on those of the only client.",
 		Try: func(b burst) (bool, bool) {
 			return true, b.silence() <= event.Settled && (b.series.OneUser || b.attempts >= minAttempts)
 		}},
@@ -62,7 +63,8 @@ var bursts = table.New([]table.Row[burst, bool]{
 		}},
 })
 
-// belongs reports whether a short run is part of an outage or a problem of its own. near are the runs around the outage.
+// belongs reports whether a short run is part of an outage or a problem of its own. near are the runs around the
+// outage.
 func (s *Series) belongs(short, outage *run, near []*run) bool {
 	b := burst{run: short, outage: outage, follows: short.From.After(outage.From)}
 	b.alike = slices.DeleteFunc(slices.Clone(near), func(r *run) bool { return r == short || !short.resembles(r) })

@@ -8,6 +8,7 @@
 //   - An outage is an episode that lasts too long, or several that return too often. See Retries.Judge. The type Outage
 //     holds any period of failures, whether or not it has been judged.
 //   - A burst is at most two minutes of failures near an outage. The table bursts decides whether it counts.
+//     One that does not is isolated. A few failed requests with no outage near them are stray.
 //   - An incident is the outages, on any nodes, that have one cause. The table endings decides whether it is over.
 //
 // Four more terms name the forms that its input and output take:

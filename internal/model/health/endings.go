@@ -56,14 +56,14 @@ var endings = table.New([]table.Row[*Incident, ending]{
 			return stillOngoing, in.any(func(s Symptom) bool { return s.AwaitsSuccess })
 		}},
 	// A router reconnects at 09:10, and the last dial fails at 09:12.
-	{Name: "cause-recovered", Says: "It ended, because its cause recovered and its effects stopped within three minutes.",
+	{Name: "lead-ended", Says: "It ended, because its main failure recovered or stopped, and its effects did too.",
 		Try: func(in *Incident) (ending, bool) {
 			until := in.Lead.Until.Time
 			return endedAt(event.Later(until, in.Last)), in.Lead.Status == diagnosis.Resolved &&
 				in.Last.Sub(until) <= lateFailure
 		}},
 	// A router reconnects at 09:10, and its links are back at 09:18.
-	{Name: "all-recovered", Says: "It ended when the last of its failures recovered.",
+	{Name: "all-ended", Says: "It ended when the last of its failures recovered or stopped.",
 		Try: func(in *Incident) (ending, bool) {
 			return endedAt(in.end()), !in.any(func(s Symptom) bool { return s.Status != diagnosis.Resolved })
 		}},
@@ -90,7 +90,7 @@ var endings = table.New([]table.Row[*Incident, ending]{
 				in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing })
 		}},
 	// A router reconnects at 09:10, and an error that has no success line is logged once at 09:19.
-	{Name: "nothing-fails", Says: "It ended, because its cause recovered and nothing still fails.",
+	{Name: "nothing-fails", Says: "It ended, because its main failure did and nothing still fails.",
 		Try: func(in *Incident) (ending, bool) { return endedAt(in.end()), in.Lead.Status == diagnosis.Resolved }},
 })
 

@@ -10,7 +10,7 @@ import (
 
 // An Incident is what the logs show about some failures with one cause.
 type Incident struct {
-	Lead       Symptom
+	Lead       Symptom   // the failure that is closest to the cause
 	Symptoms   []Symptom // those whose times can be trusted
 	From, Last time.Time // the first and the last failure
 	// ObservedUntil is the end of the logs that would show another failure.
@@ -19,7 +19,8 @@ type Incident struct {
 	// Recovered is when a line proves that it was over, although no symptom names that line as its success: its
 	// services were dialed again, or the process that had run out of a resource restarted.
 	Recovered time.Time
-	// Reconnected is when a connection that it broke was restored, according to either end, if that was as it ended.
+	// Reconnected is when either end logged that a broken connection was back. It is zero unless the failures stopped
+	// at about that time.
 	Reconnected time.Time
 	// Cause holds the failed attempts that show its fault, and CauseRestored says that one of those connections has
 	// been restored since the last of them.
@@ -76,7 +77,7 @@ func (in *Incident) isLooping(s Symptom) bool {
 		return false
 	}
 	turns := SplitAtGaps(Failures(s.Lines), event.Nearby)
-	if len(turns) < minTurns { // or they follow each other more closely
+	if len(turns) < minTurns { // a fast loop has no pause that would separate its turns
 		p := paceOf(s.Lines)
 		isSteady := p.attempts >= minTurns && p.span > RetryGap && p.longest <= event.Nearby
 		return isSteady && in.ObservedUntil.Sub(p.last) < p.longest

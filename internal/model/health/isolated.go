@@ -53,8 +53,9 @@ func (p Periods) Contain(from, to time.Time) bool {
 	return i > 0 && !to.After(p[i-1].Last)
 }
 
-// Isolated returns the bursts before and after a steady outage that are no part of it. An outage that flaps is steady
-// only across longer pauses, so it looks at both scales.
+// Isolated returns the bursts before and after a steady outage that are no part of it. It divides the attempts at
+// pauses of 5.5 minutes, and again at pauses of 15 minutes, because an outage that comes and goes forms one run only
+// then.
 func (s *Series) Isolated() Periods {
 	found := slices.Concat(s.isolatedAmong(s.runs(backoffGap)), s.isolatedAmong(s.runs(event.Settled)))
 	slices.SortFunc(found, ByStart)
@@ -62,7 +63,7 @@ func (s *Series) Isolated() Periods {
 }
 
 // Stray returns the runs of requests that are too few to be the start of an outage, even if the logs end on them.
-// Unlike isolated bursts, they can still add up to a pattern.
+// Many of them can still be reported as a recurring problem, which isolated bursts cannot.
 func (s *Series) Stray() (found Periods) {
 	for _, r := range s.runs(backoffGap) {
 		if s.isFew(r) {

@@ -24,7 +24,7 @@ func TestSeries_Isolated(t *testing.T) {
 		name   string
 		series Series
 		bursts bursts
-		want   int
+		want   int // how many bursts are set aside; the others count
 	}{
 		{"one on either side", requests, bursts{50: same, 170: same}, 2},
 		{"the pace explains the pause", requests, bursts{92: otherError, 138: otherError}, 0},
@@ -60,7 +60,7 @@ func TestSeries_Isolated(t *testing.T) {
 		}
 		s.Sample = func(o Outage) []Failure { return []Failure{tc.bursts[o.From.Sub(minute(0)).Minutes()]} }
 		if got := s.Isolated(); len(got) != tc.want {
-			t.Errorf("%s: %v, want %d bursts", tc.name, got, tc.want)
+			t.Errorf("%s: %d bursts are set aside by %v, want %d", tc.name, len(got), s.DecidedBy, tc.want)
 		}
 	}
 }

@@ -246,7 +246,7 @@ func (r *Retries) alarming(e Outage) bool {
 	return r.Once || end.Sub(e.Last) < min(event.Settled, max(r.minSilence, 3*e.Last.Sub(e.From)))
 }
 
-// isStray reports whether e is too few requests to alarm for not having ended.
+// isStray reports whether e has so few failed requests that it is no outage, even if the logs end during it.
 func (r *Retries) isStray(e Outage) bool {
 	return !r.RateOnly && !r.isLasting(&e) && r.Stray().Contain(e.From, e.Last)
 }

@@ -1,8 +1,12 @@
 package health
 
 import (
+	"fmt"
+	"os"
+	"strings"
 	"testing"
 
+	"zlog/internal/base/table"
 	"zlog/internal/base/table/tabletest"
 )
 
@@ -11,4 +15,23 @@ func TestMain(m *testing.M) { tabletest.Main(m) }
 func TestRows_EachHasACase(t *testing.T) {
 	tabletest.RequireCases(t, bursts, "TestSeries_Isolated")
 	tabletest.RequireCases(t, endings, "TestIncident_Outcome")
+}
+
+func TestRows_AreExplainedToOperators(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/outages.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := append(each(bursts, func(r table.Row[burst, bool]) any { return r.Name }),
+		each(endings, func(r table.Row[*Incident, ending]) any { return r.Name })...)
+	rest := string(page)
+	for _, name := range names {
+		var found bool
+		if _, rest, found = strings.Cut(rest, fmt.Sprintf("`%s`", name)); !found {
+			t.Fatalf("docs/outages.md lacks the row %s, or has it out of order", name)
+		}
+	}
+	if words := len(strings.Fields(string(page))); words > 700 {
+		t.Errorf("docs/outages.md has %d words; simplify the rules instead", words)
+	}
 }

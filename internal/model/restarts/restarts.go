@@ -108,7 +108,8 @@ func (f *finder) addStayedDownFact(n *nodes.Node) {
 		return m.At.After(last.To.Add(time.Second)) && raftlog.ShowsPeerContact(m) && f.set.PeerOf(m) == n
 	}
 	restarting := n.Matches[len(n.Matches)-1].Effect == effect.ServiceStarted
-	if !restarting && n.Last.Sub(last.End.At) <= event.Nearby && !slices.ContainsFunc(f.set.MentionsOf(n), showsReturn) {
+	endsLog := n.Last.Sub(last.End.At) <= event.Nearby
+	if !restarting && endsLog && !slices.ContainsFunc(f.set.MentionsOf(n), showsReturn) {
 		f.set.AddFact("stayed-down", n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID), last.End)
 	}
 }

@@ -35,8 +35,8 @@ func (f *filter) selectClient(network *dial.Network) {
 	}
 }
 
-// failingClient returns the client whose dials alone are to be diagnosed, or nil. If its last dial succeeded, only those
-// of the others can show that a service has failed since.
+// failingClient returns the client whose dials alone are to be diagnosed, or nil. If its last dial succeeded, only
+// those of the others can show that a service has failed since.
 func (f *filter) failingClient() *diagnosis.Subject {
 	if n := len(f.clientRuns); !f.ClipDials || n > 0 && !f.clientRuns[n-1].Failed {
 		return nil

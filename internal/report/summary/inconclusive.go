@@ -137,8 +137,9 @@ func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
 	for _, s := range r.Signatures {
 		if s.Disposition == diagnosis.Unexplained {
 			a.Headline = "Unexplained errors: " + s.Title
-			a.Explanation = fmt.Sprintf("This message was logged %s times, last at %s, and nothing in the logs shows why. "+
-				"Run `zlog rules show %s` for its possible causes.", textutil.Thousands(s.Count), a.Clock.At(s.Last), s.ID)
+			a.Explanation = fmt.Sprintf("This message was logged %s times, last at %s, and nothing in the logs "+
+				"shows why. Run `zlog rules show %s` for its possible causes.",
+				textutil.Thousands(s.Count), a.Clock.At(s.Last), s.ID)
 			return
 		}
 	}

@@ -22,10 +22,18 @@ func Main(m *testing.M) {
 // RequireCases fails unless, without each row of a table, one of the tests fails whose names match a pattern.
 func RequireCases[In, Out any](t *testing.T, rows table.Table[In, Out], pattern string) {
 	t.Helper()
+	failsWithout := func(name string) bool {
+		tests := exec.CommandContext(t.Context(), os.Args[0], "-test.run", pattern) //nolint:gosec // this test binary
+		tests.Env = append(os.Environ(), variable+"="+name)
+		out, _ := tests.CombinedOutput()
+		return bytes.Contains(out, []byte("--- FAIL"))
+	}
+	if failsWithout("") {
+		t.Errorf("%s fails with all rows, so it cannot show which of them are needed", pattern)
+		return
+	}
 	for _, row := range rows {
-		tests := exec.CommandContext(t.Context(), os.Args[0], "-test.run", pattern)
-		tests.Env = append(os.Environ(), variable+"="+row.Name)
-		if out, _ := tests.CombinedOutput(); !bytes.Contains(out, []byte("--- FAIL")) {
+		if !failsWithout(row.Name) {
 			t.Errorf("%s passes without the row %s; add a case that needs the row, or delete it", pattern, row.Name)
 		}
 	}

@@ -75,7 +75,8 @@ var captures = map[Effect][]Capture{
 	Unreachable: append(anyValue("error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
 
-	Dial: append(anyValue("cause circuit client client-id conn egress from instance-id router server service-id socket to"),
+	Dial: append(anyValue(`cause circuit client client-id conn egress from instance-id router server service-id
+		socket to`),
 		oneOf("at", "client "+stages),
 		oneOf("went", "ok failed"),
 		oneOf("event", "yes"),

@@ -196,7 +196,8 @@ func placeOf(c *finding.Linked) []string {
 		if clients := c.Incident.Observers(rules.APILayer).OfKind(inventory.Tunneler); len(clients) > 0 {
 			return clients.Names()
 		} else if len(identities) > 0 {
-			return []string{textutil.Plural(len(identities), "identity ", "identities ") + listNames(identities.Names())}
+			noun := textutil.Plural(len(identities), "identity ", "identities ")
+			return []string{noun + listNames(identities.Names())}
 		}
 	}
 	if len(targets.Names()) == 0 {

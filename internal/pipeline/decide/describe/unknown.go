@@ -46,7 +46,8 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	var sentences []string
 	if run := g.Runs.Lasting; run.Lasts() && !c.Conditional {
 		sentences = append(sentences, fmt.Sprintf("It was logged %s times in %s, about every %s.",
-			textutil.Thousands(run.Count), textutil.Duration(run.Last.Sub(run.From)), textutil.Duration(run.Interval())))
+			textutil.Thousands(run.Count), textutil.Duration(run.Last.Sub(run.From)),
+			textutil.Duration(run.Interval())))
 	}
 	if code := set.ErrnoIn(g.Text); code != "" {
 		sentences = append(sentences, "On Linux, its error code is "+code+".")

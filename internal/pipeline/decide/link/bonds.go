@@ -74,7 +74,8 @@ var bonds = table.New([]table.Row[bond, strength]{
 	// A backend has been down since Monday, and other dials fail for an hour on Wednesday.
 	{Name: "came-and-went", Says: "One began more than a day into the other, and ended while the other went on.",
 		Try: func(b bond) (strength, bool) {
-			isWellInside := b.effects.start.Sub(b.causes.start) > 24*time.Hour && b.causes.last.Sub(b.effects.end()) > lag
+			isWellInside := b.effects.start.Sub(b.causes.start) > 24*time.Hour &&
+				b.causes.last.Sub(b.effects.end()) > lag
 			return unrelated, isWellInside && len(b.effect.Targets) == 0 && !b.effect.Vague
 		}},
 	// A site's resolver fails at 09:00: its tunneler loses the controller, and cannot resolve its backend either.

@@ -81,7 +81,8 @@ func reporters(h *hypothesis) *finding.Fault {
 		if !isOwn {
 			fault.Others = fault.Place
 			fault.Place = lead.Targets
-			fault.Edges = slices.Concat(keep(f.Edges, func(e finding.Edge) bool { return e.Reason == f.Reason }), lead.Edges)
+			withReason := keep(f.Edges, func(e finding.Edge) bool { return e.Reason == f.Reason })
+			fault.Edges = slices.Concat(withReason, lead.Edges)
 		}
 		if len(fault.Place) > 0 {
 			return fault
