@@ -178,7 +178,12 @@ func (g *group) fits(effect *finding.Failure) bool {
 	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer: // these need a working controller
 		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
 		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
-		return isDown && (effect.OnDemand || unexplained) && len(g.core.OfKind(inventory.Controller)) > 0
+		// Sessions expire while the controller cannot be reached, and routers then reject their clients.
+		unreachable := slices.ContainsFunc(g.Members,
+			func(f *finding.Failure) bool { return f.Class != "" && f.Layer.Depth() <= rules.APILayer.Depth() })
+		expired := unexplained && unreachable && len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
+		unserved := isDown && (effect.OnDemand || unexplained)
+		return (unserved || expired) && len(g.core.OfKind(inventory.Controller)) > 0
 	}
 	return false
 }

@@ -147,6 +147,7 @@ func TestGroupFailures(t *testing.T) {
 		{"a rule lists its consequence", "a api 0-90 t1>c1 explains; other backend 30-60 t2>b1", "a+other"},
 		{"a bug is its own cause", "a host 0-90 c1> own bug; z link 1-90 c1> bug", "a z"},
 		{"an hour in the middle of days", "a control 0-4000 r1>c1; z dial 2000-2060 t1> on-demand", "a z"},
+		{"routers reject expired sessions", "a api 0-90 t1>c1 silence; z edge 30-60 r1>", "a+z"},
 		{"simultaneous conclusions", "a raft 0-90 c1> history critical; z raft 0-90 c1> history", "a+z"},
 		{"separate conclusions", "a raft 0-90 c1> history critical; z raft 5-90 c1> history", "a z"},
 	} {
