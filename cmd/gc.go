@@ -11,7 +11,7 @@ const (
 	maxGCPercent = 800
 	minGCPercent = 35
 	// heapTarget is the size to which the heap may grow between collections, within those percentages.
-	heapTarget = 88 << 20
+	heapTarget = 136 << 20
 )
 
 // tuneGC makes the garbage collector favor speed while the heap is small, and memory once it is large. It sets the GC
