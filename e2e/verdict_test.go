@@ -185,3 +185,48 @@ func TestDial_OldSuccessSaysNothingAboutNow(t *testing.T) {
 		t.Errorf("the counts differ: %q", counts)
 	}
 }
+
+func TestVerdict_NamesWhatTheLinesShow(t *testing.T) {
+	t.Parallel()
+	snapshot := goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl3") +
+		goLine("08:00:00", "info", "restored snapshot to initialized system, restart required. exiting now")
+	start := func(clock string) string {
+		return cLine(clock, "INFO", "Ziti C SDK version 1.18.7 @g1(HEAD) starting at (2026-04-02T"+clock+".000)") +
+			cLine(clock, "WARN", "Identity ztx[/ids/db1.json] is not loaded yet or already removed.")
+	}
+	probes := func(source string) (log string) {
+		for i := range 40 {
+			log += goLine(secondsAfterEight(i), "error", "handshake failed", "remote", fmt.Sprint(source, ":", 5000+i),
+				"error", "tls: first record does not look like a TLS handshake")
+		}
+		return log + goLine("10:00:00", "info", "still running")
+	}
+	network := func(change func(dialLogs)) dialLogs {
+		logs := workingNetwork()
+		change(logs)
+		return logs
+	}
+	for id, c := range map[string]struct{ logs, nearMiss dialLogs }{
+		"exited-for-snapshot": {
+			dialLogs{"ctrl3.log": snapshot},
+			dialLogs{"ctrl3.log": snapshot + goLine("08:00:05", "info", "starting ziti-controller", "nodeId", "ctrl3")}},
+		"identity-never-loads": {
+			dialLogs{"db1.log": start("08:00:00") + start("08:00:30") + start("08:01:00")},
+			dialLogs{"db1.log": start("08:00:00") + cLine("08:00:01", "INFO", "ziti_ctx[db1] connected to controller") +
+				cLine("08:01:00", "INFO", "still running")}},
+		"port-scan": {
+			network(func(l dialLogs) { l["ctrl1.log"] += probes("10.9.0.1"); l["router-a.log"] += probes("10.9.0.1") }),
+			network(func(l dialLogs) { l["ctrl1.log"] += probes("10.9.0.1"); l["router-a.log"] += probes("10.9.0.2") })},
+		"dial-instance-not-hosted": {
+			network(func(l dialLogs) { l.failDials("service sv1 has no terminators for instanceId db7") }),
+			network(func(l dialLogs) { l.failDials("service sv1 has no terminators") })},
+	} {
+		isIt := func(d diagnosis.Diagnosis) bool { return d.ID == id }
+		if r := diagnoseFiles(t, c.logs); !slices.ContainsFunc(r.Diagnoses, isIt) {
+			t.Errorf("%s is missing: %s", id, describeDecision(r))
+		}
+		if r := diagnoseFiles(t, c.nearMiss); slices.ContainsFunc(r.Diagnoses, isIt) {
+			t.Errorf("%s is reported for a near miss: %s", id, describeDecision(r))
+		}
+	}
+}

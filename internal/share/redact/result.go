@@ -42,7 +42,7 @@ var treatments = func() map[string]fieldTreatment {
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes Impact.Clients
 			Diagnosis.Place Hop.Node MemberTable.Leader Member.Name Member.UnreachableFrom Membership.Cluster
-			MembershipChange.Member`,
+			MembershipChange.Member Stop.Node`,
 		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source
 			RuledOut.Source Argument.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Step.Purpose Step.Risk Confirm.Expect
