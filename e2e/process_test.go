@@ -244,7 +244,7 @@ func (r *repeatReader) Read(p []byte) (int, error) {
 func TestInput_MemoryIsBounded(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	const maxRSS = 160 << 20 // an empty log takes about 40 MB
+	const maxRSS = 208 << 20 // an empty log takes about 40 MB, and garbage is collected at 136 MB
 
 	// On Linux, a child's peak RSS starts at that of its parent, which earlier tests have raised. So the measurement runs
 	// in a fresh test process.
@@ -261,8 +261,8 @@ func TestInput_MemoryIsBounded(t *testing.T) {
 		return
 	}
 	for name, text := range map[string]string{
-		"a line of 128 MB":      strings.Repeat("x", 1<<20),
-		"128 MB of NUL":         strings.Repeat("\x00", 1<<16),
+		"a line of 256 MB":      strings.Repeat("x", 1<<20),
+		"256 MB of NUL":         strings.Repeat("\x00", 1<<16),
 		"open objects":          `{"a":`,
 		"goroutines of a panic": "panic: x\ngoroutine 1 [running]:\nmain.main()\n\t/x.go:1\n\n",
 		"repeated matches":      diskFullLine,
@@ -273,8 +273,8 @@ func TestInput_MemoryIsBounded(t *testing.T) {
 				c := zlogProcess(t, "", append(args, "--no-ignore", "-q")...)
 				head := "time=\"2026-11-22T19:32:10Z\" level=error msg=x\n"
 				size := int64(32 << 20)
-				if strings.Contains(name, "128 MB") {
-					size = 128 << 20
+				if strings.Contains(name, "256 MB") {
+					size = 256 << 20
 				}
 				c.Stdin = io.MultiReader(strings.NewReader(head), &repeatReader{text: []byte(text), remaining: size}, strings.NewReader("\n"+infoLine))
 				var output bytes.Buffer
