@@ -175,6 +175,10 @@ func TestDial_OldSuccessSaysNothingAboutNow(t *testing.T) {
 	if code, out, _ := runZlog(t, "", "diagnose", dir, "--node", "anna"); code != 1 {
 		t.Errorf("diagnose: exit %d\n%s", code, out)
 	}
+	_, out, _ = runZlog(t, "", "dial", "wiki", dir, "--verbose")
+	if before, _, _ := strings.Cut(out, "\nEvidence"); !strings.Contains(before, "\nNext steps") {
+		t.Errorf("the steps do not precede the evidence:\n%s", out)
+	}
 	count := regexp.MustCompile(`at least \d+( of \d+)?`)
 	var counts []string
 	for _, args := range [][]string{{"diagnose"}, {"dial"}, {"dial", "wiki"}} {

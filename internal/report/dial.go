@@ -25,6 +25,8 @@ var dialFailureLocations = map[string]string{
 	"server":         "at the backend server",
 }
 
+const changesTitle = "Changes before the first failure"
+
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
@@ -62,20 +64,22 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	}
 	t.paragraph(strings.TrimSpace(why + " " + t.otherDials(d)))
 	t.dialPath(d.Path)
-	switch {
-	case o.Verbose && a != nil:
-		t.heading("Evidence", "")
-		t.allEvidence(slices.Concat(a.Finding.Evidence, linesNotIn(d.Evidence, a.Finding.Evidence)))
-	case d.Incident != nil:
-		t.briefEvidence(a, 4)
-	default:
-		t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
-	}
-	t.dialEvidence("Changes before the first failure", linesNotIn(d.Changed, d.Evidence), status, "")
-	if o.Verbose && a != nil {
+	changes := linesNotIn(d.Changed, d.Evidence)
+	if o.Verbose && a != nil { // the evidence can be long, so it comes last
+		t.stepList(stepsTitle, steps)
 		t.sections(summary.CauseList("Possible causes, most likely first", unconfirmedCauses(a.Finding), true))
+		t.dialEvidence(changesTitle, changes, status, "")
+		t.heading("Evidence", "")
+		t.allEvidence(slices.Concat(summary.FoldRetries(r, a.Finding), linesNotIn(d.Evidence, a.Finding.Evidence)))
+	} else {
+		if d.Incident != nil {
+			t.briefEvidence(a, 4)
+		} else {
+			t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
+		}
+		t.dialEvidence(changesTitle, changes, status, "")
+		t.stepList(stepsTitle, steps)
 	}
-	t.stepList(stepsTitle, steps)
 	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || len(d.Incident.Place) == 0) {
 		t.blank()
 		for _, missing := range d.Missing {
@@ -151,7 +155,7 @@ func untracedNote(n int) string {
 	if n == 0 {
 		return ""
 	}
-	return textutil.Count(n, "dial", "dials") + " failed whose service is not logged."
+	return "At least " + textutil.Count(n, "dial", "dials") + " failed whose service is not logged."
 }
 
 // dialStatus returns the line below the headline:

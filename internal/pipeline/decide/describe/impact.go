@@ -57,9 +57,9 @@ func untracedDials(impact *diagnosis.Impact) string {
 	case impact.UntracedDials < 2:
 		return ""
 	case len(impact.Dials) == 0:
-		return count + " dials failed whose service is not logged."
+		return "At least " + count + " dials failed whose service is not logged."
 	default:
-		return count + " more dials failed whose service is not logged."
+		return "At least " + count + " more dials failed whose service is not logged."
 	}
 }
 
