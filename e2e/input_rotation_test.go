@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -83,4 +84,79 @@ func problemsWithNodes(r *diagnosis.Result) (out []string) {
 		}
 	}
 	return out
+}
+
+// rotate writes the lines of a log before a cut to name.1, and the rest to name.
+func rotate(t *testing.T, name string, lines []string, cut int) {
+	t.Helper()
+	for suffix, part := range map[string][]string{".1": lines[:cut], "": lines[cut:]} {
+		if err := os.WriteFile(name+suffix, []byte(strings.Join(part, "")), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestInput_RotationChangesNoFinding(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	r := rand.New(rand.NewPCG(9, 4))
+	for _, dir := range fixtureDirs(t) {
+		rotated := t.TempDir()
+		for _, log := range logsIn(t, dir) {
+			name, data := readLog(t, log)
+			lines := strings.SplitAfter(string(data), "\n")
+			name = strings.Replace(name, ".log.1", ".log.2", 1) // the fixture is rotated already
+			rotate(t, filepath.Join(rotated, name), lines, len(lines)*(10+r.IntN(80))/100)
+		}
+		want := describeDecision(diagnoseJSON(t, "", logsIn(t, dir)...))
+		if got := describeDecision(diagnoseJSON(t, "", rotated)); got != want {
+			t.Errorf("%s, rotated:\n%swant:\n%s", dir, got, want)
+		}
+	}
+}
+
+// In each case, the order of the times or the name of a file does not show that the two files are one log.
+func TestInput_RotationAtAnyLine(t *testing.T) {
+	t.Parallel()
+	start := time.Date(2026, 5, 20, 9, 0, 0, 0, time.UTC)
+	router := func(after time.Duration, level, msg string) string {
+		return fmt.Sprintf(`{"file":"github.com/openziti/ziti/router/router.go:1","level":%q,"msg":%q,"time":%q}`+"\n",
+			level, msg, start.Add(after).Format("2006-01-02T15:04:05.000Z"))
+	}
+	const setBack = -80 * 24 * time.Hour
+	clock := []string{router(0, "info", "tick"), router(time.Minute, "info", "tick"), router(2*time.Minute, "info", "shutting down ziti router")}
+	clock = append(clock, router(setBack, "info", "starting ziti router"))
+	unknown := []string{router(0, "info", "tick")}
+	var windows []string
+	for i := range time.Duration(12) {
+		clock = append(clock, router(setBack+(i+1)*time.Minute, "info", "tick"))
+		unknown = append(unknown, router(time.Hour+i*20*time.Second, "warning", "the widget is askew"))
+		windows = append(windows, "["+start.Add(i*time.Minute).Format("2006-01-02T15:04:05.000Z")+
+			"]   ERROR ziti-sdk:connect.c:524 process_connect() conn[0.1/x/Connecting](erp) ziti context is not authenticated, cannot connect to service[erp]\n")
+	}
+	for _, tc := range []struct {
+		name, file, finding string
+		lines               []string
+		ambiguous           int // a cut at which no file has the step of the clock, so that only the times count
+	}{
+		{"a clock that was set back", "router.log", "router-restarted", clock, 3},
+		{"an unknown message that repeats", "router.log", "unknown-", unknown, 0},
+		{"a log of Ziti Desktop Edge", "ziti-tunneler.log.202605200000.log", "ongoing", windows, 0},
+	} {
+		decide := func(cut int) string {
+			dir := t.TempDir()
+			rotate(t, filepath.Join(dir, tc.file), tc.lines, cut)
+			r := diagnoseJSON(t, "", dir)
+			return fmt.Sprintf("%d node: %s", len(r.Nodes), describeDecision(r))
+		}
+		want := decide(0)
+		if !strings.Contains(want, tc.finding) {
+			t.Errorf("%s: %swant %s", tc.name, want, tc.finding)
+		}
+		for cut := 1; cut < len(tc.lines); cut++ {
+			if got := decide(cut); got != want && cut != tc.ambiguous {
+				t.Errorf("%s, rotated after line %d:\n%swant:\n%s", tc.name, cut, got, want)
+			}
+		}
+	}
 }

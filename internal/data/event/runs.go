@@ -29,7 +29,11 @@ func (r Run) IsNew(begin time.Time) bool {
 }
 
 // Runs finds the longest run of a message that lasts. The zero value is ready for use.
-type Runs struct{ Current, Lasting Run }
+type Runs struct {
+	Opening Run // the first run, which may have begun in an older file of the log
+	Current Run
+	Lasting Run
+}
 
 // Add counts a line. Lines must be added in order.
 func (r *Runs) Add(at time.Time) {
@@ -38,12 +42,33 @@ func (r *Runs) Add(at time.Time) {
 	}
 	r.Current.Last = at
 	r.Current.Count++
-	r.Merge(r.Current)
+	r.update()
 }
 
-// Merge considers a run that was found elsewhere.
-func (r *Runs) Merge(other Run) {
-	if other.Count > r.Lasting.Count && other.Lasts() {
-		r.Lasting = other
+// Merge adds the runs of another file, whose first line is no earlier than that of r. A run that spans both files, as
+// after a rotation, counts as one.
+func (r *Runs) Merge(later Runs) {
+	if pause := later.Opening.From.Sub(r.Current.Last); pause >= 0 && pause <= MaxRunPause {
+		r.Current.Last = later.Opening.Last
+		r.Current.Count += later.Opening.Count
+		r.update()
+	}
+	if later.Current.From.After(r.Current.Last) {
+		r.Current = later.Current
+	}
+	r.consider(later.Lasting)
+}
+
+// update brings Opening and Lasting up to date with Current.
+func (r *Runs) update() {
+	if r.Opening.Count == 0 || r.Opening.From.Equal(r.Current.From) {
+		r.Opening = r.Current
+	}
+	r.consider(r.Current)
+}
+
+func (r *Runs) consider(run Run) {
+	if run.Count > r.Lasting.Count && run.Lasts() {
+		r.Lasting = run
 	}
 }

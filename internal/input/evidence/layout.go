@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/streams"
 
 	"github.com/bmatcuk/doublestar/v4"
 	"go.yaml.in/yaml/v3"
@@ -65,8 +66,9 @@ func SupportKind(name string, head []byte, hasRecords func() bool) Kind {
 
 // roleOf returns the role of a log and its capture. The role is empty if no layout has such a log.
 func roleOf(name string) (role diagnosis.LogRole, capture string) {
+	name = slashed(streams.WithoutGeneration(name))
 	for _, e := range layouts() {
-		if capture, fits := e.capture(slashed(name)); fits && e.Role != "" {
+		if capture, fits := e.capture(name); fits && e.Role != "" {
 			return e.Role, capture
 		}
 	}

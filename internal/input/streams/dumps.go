@@ -33,7 +33,7 @@ func FindSplitDumps(sources []diagnosis.Source) SplitDumps {
 	}
 	for _, pieces := range logs {
 		slices.SortStableFunc(pieces, func(a, b *Piece) int {
-			return cmp.Or(compareRotated(cmp.Or(a.File, a.Source), cmp.Or(b.File, b.Source)), a.First.Compare(b.First))
+			return cmp.Or(byRotation(a, b), a.First.Compare(b.First))
 		})
 		for i, p := range pieces {
 			switch {

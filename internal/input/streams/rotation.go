@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
@@ -48,6 +49,29 @@ func RotationStem(source string) string {
 
 // generation matches the number that logrotate and Docker append, which grows with age.
 var generation = regexp.MustCompile(`\.(\d{1,4})(?:\.[a-z][a-z0-9]+)?$`)
+
+// WithoutGeneration returns a file name without the number that logrotate has appended, if there is one.
+func WithoutGeneration(name string) string { return generation.ReplaceAllString(name, "") }
+
+// sumClockSteps sets SetBack on each piece. After a clock was set back, only the names of the rotated files show their
+// order.
+func (plan *Plan) sumClockSteps() {
+	if !slices.ContainsFunc(plan.Pieces, (*Piece).followsClockStep) {
+		return
+	}
+	total := map[Log]time.Duration{}
+	for _, p := range slices.SortedStableFunc(slices.Values(plan.Pieces), byRotation) {
+		if p.followsClockStep() && !p.Cut.Returns {
+			total[p.Log] += p.stepBack()
+		}
+		p.SetBack = total[p.Log]
+	}
+}
+
+// byRotation orders the pieces of one log by the age of their files, oldest first.
+func byRotation(a, b *Piece) int {
+	return compareRotated(cmp.Or(a.File, a.Source), cmp.Or(b.File, b.Source))
+}
 
 // compareRotated orders the names of the files of one log, oldest first.
 func compareRotated(a, b string) int {

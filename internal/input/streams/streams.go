@@ -40,6 +40,8 @@ type Piece struct {
 	// set back, or the lines are out of order.
 	Resumes bool
 	Repeat  bool // other pieces have all of its lines
+	// SetBack is how far the clock had been set back, in this file and the older files of the log, before the piece.
+	SetBack time.Duration
 }
 
 // A Plan holds the pieces of some sources.
@@ -70,6 +72,7 @@ func Arrange(sources []diagnosis.Source, overlaps Overlaps) *Plan {
 	}
 	plan.separateProcesses()
 	plan.joinOverlapping()
+	plan.sumClockSteps()
 	return plan
 }
 
@@ -124,7 +127,7 @@ func (plan *Plan) Annotate(sources []diagnosis.Source) {
 					src.Repeats = cmp.Or(src.Repeats, o.kept.Source)
 				}
 			}
-			if p.Resumes && p.stepBack() > minReportedStep {
+			if p.followsClockStep() {
 				src.Gaps = append(slices.Clip(src.Gaps), diagnosis.Gap{
 					From: diagnosis.Time{Time: p.Cut.From}, To: diagnosis.Time{Time: p.Cut.To},
 					Reason: fmt.Sprintf("clock goes back by %s", p.stepBack().Round(time.Second)),

@@ -79,13 +79,23 @@ func (s *Stream) endsAtStartup() bool {
 	return last.Effect == effect.Started && last.Last.Equal(s.Pieces[len(s.Pieces)-1].Last)
 }
 
+// SteadySpan returns the first and the last time of s on a clock that was never set back.
+func (s *Stream) SteadySpan() (first, last time.Time) {
+	head, tail := s.Pieces[0], s.Pieces[len(s.Pieces)-1]
+	if tail.SetBack == 0 {
+		return s.First, s.Last
+	}
+	return head.First.Add(head.SetBack), tail.Last.Add(tail.SetBack)
+}
+
 // SortStreams sorts streams by their first timestamp. Streams without one come last, and then companions.
 func SortStreams(streams []*Stream) {
 	sort.SliceStable(streams, func(i, j int) bool {
 		if streams[i].IsCompanion() != streams[j].IsCompanion() {
 			return streams[j].IsCompanion()
 		}
-		a, b := streams[i].First, streams[j].First
+		a, _ := streams[i].SteadySpan()
+		b, _ := streams[j].SteadySpan()
 		return !a.IsZero() && (b.IsZero() || a.Before(b))
 	})
 }

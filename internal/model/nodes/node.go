@@ -229,8 +229,9 @@ func (n *Node) collectMatches() {
 	n.Matches = make([]*event.Match, 0, all)
 	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.Streams {
-		overlapping = overlapping || st.First.Before(latest)
-		latest = event.Later(latest, st.Last)
+		first, last := st.SteadySpan()
+		overlapping = overlapping || first.Before(latest)
+		latest = event.Later(latest, last)
 		for _, m := range st.Matches {
 			m.Node = n.Name
 			m.At = m.Time.Add(-n.Offset)
