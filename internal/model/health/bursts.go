@@ -68,7 +68,7 @@ var bursts = table.New([]table.Row[burst, bool]{
 func (s *Series) belongs(short, outage *run, near []*run) bool {
 	b := burst{run: short, outage: outage, follows: short.From.After(outage.From)}
 	b.alike = slices.DeleteFunc(slices.Clone(near), func(r *run) bool { return r == short || !short.resembles(r) })
-	if short.service() != "" && s.Successes != nil {
+	if short.service() != "" {
 		from, to := event.Earlier(short.Last, outage.Last), event.Later(short.From, outage.From)
 		times := s.Successes(short.service(), from, to)
 		_, b.recovered = FirstBetween(times, from, to)
@@ -87,5 +87,5 @@ func (b burst) silence() time.Duration { return b.series.End.Sub(b.Last) }
 
 // isRestored reports whether the service of the burst got a terminator or a router back as a run ended.
 func (b burst) isRestored(r *run) bool {
-	return b.series.Restored != nil && b.series.Restored(b.service(), r.Outage)
+	return b.series.Restored(b.service(), r.Outage)
 }

@@ -52,6 +52,12 @@ func TestSeries_Isolated(t *testing.T) {
 	} {
 		s := tc.series
 		s.End = minute(200)
+		if s.Successes == nil {
+			s.Successes = func(string, time.Time, time.Time) []time.Time { return nil }
+		}
+		if s.Restored == nil {
+			s.Restored = restored().Restored
+		}
 		for at := 100.0; at <= 130; at++ {
 			tc.bursts[at] = same
 		}

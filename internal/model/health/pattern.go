@@ -89,14 +89,14 @@ func poissonTail(mean float64, n int) float64 {
 // requestSuccesses returns when the requests of one subject succeeded. logged is false if the log would not show that.
 func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
 	if r.Provable && !r.NeverSucceeds {
-		if r.IsDial && r.Dials != nil { // such as a terminator that another controller created
+		if r.IsDial { // such as a terminator that another controller created
 			times, _ = r.Dials.RouteSuccesses(s.Lines)
 		}
 		return slices.SortedFunc(slices.Values(slices.Concat(s.Successes, times)), time.Time.Compare), true
 	}
 	service := s.Lines[0].Capture("service")
 	isOther := func(m *event.Match) bool { return m.Capture("service") != service }
-	if !r.AtHost || r.Dials == nil || slices.ContainsFunc(s.Lines, isOther) {
+	if !r.AtHost || slices.ContainsFunc(s.Lines, isOther) {
 		return nil, false
 	}
 	return r.Dials.HostSuccesses(s.Lines[0].Node, service, r.Log.End)
@@ -126,7 +126,7 @@ func (r *Retries) findPersistent(
 
 // findPersistentDials is findPersistent for the brief episodes of a client that logs its successful dials.
 func (r *Retries) findPersistentDials(episodes []Outage) (problems []Problem, rest []Outage) {
-	if len(episodes) < minPersistentEpisodes || !r.IsDial || r.AtHost || r.Dials == nil {
+	if len(episodes) < minPersistentEpisodes || !r.IsDial || r.AtHost {
 		return nil, episodes
 	}
 	successes, logged := r.Dials.RouteSuccesses(Merge(episodes).Lines)

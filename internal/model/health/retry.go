@@ -26,7 +26,7 @@ type Retries struct {
 	Subjects      []Subject      // Lines, by what they are about
 	NeverSucceeds bool           // the log has no success line about any subject
 
-	Dials     Dials                   // may be nil
+	Dials     Dials
 	Sustained []Outage                // those of the whole network in which these failures keep dials from working
 	Isolated  func(*event.Match) bool // see Series.Isolated
 	Stray     func() Periods          // see Series.Stray; rarely needed
@@ -302,7 +302,7 @@ func (r *Retries) track() *Track {
 		t.Asleep = r.Log.idleBetween
 	}
 	switch {
-	case r.Once || r.Dials == nil:
+	case r.Once:
 	case r.IsDial:
 		t.Elsewhere = r.Dials.Recovery
 	case r.IsAPI:

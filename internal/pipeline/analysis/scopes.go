@@ -36,7 +36,7 @@ func (sess *Session) buildScopes(
 		}
 		shared := history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}
 		rest := sess.newScope(hist, all, shared, nil)
-		rest.History = nil
+		rest.History = history.Empty() // each node's history belongs to the scope of its cluster
 		rest.Blind = hist.Coverage.MixedSources()
 		scopes = append(scopes, rest)
 	}

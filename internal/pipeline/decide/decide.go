@@ -147,7 +147,7 @@ func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
 
 // FailedCheck returns the finding for one failed evidence check, or nil if its rule is disabled.
 func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
-	checks := candidates.FromChecks(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{})}, []evidence.Outcome{*o})
+	checks := candidates.FromChecks(finding.NewScope(set, solve.Input{}), []evidence.Outcome{*o})
 	found := link.Run(judge.Checks(checks)).Found
 	if len(found) == 0 {
 		return nil

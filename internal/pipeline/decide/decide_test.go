@@ -10,11 +10,10 @@ import (
 )
 
 func decideLogs(set *rules.Set, in solve.Input) *diagnosis.Result {
-	return decideScope(&finding.Scope{Logs: solve.NewLogs(set, in)})
+	return decideScope(finding.NewScope(set, in))
 }
 
 func decideScope(s *finding.Scope) *diagnosis.Result {
-	s.Inventory = inventory.New()
 	for _, n := range s.Nodes {
 		s.Inventory.AddNode(inventory.KindOf(n.Kind), n.Name, n.ID)
 	}

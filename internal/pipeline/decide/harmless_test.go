@@ -73,7 +73,9 @@ signatures:
 		for _, m := range x.minutes {
 			matches = append(matches, line("refused", m))
 		}
-		f := decideScope(&finding.Scope{Logs: solve.NewLogs(set, solve.Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}}), Quiet: map[string]bool{"r1": x.loud}})
+		s := finding.NewScope(set, solve.Input{Matches: matches, Nodes: []diagnosis.Node{{Name: "r1"}}})
+		s.Quiet = map[string]bool{"r1": x.loud}
+		f := decideScope(s)
 		if len(f.Diagnoses) != x.want {
 			t.Errorf("%s: %d findings, want %d", x.name, len(f.Diagnoses), x.want)
 		}

@@ -27,7 +27,7 @@ func NewScope(set *rules.Set, log string) *finding.Scope {
 		ends[m.Node], ends[""] = m.At, m.At
 	}
 	in.End = func(node string) time.Time { return ends[node] }
-	return &finding.Scope{Logs: solve.NewLogs(set, in)}
+	return finding.NewScope(set, in)
 }
 
 // LoadRules loads a pack in which capitalized words stand for the keys that most rules have in common.

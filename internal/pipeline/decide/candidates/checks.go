@@ -8,7 +8,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
-	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/solve"
 )
@@ -48,9 +47,9 @@ func fromOutcome(s *finding.Scope, o *evidence.Outcome) *finding.Candidate {
 	if rule == nil {
 		return nil
 	}
-	own := &finding.Scope{Inventory: inventory.New(), Logs: solve.NewLogs(s.Rules, solve.Input{
+	own := finding.NewScope(s.Rules, solve.Input{
 		Facts: []*event.Match{o.Fact()}, Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
-	})}
+	})
 	e := own.EvaluateRule(rule)
 	if len(e.Subjects) == 0 {
 		return nil
@@ -101,7 +100,7 @@ func servicesDeniedByPosture(s *finding.Scope, all []*finding.Candidate) map[str
 	check := s.Rules.Diagnosis(string(evidence.PostureFailing))
 	services := map[string]bool{}
 	for _, c := range all {
-		if check == nil || !slices.Contains(check.Explains, c.ID) || c.Scope.Dials == nil {
+		if check == nil || !slices.Contains(check.Explains, c.ID) {
 			continue
 		}
 		for _, m := range c.Facts() {

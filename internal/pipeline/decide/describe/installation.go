@@ -22,7 +22,7 @@ type stepAdapter struct {
 // detectInstallations records in r how each node is installed, if there are findings that it could matter for.
 func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
 	a := &stepAdapter{whole.Rules, whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
-	if whole.History == nil || len(found) == 0 {
+	if len(found) == 0 {
 		return a
 	}
 	a.detectFromWrappers(whole.History)

@@ -46,8 +46,8 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.N
 		check.Expect = rules.Fill(check.Expect, value)
 		d.Confirm = append(d.Confirm, check)
 	}
-	for i := 0; c.Scope.Dials != nil && i < len(c.Best.Evidence); i++ {
-		d.Dial = cmp.Or(d.Dial, c.Scope.Dials.Incident(c.Best.Evidence[i]))
+	for _, m := range c.Best.Evidence {
+		d.Dial = cmp.Or(d.Dial, c.Scope.Dials.Incident(m))
 	}
 	if d.Dial != nil {
 		d.Nodes = withControllersThatReport(c)

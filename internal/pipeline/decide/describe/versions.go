@@ -13,9 +13,6 @@ import (
 // versionValues returns the placeholders about the versions of the controllers: which one runs where and, if several
 // are known, the newest one and the controllers that are not known to run it.
 func versionValues(c *finding.Linked) map[string]string {
-	if c.Scope.History == nil {
-		return nil
-	}
 	versionOf := c.Scope.History.ControllerVersions()
 	runOn := map[string][]string{}
 	names := textutil.SortedKeys(versionOf)

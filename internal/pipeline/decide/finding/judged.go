@@ -84,7 +84,7 @@ func (c *Judged) AllLines() []*event.Match {
 
 // Trouble returns the trouble in the cluster's history that c reports, or nil.
 func (c *Judged) Trouble() *cluster.Trouble {
-	for i := 0; c.Best != nil && c.Scope.History != nil && i < len(c.Best.Evidence); i++ {
+	for i := 0; c.Best != nil && i < len(c.Best.Evidence); i++ {
 		if t := c.Scope.History.TroubleOf(c.Best.Evidence[i]); t != nil {
 			return t
 		}

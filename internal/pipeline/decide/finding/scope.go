@@ -19,7 +19,8 @@ import (
 	"zlog/rules/solve"
 )
 
-// A Scope is the input of one cluster, which is decided as if it were the only one.
+// A Scope is the input of one cluster, which is decided as if it were the only one. History, Inventory, Dials and End
+// are never nil.
 type Scope struct {
 	*solve.Logs
 	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
@@ -29,7 +30,7 @@ type Scope struct {
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
-	Dials     *dial.Network // may be nil
+	Dials     *dial.Network
 	// Survey returns when each type of message appeared on a node. It may be nil.
 	Survey  func(node string) *survey.Node
 	Wakings health.Wakings
@@ -47,6 +48,15 @@ type Scope struct {
 	whole    *Scope                        // see Part
 	versions map[string]rules.VersionRange // by node; see PossibleVersions
 	readings map[readingKey]*rules.Reading
+}
+
+// NewScope returns the scope of some matches that have no history, such as the results of evidence checks.
+func NewScope(set *rules.Set, in solve.Input) *Scope {
+	empty := history.Empty()
+	if in.End == nil {
+		in.End = empty.ObservedUntil()
+	}
+	return &Scope{Logs: solve.NewLogs(set, in), History: empty, Inventory: empty.Inventory, Dials: empty.Dials}
 }
 
 // Part returns a scope with only some of the matches and facts of s. subject names what it is about, or is
@@ -75,10 +85,7 @@ func (s *Scope) PossibleVersions(node string) rules.VersionRange {
 	if r, known := s.versions[node]; known {
 		return r
 	}
-	var lines []string
-	if s.History != nil {
-		lines = s.History.Texts(node, maxVersionLines)
-	}
+	lines := s.History.Texts(node, maxVersionLines)
 	if s.versions == nil {
 		s.versions = map[string]rules.VersionRange{}
 	}

@@ -58,7 +58,7 @@ func newExpectedEventWindows(sv *judge, found []*finding.Judged) *expectedEventW
 // isTolerable reports whether a planned event excuses the failures during it: it is brief, or dials keep working.
 func (j *judge) isTolerable(from, to time.Time) bool {
 	const minFailedDials = 3
-	if j.Dials == nil || to.Sub(from) <= health.DefaultLimit {
+	if to.Sub(from) <= health.DefaultLimit {
 		return true
 	}
 	dials := j.Dials.Tally("", from, to)

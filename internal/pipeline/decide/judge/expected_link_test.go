@@ -18,7 +18,7 @@ func TestExpectedEvents_DownLinkDoesNotExcuseItsCause(t *testing.T) {
 		c := &finding.Judged{Candidate: finding.Candidate{Rule: &rules.Diagnosis{Layer: layer}}}
 		c.Transient = true
 		c.Occurrences = []diagnosis.Occurrence{{From: diagnosis.Time{Time: from}, Last: until, Until: until}}
-		j := &judge{Scope: &finding.Scope{Logs: solve.NewLogs(&rules.Set{}, solve.Input{})}}
+		j := &judge{Scope: finding.NewScope(&rules.Set{}, solve.Input{})}
 		retries := &health.Outage{From: from.Add(time.Minute), Last: from.Add(19 * time.Minute)}
 		if got := newExpectedEventWindows(j, []*finding.Judged{c}).explains(retries); got != want {
 			t.Errorf("a transient event at the %s layer explains the retries: %v", layer, got)

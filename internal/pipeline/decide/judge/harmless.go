@@ -23,7 +23,7 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 	}
 	allRetried := j.Rules.RetrySettings(sig) != nil &&
 		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
-	isAtRaftLayer := allRetried && j.History != nil && j.Rules.LayerOf(sig) == rules.RaftLayer
+	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == rules.RaftLayer
 	for _, m := range ms {
 		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture("address")) // the history tells how that ended
 		timed := allRetried

@@ -24,6 +24,7 @@ type isolation struct {
 func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolation {
 	s := health.Series{
 		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
+		Successes: j.Dials.Successes, Restored: j.Dials.Restored,
 		Sample: func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
 	}
 	nodes := map[string]bool{}
@@ -34,10 +35,6 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolati
 			s.End = event.Later(s.End, end)
 			s.OneUser = len(nodes) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
 		}
-	}
-	if j.Dials != nil {
-		s.Successes = j.Dials.Successes
-		s.Restored = j.Dials.Restored
 	}
 	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool { // other lines show that dials kept failing
 		return slices.ContainsFunc(j.sustained,
@@ -107,10 +104,8 @@ func (j *judge) isStrayRetry(c *finding.Judged, once bool) bool {
 // hasFullLogs reports whether the logs are long or show an outage, given the rules that hold. Otherwise the user has
 // probably chosen them for their few failures.
 func (j *judge) hasFullLogs(found []*finding.Judged) bool {
-	var covered time.Duration
-	if j.Excerpt == nil {
-		covered = j.longestLog()
-	} else if j.History != nil {
+	covered := j.longestLog()
+	if j.Excerpt != nil {
 		from, to := j.History.Period()
 		covered = to.Sub(from)
 	}

@@ -41,12 +41,10 @@ type Result struct {
 func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	all := finding.NewJudged(candidates)
 	j := &judge{Scope: s, Result: Result{Ledger: Ledger{}}}
-	if s.History != nil && s.Excerpt == nil {
+	if s.Excerpt == nil {
 		_, j.networkEnd = s.History.Period()
 	}
-	if s.Dials != nil {
-		j.sustained = s.Dials.SustainedOutages(j.longestLog())
-	}
+	j.sustained = s.Dials.SustainedOutages(j.longestLog())
 	j.isolatedDials = j.findIsolatedDials(finding.OfKind(all, finding.Signature))
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.isFull = j.hasFullLogs(found)

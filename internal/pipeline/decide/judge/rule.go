@@ -231,7 +231,7 @@ func (j *judge) isMisapplied(c *finding.Judged) bool {
 // provisional.
 func (j *judge) isBrief(c *finding.Judged) bool {
 	hasLimit := c.Rule.Retried != nil && c.Rule.Retried.Limit.Duration != 0
-	if !hasLimit || len(c.Occurrences) == 0 || j.End == nil {
+	if !hasLimit || len(c.Occurrences) == 0 {
 		return false
 	}
 	brief, tooSoon := c.IsBrief(c.Rule.Retried.Limit.Duration, j.End(""))

@@ -26,8 +26,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 		lines := c.Lines
 		if !c.IsConclusiveBug() {
 			depth := j.depthOfOwnError(c)
-			isRaft := j.History != nil && j.Rules.LayerOf(c.Signature) == rules.RaftLayer &&
-				depth >= rules.RaftLayer.Depth()
+			isRaft := j.Rules.LayerOf(c.Signature) == rules.RaftLayer && depth >= rules.RaftLayer.Depth()
 			lines = slices.DeleteFunc(slices.Clone(lines),
 				func(m *event.Match) bool { return known.explains(m, depth) || isRaft && j.History.IsRoutine(m) })
 		}

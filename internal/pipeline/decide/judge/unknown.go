@@ -50,7 +50,7 @@ func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 
 // spanAround returns the start and the end of the log that has the error.
 func (j *judge) spanAround(g *rules.UnknownGroup) (begin, end time.Time) {
-	if j.History != nil && g.Node != "" { // its log may be in several sources, or share one
+	if g.Node != "" { // its log may be in several sources, or share one
 		return j.History.LoggedSpan(g.Node)
 	}
 	return j.Source(g.Source).First.Time, j.Source(g.End.Source).Last.Time

@@ -20,7 +20,7 @@ var stepsOfLayer = map[rules.Layer]string{
 // findChanges lists the restarts and edits shortly before an incident, and marks those that are related to it. Mere
 // closeness in time makes none related.
 func (n *network) findChanges(g *group) {
-	if n.Dials == nil || g.start.IsZero() {
+	if g.start.IsZero() {
 		return
 	}
 	lead := g.Lead()

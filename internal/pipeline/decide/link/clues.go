@@ -51,7 +51,7 @@ var clueKinds = []struct {
 
 // findClues finds the lines that may explain an incident, apart from its own failures.
 func (n *network) findClues(g *group) {
-	if g.start.IsZero() || n.History == nil || g.Lead().Displaced {
+	if g.start.IsZero() || g.Lead().Displaced {
 		return
 	}
 	suspects := n.suspectsOf(g)

@@ -158,7 +158,7 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 		lostAtOnset := s.State == connection.Down && s.Time.Sub(f.Start).Abs() <= event.Nearby
 		return s.Until.IsZero() && (len(s.Attempts) > 0 || lostAtOnset) && !s.Time.After(f.Last)
 	}
-	return n.History != nil && slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
+	return slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
 		node := n.History.Node(name)
 		return node != nil && slices.ContainsFunc(node.Connections.OfKind(diagnosis.ControlChannel), isDialed)
 	})
@@ -167,9 +167,6 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 // servicesRecovered returns the first time at which every affected service had been dialed again, if none
 // succeeded toward the end of the incident. awaited is set if such a dial would be logged, and none is.
 func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
-	if n.Dials == nil {
-		return at, false
-	}
 	outage := &health.Outage{From: g.start, Last: g.last}
 	complete := true
 	for _, name := range g.Services.Names() {
@@ -207,7 +204,7 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 		restored := n.restorations(keep(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))
 		times = append(times, restored...)
 		allRestored := len(restored) > 0 && !slices.ContainsFunc(restored, time.Time.IsZero)
-		if f.Layer == rules.ControlLayer && n.Dials != nil && allRestored {
+		if f.Layer == rules.ControlLayer && allRestored {
 			maps.Copy(returned, f.Targets.OfKind(inventory.Router))
 		}
 	}
@@ -246,7 +243,7 @@ func (n *network) restorations(edges []finding.Edge) (times []time.Time) {
 // the logs continue until end. A new process starts without the descriptors and the memory of the old one.
 func (n *network) restartedSince(g *group, end time.Time) time.Time {
 	lead := g.Lead()
-	if n.History == nil || lead.Class != rules.Resource || len(lead.Observers) != 1 {
+	if lead.Class != rules.Resource || len(lead.Observers) != 1 {
 		return time.Time{}
 	}
 	at := n.History.NextStart(lead.Observers.Sorted()[0].Name, lead.Last)

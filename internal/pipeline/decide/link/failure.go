@@ -43,9 +43,7 @@ type reading struct {
 // newNetwork resolves the entities that the lines of the candidates mention.
 func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
 	n := &network{Scope: s, readings: map[*event.Match]*reading{}, anchored: map[string]bool{}}
-	if s.History != nil {
-		n.from, n.to = s.History.Period()
-	}
+	n.from, n.to = s.History.Period()
 	var sample []*event.Match
 	for _, c := range all {
 		lines := slices.Concat(c.Lines, c.Supporting)
@@ -315,7 +313,7 @@ func (n *network) layerOf(f *finding.Failure) rules.Layer {
 
 // dialOf returns the failing dials that a candidate rests on, or nil.
 func (n *network) dialOf(c *finding.Linked) *diagnosis.DialIncident {
-	for i := 0; c.Best != nil && n.Dials != nil && i < len(c.Best.Evidence); i++ {
+	for i := 0; c.Best != nil && i < len(c.Best.Evidence); i++ {
 		if d := n.Dials.Incident(c.Best.Evidence[i]); d != nil {
 			return d
 		}

@@ -23,7 +23,7 @@ func (n *network) findImpact(g *group) {
 		failed = failed || f.OnDemand
 		maps.Copy(observers, f.Observers)
 	}
-	if n.Dials != nil && g.Lead().Layer.IsConnection() {
+	if g.Lead().Layer.IsConnection() {
 		linksDown := g.Lead().Layer == rules.LinkLayer
 		end := event.Earlier(g.end(), g.last.Add(lag))
 		for _, name := range n.Dials.ServicesCutOff(observers.Names(), linksDown, g.start, end) {
@@ -31,7 +31,7 @@ func (n *network) findImpact(g *group) {
 		}
 	}
 	affectsServices := failed || len(g.Services) > 0
-	canTell := n.Dials != nil && g.last.Sub(g.start) > event.Nearby
+	canTell := g.last.Sub(g.start) > event.Nearby
 	g.Working = !affectsServices && canTell && n.Dials.AllSucceeded(g.start, g.last)
 	n.findRemainingRouters(g)
 }
@@ -47,7 +47,7 @@ func (n *network) findRemainingRouters(g *group) {
 	g.Stranded = inventory.Set{}
 	g.Connected = inventory.Set{}
 	settled := g.start.Add(event.Nearby) // by then, every connection that the fault breaks has closed
-	if n.Dials == nil || !g.last.After(settled) {
+	if !g.last.After(settled) {
 		return
 	}
 	clients := inventory.Union(g.Observers(rules.APILayer), g.Observers(rules.EdgeLayer), g.Observers(rules.TrustLayer))
@@ -103,9 +103,6 @@ func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
 
 // countDials adds to the impact of an incident how many dials failed during it.
 func (n *network) countDials(inc *finding.Incident, impact *diagnosis.Impact) {
-	if n.Dials == nil {
-		return
-	}
 	from, to := inc.From.Add(-event.Simultaneous), inc.End().Add(event.Simultaneous)
 	traced := 0
 	for _, service := range impact.Services {

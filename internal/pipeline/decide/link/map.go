@@ -104,7 +104,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 			m.dials[ends{client, service}] = true
 		}
 	}
-	if n.Dials != nil && len(g.Services) > 0 { // the routers' logs also show the clients that have no log
+	if len(g.Services) > 0 { // the routers' logs also show the clients that have no log
 		failing := n.Dials.FailingClients(g.Services.Names(), g.start, g.End())
 		for _, service := range g.Services.Sorted() {
 			for _, name := range failing[service.Name] {
@@ -272,9 +272,6 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 // those that were down or, if no connection fails, those that the finding is about. A lone observer of a
 // lesser problem may only be reporting the fault of a peer.
 func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
-	if n.History == nil {
-		return nil
-	}
 	controller := func(name string) *inventory.Entity { return n.Inventory.Find(inventory.Controller, name) }
 	stopped := inventory.Set{}
 	for _, s := range views.New(n.History, nil).StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {

@@ -36,7 +36,7 @@ func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 
 // turnsOf returns the turns of a retried failure, and nil for any other.
 func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
-	if !f.Of.Retried || n.End == nil {
+	if !f.Of.Retried {
 		return nil
 	}
 	for o, lines := range health.Turns(f.Lines, final(f), f.Of.Periodic, n.End("")) {

@@ -86,7 +86,7 @@ func (h *hypothesis) middle() (from, to time.Time) {
 // ofEach asks about each node at fault. It returns the first answer that is not yes, if there is one.
 func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
 	for _, e := range h.Place.Sorted() {
-		if !e.Logged || h.n.History == nil {
+		if !e.Logged {
 			return notObserved.because(nil, "the log of %s was not provided", e.Name)
 		}
 		if a = about(e.Name); a.is != yes {

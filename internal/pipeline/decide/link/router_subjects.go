@@ -22,7 +22,7 @@ type wave struct {
 // connects them. A certificate or a name is different: it fails each router whenever that next needs it.
 func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Match]bool) (all []Subject) {
 	lead := inc.Lead()
-	if lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS || s.History == nil {
+	if lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS {
 		return nil
 	}
 	waves := wavesOf(s, inc)

@@ -30,7 +30,7 @@ type Subject struct {
 func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 	var incidents []*finding.Incident
 	for _, c := range found {
-		if c.Scope == s && s.Dials != nil {
+		if c.Scope == s {
 			incidents = append(incidents, c.Led...)
 		}
 	}
