@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -80,7 +81,8 @@ func (r *roster) findConfigurations(lists []Membership) {
 			}
 		case isRemoval(m): // in a line whose list was cut off
 			current, removed := r.configurationAt(m.At), r.byID[m.Capture("member")]
-			r.configure(m, keep(current.seats, func(s seat) bool { return s.member != removed }), current.listed)
+			remaining := generic.Filter(current.seats, func(s seat) bool { return s.member != removed })
+			r.configure(m, remaining, current.listed)
 		case m.Effect == effect.AddressesListed:
 			if index > newest && m.At.Sub(changed) > event.Nearby && !r.isCatchingUp(m) {
 				r.configureAddresses(m)

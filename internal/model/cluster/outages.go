@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -54,7 +55,7 @@ func (raft *Raft) addLinkFacts() {
 		}
 		scope := "one" // "one" for a single link, "all" for a partition
 		seats := raft.roster.configurationAt(o.From).seats
-		voters := keep(seats, func(s seat) bool { return s.suffrage == diagnosis.Voter })
+		voters := generic.Filter(seats, func(s seat) bool { return s.suffrage == diagnosis.Voter })
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}

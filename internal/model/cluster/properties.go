@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
@@ -73,7 +74,7 @@ func (raft *Raft) Property(controller, property string) string {
 // alikeVoters returns the other running voters, if they have a leader and none is known to run another version than n.
 func (raft *Raft) alikeVoters(n *nodes.Node) []string {
 	now := raft.Now()
-	others := keep(now.Voters(), func(st *Status) bool { return st.Name != n.Name && !st.State.IsAway() })
+	others := generic.Filter(now.Voters(), func(st *Status) bool { return st.Name != n.Name && !st.State.IsAway() })
 	versions := map[string]bool{}
 	for _, st := range others {
 		if st.HasLog && st.member.node.LastVersion() != "" {

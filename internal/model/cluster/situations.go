@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/raftlog"
@@ -70,7 +71,7 @@ func isUnfinishedOrLasts(limit time.Duration) func(*Trouble) bool {
 
 // each returns one instance for each member for which holds is true.
 func each(members []*Status, holds func(*Status) bool) (all []*Trouble) {
-	for _, st := range keep(members, holds) {
+	for _, st := range generic.Filter(members, holds) {
 		all = append(all, &Trouble{Subject: st, Members: []*Status{st}})
 	}
 	return all
@@ -94,7 +95,7 @@ func outlivesItsRemoval(t *Trouble) bool {
 		i := latest(st.member.runs, t.Until)
 		return i < 0 || st.member.runs[i].exit == "" || st.member.runs[i].downSince.Sub(t.Until) > event.Simultaneous
 	}
-	withLogs := keep(t.Snapshot.Members, func(st *Status) bool { return st.HasLog })
+	withLogs := generic.Filter(t.Snapshot.Members, func(st *Status) bool { return st.HasLog })
 	return t.held >= removedGrace && (!t.IsOver() || len(withLogs) > 0 && !slices.ContainsFunc(withLogs, ranOn))
 }
 
@@ -146,22 +147,22 @@ func areAllWell(s *Snapshot, t *Trouble) bool {
 // findPartition returns the voters on the far side of the broken connections: those without a leader if the others have
 // one, and otherwise the smaller side.
 func findPartition(s *Snapshot, open []*Status) []*Trouble {
-	running := keep(open, func(st *Status) bool { return st.IsProven() && st.MayVote() })
+	running := generic.Filter(open, func(st *Status) bool { return st.IsProven() && st.MayVote() })
 	isSevered := func(a, b *Status) bool {
 		there, back := a.failureBy(b), b.failureBy(a)
 		return there != nil && there.isSilence() || back != nil && back.isSilence()
 	}
-	ends := keep(running, func(a *Status) bool {
+	ends := generic.Filter(running, func(a *Status) bool {
 		return slices.ContainsFunc(running, func(b *Status) bool { return isSevered(a, b) })
 	})
 	if len(ends) == 0 {
 		return nil
 	}
-	t := &Trouble{Members: keep(ends, func(st *Status) bool { return st.Leaderless })}
+	t := &Trouble{Members: generic.Filter(ends, func(st *Status) bool { return st.Leaderless })}
 	if !s.HasLeader() || len(t.Members) == 0 { // the first one stands for its side
-		t.Members = keep(ends, func(st *Status) bool { return !isSevered(st, ends[0]) })
+		t.Members = generic.Filter(ends, func(st *Status) bool { return !isSevered(st, ends[0]) })
 	}
-	t.Others = keep(ends, func(st *Status) bool { return !slices.Contains(t.Members, st) })
+	t.Others = generic.Filter(ends, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 	leads := func(st *Status) bool { return st.Name == s.Leader }
 	isLargerSide := len(t.Members) > len(t.Others) && !slices.ContainsFunc(t.Others, leads)
 	if len(t.Others) > 0 && (isLargerSide || slices.ContainsFunc(t.Members, leads)) {
@@ -197,7 +198,7 @@ func findLostQuorum(s *Snapshot, open []*Status) []*Trouble {
 		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
 			continue
 		}
-		missing := keep(voters, func(st *Status) bool {
+		missing := generic.Filter(voters, func(st *Status) bool {
 			f := st.failureBy(witness)
 			isPartitioned := f != nil && f.isSilence() && st.NewAddress == "" && !slices.Contains(open, st)
 			isStarting := f != nil && st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
@@ -213,8 +214,9 @@ func findLostQuorum(s *Snapshot, open []*Status) []*Trouble {
 		return nil
 	}
 	// Voters without a log may have a leader among themselves. Without a list, assume the smallest cluster that could.
-	unseen := len(keep(s.Members, func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }))
-	possible := len(keep(s.Members, (*Status).MayVote))
+	isUnseen := func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }
+	unseen := len(generic.Filter(s.Members, isUnseen))
+	possible := len(generic.Filter(s.Members, (*Status).MayVote))
 	if !s.Listed && possible == 2 {
 		unseen, possible = unseen+1, 3
 	}
@@ -243,7 +245,7 @@ func isLastingLoss(t *Trouble) bool {
 // findAbsent returns the members that another one is trying to reach in vain. That includes a running non-voter,
 // without which the cluster is whole.
 func findAbsent(s *Snapshot, open []*Status) []*Trouble {
-	away := keep(open, func(st *Status) bool {
+	away := generic.Filter(open, func(st *Status) bool {
 		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, (*failure).isSilence)
 		_, isMissed := covering(st.member.absences, s.At)
 		return st.State.IsAway() && st.State != diagnosis.MemberStalled && isMissed || isCutOff

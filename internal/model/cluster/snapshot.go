@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -88,7 +89,7 @@ func (s *Snapshot) Find(name string) *Status {
 // Voters returns the voters. If the logs do not show whether a member votes, it counts only while it is away, because a
 // voter that runs without a leader shows itself by starting elections.
 func (s *Snapshot) Voters() []*Status {
-	return keep(s.Members, func(st *Status) bool {
+	return generic.Filter(s.Members, func(st *Status) bool {
 		return st.Suffrage == diagnosis.Voter || st.Suffrage == "" && st.State.IsAway()
 	})
 }
@@ -258,11 +259,6 @@ func (st *Status) setFromPeers(at time.Time) {
 func (mb *member) keptRunning(from, until time.Time) bool {
 	i := latest(mb.runs, from)
 	return i >= 0 && (mb.runs[i].covers(until) || i == len(mb.runs)-1 && mb.runs[i].exit == "")
-}
-
-// keep returns a copy of the elements for which holds is true.
-func keep[T any](list []T, holds func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(list), func(v T) bool { return !holds(v) })
 }
 
 // Names returns the names of some members.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -119,12 +120,13 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	voters := len(t.Snapshot.Voters())
 	need := Quorum(voters) - (voters - len(t.Members))
 	// The last to go is the most likely to come back, and one that was merely stopped even more so.
-	down := keep(t.Members, func(st *Status) bool { return st.State.IsDown() })
+	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
 	slices.SortStableFunc(down, func(a, b *Status) int {
-		stoppedFirst := btoi(b.State == diagnosis.MemberStopped) - btoi(a.State == diagnosis.MemberStopped)
+		stoppedFirst := generic.Btoi(b.State == diagnosis.MemberStopped) -
+			generic.Btoi(a.State == diagnosis.MemberStopped)
 		return cmp.Or(stoppedFirst, b.Since.Compare(a.Since))
 	})
-	unreachable := keep(t.Members, func(st *Status) bool { return !st.State.IsDown() })
+	unreachable := generic.Filter(t.Members, func(st *Status) bool { return !st.State.IsDown() })
 	name := "quorum-lost"
 	if voters-len(down) >= Quorum(voters) {
 		name = "quorum-unreachable"
@@ -144,7 +146,7 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 		isStopped := func(st *Status) bool { return st.State == diagnosis.MemberStopped }
 		captures = append(captures, "start", textutil.And(Names(down[:need])),
 			"start-later", textutil.And(Names(down[need:])), "spare", textutil.And(Names(unreachable)))
-		if len(keep(down, isStopped)) >= need {
+		if len(generic.Filter(down, isStopped)) >= need {
 			captures = append(captures, "merely-stopped", "yes")
 		}
 	} else {
@@ -160,12 +162,13 @@ func (r *roster) reportAbsence(t *Trouble) {
 	if len(st.failures) > 0 {
 		witness = st.failures[0].by
 	}
-	down := keep(t.Members, func(st *Status) bool { return st.State.IsDown() })
+	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
 	r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
 		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
 		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
 		"leader", yesOrNo(t.Snapshot.HasLeader()),
-		"start", textutil.And(Names(down)), "unreachable", textutil.And(Names(keep(t.Members, func(st *Status) bool {
+		"start", textutil.And(Names(down)),
+		"unreachable", textutil.And(Names(generic.Filter(t.Members, func(st *Status) bool {
 			return !st.State.IsDown()
 		}))))
 }
@@ -175,13 +178,6 @@ func yesOrNo(b bool) string {
 		return "yes"
 	}
 	return "no"
-}
-
-func btoi(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 func (st *Status) mayRunUnseen() bool { return !st.HasLog && !st.State.IsAway() }

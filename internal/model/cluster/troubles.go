@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/raftlog"
@@ -71,7 +72,7 @@ func (r *roster) findTroubles(table []situation) (found []*Trouble) {
 				}
 				active[k].add(t, next)
 				seen[active[k]] = true
-				open = keep(open, func(st *Status) bool { return !t.involves(st) })
+				open = generic.Filter(open, func(st *Status) bool { return !t.involves(st) })
 			}
 		}
 		for _, tr := range active {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -100,7 +101,7 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 		last[e.Target] = event.Later(last[e.Target], e.Line.LastAt)
 	}
 	isEarly := func(e *inventory.Entity) bool { return !first[e].IsZero() && first[e].Sub(g.start) <= together/2 }
-	kept := keep(edges, func(e finding.Edge) bool {
+	kept := generic.Filter(edges, func(e finding.Edge) bool {
 		brief := last[e.Target].Sub(first[e.Target]) < g.last.Sub(g.start)/10
 		isOwnView := isEarly(e.Observer) && !brief
 		isTimeout := !closed[e.Target] && (!brief || g.core[e.Observer])
@@ -118,14 +119,15 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault
 	shows := func(e finding.Edge) bool { return e.Class == class || class == rules.Trust && e.Class == rules.TLS }
 	// A controller that loses a router logs no error, but it is a witness all the same.
 	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == rules.ControlLayer && e.Class == "" }
-	place := n.culprits(keep(edges, witnessed))
+	place := n.culprits(generic.Filter(edges, witnessed))
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
-	fault.Edges = keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Observer] && !place[e.Target] })
+	fault.Edges = generic.Filter(edges,
+		func(e finding.Edge) bool { return shows(e) && place[e.Observer] && !place[e.Target] })
 	outbound := len(fault.Edges) > 0 && class != "" && class != rules.Refused
 	if !outbound {
 		fault.Edges = slices.Concat(
-			keep(edges, func(e finding.Edge) bool { return shows(e) && place[e.Target] }),
-			keep(edges, func(e finding.Edge) bool {
+			generic.Filter(edges, func(e finding.Edge) bool { return shows(e) && place[e.Target] }),
+			generic.Filter(edges, func(e finding.Edge) bool {
 				return class == rules.Silence && e.Class == "" && place[e.Target]
 			}))
 	}
@@ -150,9 +152,4 @@ func layersAt(place inventory.Set, edges []finding.Edge) map[rules.Layer]bool {
 		}
 	}
 	return layers
-}
-
-// keep returns a copy of the elements for which holds is true.
-func keep[T any](list []T, holds func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(list), func(v T) bool { return !holds(v) })
 }

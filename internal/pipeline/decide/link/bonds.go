@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -24,7 +25,7 @@ const (
 )
 
 // onlyIf returns s if a condition holds, and otherwise unrelated.
-func (s strength) onlyIf(holds bool) strength { return s * strength(btoi(holds)) }
+func (s strength) onlyIf(holds bool) strength { return s * strength(generic.Btoi(holds)) }
 
 // A bond is the question whether one group of failures explains another, whose lead is less fundamental.
 type bond struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -83,7 +84,7 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 // isInterruption reports whether an incident alarmed only because the logs of its observers end, and either another log
 // shows the recovery or it is one stray failure.
 func (g *group) isInterruption() bool {
-	provisional := every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
+	provisional := generic.Every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
 	recoveredElsewhere := g.Status == diagnosis.Resolved && final(g.Lead()).Status != diagnosis.Resolved
 	return provisional && (recoveredElsewhere || len(g.Members) == 1 && g.Lead().Of.Stray)
 }

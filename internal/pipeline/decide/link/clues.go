@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -84,7 +85,7 @@ func (n *network) search(g *group, node string) search {
 
 // needs reports whether a clue adds to those that g has. What is absent is a clue only if nothing else is.
 func (g *group) needs(c finding.Clue) bool {
-	taken := len(g.Clues) + btoi(g.Cause != nil)
+	taken := len(g.Clues) + generic.Btoi(g.Cause != nil)
 	isSame := func(o finding.Clue) bool { return o.Type == c.Type }
 	return taken == 0 || taken < maxClues && c.Kind != finding.MissingAtStart && !slices.ContainsFunc(g.Clues, isSame)
 }
@@ -95,7 +96,7 @@ func (n *network) suspectsOf(g *group) []string {
 	lead := g.Lead()
 	hasLog := func(name string) bool { return n.History.Node(name) != nil }
 	if g.Fault != nil && !g.Fault.Observation {
-		return keep(g.Fault.Place.Names(), hasLog)
+		return generic.Filter(g.Fault.Place.Names(), hasLog)
 	}
 	found := lead.Targets.Without(lead.Targets.OfKind(inventory.Service))
 	for service := range lead.Targets.OfKind(inventory.Service) {
@@ -109,7 +110,7 @@ func (n *network) suspectsOf(g *group) []string {
 			found = inventory.Union(found, inventory.NewSet(e))
 		}
 	}
-	return keep(found.Names(), hasLog)
+	return generic.Filter(found.Names(), hasLog)
 }
 
 // between returns the appearances of the node's messages that begin in a period.
@@ -229,7 +230,7 @@ func (n *network) newMessages(g *group) (lines []*event.Match) {
 	var all []*survey.Appearance
 	for _, node := range n.History.Nodes {
 		s := n.search(g, node.Name)
-		all = append(all, keep(s.between(g.start.Add(-event.Related), g.start.Add(newAfter)), s.isNew)...)
+		all = append(all, generic.Filter(s.between(g.start.Add(-event.Related), g.start.Add(newAfter)), s.isNew)...)
 	}
 	slices.SortStableFunc(all, func(a, b *survey.Appearance) int { return a.Line.At.Compare(b.Line.At) })
 	seen := map[string]bool{}

@@ -3,6 +3,7 @@ package link
 import (
 	"maps"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -81,5 +82,5 @@ func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
 		users := len(n.Inventory.Nodes().OfKind(inventory.Router, inventory.Tunneler))
 		score *= score / float64(max(len(peers), users, 1))
 	}
-	return score + 0.01*float64(btoi(targeted))
+	return score + 0.01*float64(generic.Btoi(targeted))
 }

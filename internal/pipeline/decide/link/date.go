@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -43,7 +44,7 @@ func (n *network) observe(g *group) *health.Incident {
 		Reconnected: n.reconnectedAtEnd(g),
 	}
 	awaitsRedial := in.ObservedUntil.Sub(g.last) <= maxLinkBackoff &&
-		every(g.Members, func(f *finding.Failure) bool { return f.Layer == rules.LinkLayer && !f.OnDemand })
+		generic.Every(g.Members, func(f *finding.Failure) bool { return f.Layer == rules.LinkLayer && !f.OnDemand })
 	for _, f := range datedMembers(g.Members) {
 		s := n.symptomOf(f)
 		s.AwaitsSuccess = f.Layer == g.Lead().Layer && (awaitsRedial || n.needsSuccess(f)) &&
@@ -79,7 +80,7 @@ func (n *network) observe(g *group) *health.Incident {
 // endsItsLogs reports whether all logs that show f end during it, although they would go on after a recovery. They may
 // have been collected before the others.
 func (n *network) endsItsLogs(f *finding.Failure) bool {
-	return final(f).Status == diagnosis.Ongoing && every(f.Observers.Names(), func(name string) bool {
+	return final(f).Status == diagnosis.Ongoing && generic.Every(f.Observers.Names(), func(name string) bool {
 		_, end := n.Span(name)
 		return end.Sub(f.Last) <= together && !n.HidesSuccesses(name)
 	})
@@ -108,7 +109,7 @@ func (n *network) needsSuccess(f *finding.Failure) bool {
 		return false
 	}
 	retry := n.Rules.RetrySettings(f.Of.Signature)
-	return retry != nil && retry.Once && !every(f.Observers.Names(), n.HidesSuccesses)
+	return retry != nil && retry.Once && !generic.Every(f.Observers.Names(), n.HidesSuccesses)
 }
 
 // final returns the last occurrence of a failure.
@@ -142,7 +143,7 @@ func (n *network) lacksSuccess(f *finding.Failure, last, reconnected time.Time) 
 	if final(f).Status != diagnosis.Ongoing {
 		return false
 	}
-	observed := keep(f.Edges, func(e finding.Edge) bool {
+	observed := generic.Filter(f.Edges, func(e finding.Edge) bool {
 		_, end := n.Span(e.Observer.Name)
 		isServer := e.Observer.Kind == inventory.Controller || e.Observer.Kind == inventory.Router
 		continues := isServer && reconnected.IsZero() || !end.Before(event.Later(reconnected, last))
@@ -195,13 +196,13 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 			continue
 		}
 		broken := inventory.Set{}
-		for _, e := range keep(f.Edges, func(e finding.Edge) bool { return !e.Line.At.After(onset) }) {
+		for _, e := range generic.Filter(f.Edges, func(e finding.Edge) bool { return !e.Line.At.After(onset) }) {
 			broken.Add(e.Target)
 		}
 		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
 			times = append(times, o.Until.Time)
 		}
-		restored := n.restorations(keep(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))
+		restored := n.restorations(generic.Filter(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))
 		times = append(times, restored...)
 		allRestored := len(restored) > 0 && !slices.ContainsFunc(restored, time.Time.IsZero)
 		if f.Layer == rules.ControlLayer && allRestored {
@@ -214,7 +215,8 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 		}
 	}
 	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together // a log with nothing to report is silent
-	times = keep(times, func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })
+	times = generic.Filter(times,
+		func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })
 	if len(times) == 0 {
 		return time.Time{}
 	}

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
@@ -108,7 +109,7 @@ func (n *network) noteRestart(g *group) {
 	if g.Fault == nil || g.Fault.ID != "stopped" || g.Status == diagnosis.Resolved {
 		return
 	}
-	if every(g.Fault.Place.Names(), func(node string) bool {
+	if generic.Every(g.Fault.Place.Names(), func(node string) bool {
 		stop := n.History.LastShutdown(node, n.History.EndOf(node).Add(event.Simultaneous))
 		return stop != nil && !n.History.NextStart(node, stop.At).IsZero()
 	}) {

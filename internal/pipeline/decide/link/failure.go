@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -262,7 +263,7 @@ func (n *network) endsCommonPeriod(m *event.Match) bool {
 // isOffPeriod reports whether the logs of all observers of f end long before the common period starts, or jump there
 // from within it. An older part of a longer log is not displaced.
 func (n *network) isOffPeriod(f *finding.Failure) bool {
-	return every(f.Observers.Sorted(), func(e *inventory.Entity) bool {
+	return generic.Every(f.Observers.Sorted(), func(e *inventory.Entity) bool {
 		_, end := n.Span(e.Name)
 		return end.Before(n.from) || f.Class == rules.Trust || n.from.Sub(f.Last) > 30*24*time.Hour
 	})
@@ -278,7 +279,10 @@ type errorKind struct {
 // error outweighs all others, which it causes.
 func mostTelling(votes map[errorKind]int) errorKind {
 	weight := func(k errorKind) []int {
-		return []int{btoi(k.class == rules.Resource), btoi(k.class != ""), btoi(k.reason != nil), votes[k]}
+		return []int{
+			generic.Btoi(k.class == rules.Resource), generic.Btoi(k.class != ""), generic.Btoi(k.reason != nil),
+			votes[k],
+		}
 	}
 	id := func(k errorKind) string { return string(k.class) + cmp.Or(k.reason, &rules.Reason{}).ID }
 	var best errorKind
@@ -288,13 +292,6 @@ func mostTelling(votes map[errorKind]int) errorKind {
 		}
 	}
 	return best
-}
-
-func btoi(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 // layerOf returns the layer at which the operation of a failure takes place.

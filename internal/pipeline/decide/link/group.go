@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -69,7 +70,7 @@ func datedMembers(all []*finding.Failure) []*finding.Failure {
 // earliest returns the first start among the failures that count or, if none does, among all.
 func earliest(all []*finding.Failure, counts func(*finding.Failure) bool) time.Time {
 	return slices.MinFunc(all, func(a, b *finding.Failure) int {
-		return cmp.Or(btoi(!counts(a))-btoi(!counts(b)), a.Start.Compare(b.Start))
+		return cmp.Or(generic.Btoi(!counts(a))-generic.Btoi(!counts(b)), a.Start.Compare(b.Start))
 	}).Start
 }
 

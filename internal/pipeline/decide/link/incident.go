@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -17,12 +18,12 @@ import (
 // linkIncidents groups the problems of one cluster into incidents, and makes each finding either the lead of some or a
 // consequence. It returns the findings that remain, and the incidents that were only interruptions.
 func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, BriefFailures) {
-	problems := keep(all, func(c *finding.Linked) bool {
+	problems := generic.Filter(all, func(c *finding.Linked) bool {
 		isLoggedDisruption := (c.IsProblem() || isPlanned(c)) && len(c.Lines) > 0
 		isUnknownCause := c.Kind == finding.Unknown && (len(c.Explains) > 0 || c.Exits)
 		return isLoggedDisruption && len(c.Occurrences) > 0 && !isUnknownCause
 	})
-	if every(problems, isPlanned) {
+	if generic.Every(problems, isPlanned) {
 		return all, nil
 	}
 	n := newNetwork(s, problems)
@@ -34,7 +35,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	var brief BriefFailures
 	in := map[*finding.Linked][]*group{} // the incidents that each candidate has a part in
 	groups := slices.DeleteFunc(n.mergeByFault(groupFailures(n.splitPeriodic(failures))), func(g *group) bool {
-		return every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
+		return generic.Every(g.Members, func(f *finding.Failure) bool { return isPlanned(f.Of) })
 	})
 	var incidents []*group
 	for _, g := range groups {
@@ -57,13 +58,13 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 			}
 		}
 	}
-	problems = keep(problems, func(c *finding.Linked) bool { return !isPlanned(c) || len(in[c]) > 0 })
+	problems = generic.Filter(problems, func(c *finding.Linked) bool { return !isPlanned(c) || len(in[c]) > 0 })
 	severities := map[*finding.Linked]diagnosis.Severity{}
 	for _, c := range problems {
 		severities[c] = c.Severity
 	}
 	for _, c := range problems {
-		if led := keep(incidents, func(g *group) bool { return g.finding() == c }); len(led) > 0 {
+		if led := generic.Filter(incidents, func(g *group) bool { return g.finding() == c }); len(led) > 0 {
 			lead(c, led, severities)
 			c.AlsoFollows = len(led) < len(in[c])
 			g := reported(led)
@@ -81,7 +82,8 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	for _, c := range all {
 		foldLinkOutage(c, incidents)
 	}
-	return keep(all, func(c *finding.Linked) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }), brief
+	remains := func(c *finding.Linked) bool { return len(in[c]) > 0 || !slices.Contains(problems, c) }
+	return generic.Filter(all, remains), brief
 }
 
 // foldLinkOutage makes a link outage that ended a consequence, if it began only during an incident in which the same
@@ -97,7 +99,8 @@ func foldLinkOutage(c *finding.Linked, incidents []*group) {
 	}
 	for _, g := range incidents {
 		beganDuring := func(o diagnosis.Occurrence) bool { return g.Overlaps(o.From.Time, o.From.Add(together)) }
-		if len(c.Occurrences) > 0 && every(c.Occurrences, beganDuring) && slices.ContainsFunc(g.Members, onSameRouter) {
+		if len(c.Occurrences) > 0 && generic.Every(c.Occurrences, beganDuring) &&
+			slices.ContainsFunc(g.Members, onSameRouter) {
 			c.Transient = false
 			c.Origin = g.finding()
 			c.Origin.Explains = append(c.Origin.Explains, c.ID)
@@ -189,7 +192,7 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 		isAlone := len(g.Members) == 1 && !g.Lead().Own || c.Trouble() != nil
 		shares = append(shares, health.Share{Incident: g.Occurrence, Own: g.Lead().Occurrences, Conclusive: isAlone})
 	}
-	if lines := keep(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
+	if lines := generic.Filter(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
 		len(lines) > 0 {
 		narrow(c, lines)
 	}
@@ -252,7 +255,7 @@ func follow(c *finding.Linked, in []*group) {
 	}
 	var shares []health.Share
 	for _, g := range in {
-		for _, f := range keep(g.Members, func(f *finding.Failure) bool { return f.Of == c }) {
+		for _, f := range generic.Filter(g.Members, func(f *finding.Failure) bool { return f.Of == c }) {
 			share := health.Share{Incident: g.Occurrence, Own: f.Occurrences, Conclusive: fromHistory(f)}
 			shares = append(shares, share)
 		}

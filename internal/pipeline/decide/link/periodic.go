@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
@@ -17,7 +18,7 @@ func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 		turns := n.turnsOf(f)
 		coincide := 0
 		for _, turn := range turns {
-			coincide += btoi(slices.ContainsFunc(all, func(o *finding.Failure) bool {
+			coincide += generic.Btoi(slices.ContainsFunc(all, func(o *finding.Failure) bool {
 				separate := o.Of != f.Of && o.Last.Sub(o.Start) < f.Last.Sub(f.Start)/time.Duration(len(turns))
 				return separate && o.Start.Sub(turn.Last) <= lag && turn.Start.Sub(o.Last) <= lag
 			}))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -16,12 +17,12 @@ func precedence(a, b *finding.Failure) int {
 		c := f.Of
 		return []int{
 			standing(f),
-			btoi(c.Unconfirmed && c.Symptom),
-			btoi(!f.Own), // a node's error about itself
-			-c.Severity.Rank() * btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
-			btoi(!givesReasonForRejection(f)),
+			generic.Btoi(c.Unconfirmed && c.Symptom),
+			generic.Btoi(!f.Own), // a node's error about itself
+			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
+			generic.Btoi(!givesReasonForRejection(f)),
 			-breadth(f),
-			btoi(!namesTargetAndError(f)),
+			generic.Btoi(!namesTargetAndError(f)),
 		}
 	}
 	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))

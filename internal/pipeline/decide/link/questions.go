@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -117,14 +118,14 @@ func failsWith(classes ...rules.Class) question {
 // hasReason asks whether all failing connections have one of the errors that the pack lists for the fault.
 func hasReason(h *hypothesis) answer {
 	reasons := h.n.Rules.FaultText(h.ID).Reasons
-	return plainly(every(h.Edges,
+	return plainly(generic.Every(h.Edges,
 		func(e finding.Edge) bool { return e.Reason != nil && slices.Contains(reasons, e.Reason.ID) }))
 }
 
 // rejectsAsUntimely asks whether the node logs one of the errors that the pack lists for a wrong clock.
 func rejectsAsUntimely(h *hypothesis) answer {
 	reasons := h.n.Rules.FaultText(h.ID).Reasons
-	for _, f := range keep(h.g.Members, func(f *finding.Failure) bool { return f.Displaced }) {
+	for _, f := range generic.Filter(h.g.Members, func(f *finding.Failure) bool { return f.Displaced }) {
 		for _, m := range f.Lines {
 			if r := h.n.readings[m]; r != nil && r.reason != nil && slices.Contains(reasons, r.reason.ID) {
 				h.Place = f.Observers
@@ -382,7 +383,7 @@ func failsAlone(h *hypothesis) answer {
 // tunnelers use their controllers all the time, so they would log one at any level.
 func (h *hypothesis) unaffected(nodes []*inventory.Entity) inventory.Set {
 	from, _ := h.middle()
-	found := inventory.NewSet(keep(nodes, func(e *inventory.Entity) bool {
+	found := inventory.NewSet(generic.Filter(nodes, func(e *inventory.Entity) bool {
 		first, last := h.n.Span(e.Name)
 		isQuiet := e.Kind == inventory.Tunneler && from.Sub(last) < lag
 		return first.Before(from) && (last.After(from) || isQuiet)

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -39,7 +40,7 @@ var relations = []relation{
 func reportsSymptom(cause, effect *finding.Linked) bool {
 	isSymptom := effect.Kind == finding.Signature && effect.Symptom
 	isListed := isSymptom && cause.Kind == finding.Rule && slices.Contains(cause.Rule.Evidence, effect.ID)
-	return isListed && every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
+	return isListed && generic.Every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
 }
 
 // namesCauseOfSameLine holds if a signature says why a line was logged, and a rule only reports it. "The controller
@@ -81,7 +82,7 @@ func includes(cause, effect *finding.Linked) bool {
 // troubles exactly, so one that began after cause was resolved is another matter.
 func covers(cause, effect *finding.Linked) bool {
 	isExact := cause.Trouble() != nil || effect.Trouble() != nil
-	return every(effect.Occurrences, func(o diagnosis.Occurrence) bool {
+	return generic.Every(effect.Occurrences, func(o diagnosis.Occurrence) bool {
 		near := diagnosis.Overlapping(cause.Occurrences, o.From.Add(-event.Related), o.End().Add(event.Related))
 		return slices.ContainsFunc(near, func(c diagnosis.Occurrence) bool {
 			return !isExact || c.Status != diagnosis.Resolved || o.From.Sub(c.Until.Time) <= event.Nearby
@@ -107,7 +108,7 @@ func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
 		first[m.Node] = cmp.Or(first[m.Node], m.At)
 		last[m.Node] = m.LastAt
 	}
-	return every(effect.Lines, func(m *event.Match) bool {
+	return generic.Every(effect.Lines, func(m *event.Match) bool {
 		return !first[m.Node].IsZero() && !m.At.Before(first[m.Node]) && !m.LastAt.After(last[m.Node].Add(event.Nearby))
 	})
 }
@@ -143,7 +144,8 @@ func alwaysCoincide(cause, effect *finding.Linked, onAnyNode bool) bool {
 			return false
 		}
 	}
-	return every(effect.Lines, with(cause.Scope.Of(cause.ID))) && slices.ContainsFunc(effect.Lines, with(cause.Lines))
+	return generic.Every(effect.Lines, with(cause.Scope.Of(cause.ID))) &&
+		slices.ContainsFunc(effect.Lines, with(cause.Lines))
 }
 
 // isIndependentProblem reports whether c is a known problem that nothing explains.
@@ -215,9 +217,5 @@ func accountsForState(cause, effect *finding.Linked) bool {
 	isAtBackend := cause.Signature != nil && cause.Scope.Rules.LayerOf(cause.Signature) == rules.BackendLayer
 	canDisconnect := isCurrent && !isAtBackend
 	return isSymptom && canDisconnect &&
-		every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
-}
-
-func every[T any](list []T, holds func(T) bool) bool {
-	return !slices.ContainsFunc(list, func(v T) bool { return !holds(v) })
+		generic.Every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -29,7 +30,7 @@ func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Ma
 	if len(waves) < 2 || len(waves) > maxSubjects {
 		return nil
 	}
-	during := keep(slices.Concat(s.Matches, s.Facts), func(m *event.Match) bool {
+	during := generic.Filter(slices.Concat(s.Matches, s.Facts), func(m *event.Match) bool {
 		return inc.From.Sub(m.LastAt) <= event.Nearby &&
 			(inc.Status != diagnosis.Resolved || m.At.Sub(inc.End()) <= lag)
 	})

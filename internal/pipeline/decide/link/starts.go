@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/survey"
@@ -30,7 +31,7 @@ func isStartLogged(l *process.Lifetime) bool { return l.FirstLine != nil || l.St
 
 // starts returns the node's start at the onset of the incident, and the one before it. Either may be nil.
 func (s search) starts() (latest, previous *process.Lifetime) {
-	for _, l := range keep(s.node.Lifetimes, isStartLogged) {
+	for _, l := range generic.Filter(s.node.Lifetimes, isStartLogged) {
 		switch {
 		case s.g.start.Sub(l.From) > event.Related:
 			previous = l

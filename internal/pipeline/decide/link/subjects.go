@@ -5,6 +5,7 @@ import (
 	"sort"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -90,13 +91,13 @@ func linesOf(s *finding.Scope, o dial.Outage, taken map[*event.Match]bool) map[*
 	}
 	for _, m := range s.Facts {
 		if d := s.Dials.Incident(m); d != nil && isDuring(m) && textutil.Intersect(d.Services, o.Services) {
-			if !every(d.Services, func(name string) bool { return slices.Contains(o.Services, name) }) {
+			if !generic.Every(d.Services, func(name string) bool { return slices.Contains(o.Services, name) }) {
 				return nil // the fact has found one cause for them
 			}
 			take(m)
 		}
 	}
-	lines := keep(s.Matches, func(m *event.Match) bool { return isDuring(m) && isServiceFailure(s, m) })
+	lines := generic.Filter(s.Matches, func(m *event.Match) bool { return isDuring(m) && isServiceFailure(s, m) })
 	for i, text := range s.Read(lines...) {
 		named := inventory.Set{}
 		for _, ref := range text.References {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -81,7 +82,7 @@ func reporters(h *hypothesis) *finding.Fault {
 		if !isOwn {
 			fault.Others = fault.Place
 			fault.Place = lead.Targets
-			withReason := keep(f.Edges, func(e finding.Edge) bool { return e.Reason == f.Reason })
+			withReason := generic.Filter(f.Edges, func(e finding.Edge) bool { return e.Reason == f.Reason })
 			fault.Edges = slices.Concat(withReason, lead.Edges)
 		}
 		if len(fault.Place) > 0 {

@@ -1,0 +1,22 @@
+// Package generic has the few helpers that the decision code needs and the standard library lacks.
+package generic
+
+import "slices"
+
+// Filter returns a new slice with the elements of list for which holds is true.
+func Filter[S ~[]T, T any](list S, holds func(T) bool) S {
+	return slices.DeleteFunc(slices.Clone(list), func(v T) bool { return !holds(v) })
+}
+
+// Every reports whether holds is true for all elements of list. It is true for an empty list.
+func Every[T any](list []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(list, func(v T) bool { return !holds(v) })
+}
+
+// Btoi returns 1 for true and 0 for false, for counts and sort keys.
+func Btoi(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}
