@@ -2,7 +2,10 @@
 // decides, and its name can be shown to the user.
 package table
 
-import "slices"
+import (
+	"iter"
+	"slices"
+)
 
 // A Rule is the part of a row that a user sees.
 type Rule struct {
@@ -55,6 +58,18 @@ func (t Table[In, Out]) Decide(in In) (Out, Rule) {
 	}
 	var none Out
 	return none, Rule{}
+}
+
+// All tries every row in order, and yields the result of each that applies. It is for decisions in which each row takes
+// its own part of the input.
+func (t Table[In, Out]) All(in In) iter.Seq2[Out, Rule] {
+	return func(yield func(Out, Rule) bool) {
+		for i := range t {
+			if out, rule := t[i : i+1].Decide(in); rule.Name != "" && !yield(out, rule) {
+				return
+			}
+		}
+	}
 }
 
 // Without calls f while the named row is skipped, so that a test can show what the row is for. No other goroutine may

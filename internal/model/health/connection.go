@@ -80,7 +80,7 @@ func (all Spans) Flapping() Spans {
 	if first < 0 || all[len(all)-1].Time.Sub(all[first].Time) > time.Hour {
 		return nil
 	}
-	for first > 0 && all[first].Time.Sub(all[first-1].Time) <= seriesGap {
+	for first > 0 && all[first].Time.Sub(all[first-1].Time) <= maxRelatedPause {
 		first--
 	}
 	return all[first:]

@@ -129,7 +129,7 @@ func (b *Track) tryEnd(e *Outage, next time.Time, pause time.Duration) bool {
 	repeats := b.Gap > 0 && b.Limit > 0
 	success, ok := FirstBetween(b.Successes, e.Last, next)
 	// Long after a repeating line has stopped, a success is about something else.
-	if ok && repeats && success.Sub(e.Last) > max(backoffGap, b.Limit) {
+	if repeats && success.Sub(e.Last) > max(backoffGap, b.Limit) {
 		ok = false
 	}
 	horizon := next

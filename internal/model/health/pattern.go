@@ -31,31 +31,58 @@ const (
 	day = 24 * time.Hour
 )
 
-// isFrequent reports whether a series has too many episodes in a short time. elsewhere is the number of the
+// takeFrequent takes the episodes that return too often: a whole neighborhood, or else single chains.
+func (b *backlog) takeFrequent() (found []Problem) {
+	frequent := func(episodes []Outage) Problem {
+		return Problem{Outage: Merge(episodes), Pattern: diagnosis.Frequent, Count: len(episodes)}
+	}
+	var rest []Outage
+	for _, near := range b.neighborhoods(b.episodes) {
+		var chains []Problem
+		var others, brief []Outage
+		elsewhere := b.total - len(near)
+		for _, chain := range b.chains(near) {
+			if b.isFrequent(chain, elsewhere) {
+				chains = append(chains, frequent(chain))
+				continue
+			}
+			others = append(others, chain...)
+			if !slices.ContainsFunc(chain, b.isConfirmed) { // an outage and a few interruptions are no pattern
+				brief = append(brief, chain...)
+			}
+		}
+		if b.isFrequent(brief, elsewhere) {
+			found = append(found, frequent(near))
+		} else {
+			found, rest = append(found, chains...), append(rest, others...)
+		}
+	}
+	b.episodes = rest
+	return found
+}
+
+// isFrequent reports whether some episodes are too many in a short time. elsewhere is the number of the
 // subject's episodes at other times, which set the background rate.
-func (r *Retries) isFrequent(series []Outage, elsewhere int) bool {
-	if len(series) < unprovenPerHour {
+func (r *Retries) isFrequent(episodes []Outage, elsewhere int) bool {
+	if len(episodes) < unprovenPerHour {
 		return false
 	}
-	all := Merge(series)
+	all := Merge(episodes)
 	span := all.Last.Sub(all.From)
-	if span <= r.Limit || !r.exceedsBackgroundNoise(&all) {
+	if span <= r.Limit || !r.exceedsNoise(&all) {
 		return false
 	}
 	others := float64(elsewhere)
 	rate := others / max(1, (r.Log.End.Sub(r.Log.Begin)-span).Hours())
-	exceeds := func(episodes []Outage, limit int, window time.Duration) bool {
-		n := maxEpisodesPerWindow(episodes, window)
+	exceeds := func(counted []Outage, limit int, window time.Duration) bool {
+		n := maxEpisodesPerWindow(counted, window)
 		// Any of the other episodes could have been the first of such a cluster by chance.
 		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
 	}
-	switch {
-	case maxEpisodesPerWindow(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
-		return true
-	case r.OnDemand: // only the outages that a request runs into are logged, so each stands for several
-		return exceeds(series, unprovenPerHour, time.Hour) || exceeds(series, requestsPerWindow, requestWindow)
+	if r.OnDemand { // only the outages that a request runs into are logged, so each stands for several
+		return exceeds(episodes, unprovenPerHour, time.Hour) || exceeds(episodes, requestsPerWindow, requestWindow)
 	}
-	return exceeds(series, flapsPerHour, time.Hour) || exceeds(withoutSuccess(series), unprovenPerHour, time.Hour)
+	return exceeds(episodes, flapsPerHour, time.Hour) || exceeds(withoutSuccess(episodes), unprovenPerHour, time.Hour)
 }
 
 // withoutSuccess returns the episodes that no success line ended.
@@ -102,84 +129,107 @@ func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
 	return r.Dials.HostSuccesses(s.Lines[0].Node, service, r.Log.End)
 }
 
-// findPersistent finds requests that keep failing, however rarely they are made, with no success in between although
-// the log would show one. It returns those problems and the remaining episodes.
-func (r *Retries) findPersistent(
-	episodes []Outage, track Track,
-) (problems []Problem, rest []Outage) {
-	for _, o := range track.Outages(episodes) {
-		n, _ := slices.BinarySearchFunc(episodes, Outage{From: o.Last.Add(1)}, ByStart)
-		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > r.Limit {
-			p := Problem{Outage: o, Pattern: diagnosis.Persistent, Count: n}
-			if r.AtHost && o.Until.Sub(o.Last) > event.Settled {
-				p.Until = o.Last
-				p.NextSuccess = o.Until
-			}
-			problems = append(problems, p)
-		} else {
-			rest = append(rest, episodes[:n]...)
-		}
-		episodes = episodes[n:]
+// takePersistent takes the requests that keep failing, however rarely they are made, with no success in between
+// although the log would show one.
+func (b *backlog) takePersistent() []Problem {
+	if len(b.episodes) < minPersistentEpisodes {
+		return nil
 	}
-	return problems, rest
+	successes, logged := b.requestSuccesses(b.subject)
+	if !logged {
+		return nil
+	}
+	return b.takeWithoutSuccess(Track{Successes: successes})
 }
 
-// findPersistentDials is findPersistent for the brief episodes of a client that logs its successful dials.
-func (r *Retries) findPersistentDials(episodes []Outage) (problems []Problem, rest []Outage) {
-	if len(episodes) < minPersistentEpisodes || !r.IsDial || r.AtHost {
-		return nil, episodes
+// takePersistentDials is takePersistent for a client that logs its successful dials.
+func (b *backlog) takePersistentDials() []Problem {
+	if len(b.episodes) < minPersistentEpisodes || !b.IsDial || b.AtHost {
+		return nil
 	}
-	successes, logged := r.Dials.RouteSuccesses(Merge(episodes).Lines)
+	successes, logged := b.Dials.RouteSuccesses(Merge(b.episodes).Lines)
 	if !logged {
-		return nil, episodes
+		return nil
 	}
 	// In a longer pause, the service has probably worked for other clients.
-	problems, rest = r.findPersistent(episodes, Track{Successes: successes, Gap: MaxLull})
-	for i := range problems {
-		if p := &problems[i]; p.End == Success { // the next dial may have come long after the recovery
+	found := b.takeWithoutSuccess(Track{Successes: successes, Gap: MaxLull})
+	for i := range found {
+		if p := &found[i]; p.End == Success { // the next dial may have come long after the recovery
 			p.Until = p.Last
 		}
 	}
-	return problems, rest
+	return found
 }
 
-// findWidespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the
-// rest of the log. It returns those and the remaining episodes.
-func (r *Retries) findWidespread(episodes []Outage) (problems []Problem, brief []Outage) {
+// takeWithoutSuccess joins the episodes between which track sees no end, and takes the groups that are large enough.
+func (b *backlog) takeWithoutSuccess(track Track) (found []Problem) {
+	episodes := b.episodes
+	b.episodes = nil
+	for _, o := range track.Outages(episodes) {
+		n, _ := slices.BinarySearchFunc(episodes, Outage{From: o.Last.Add(1)}, ByStart)
+		if n >= minPersistentEpisodes && o.Last.Sub(o.From) > b.Limit {
+			p := Problem{Outage: o, Pattern: diagnosis.Persistent, Count: n}
+			if b.AtHost && o.Until.Sub(o.Last) > event.Settled {
+				p.Until = o.Last
+				p.NextSuccess = o.Until
+			}
+			found = append(found, p)
+		} else {
+			b.episodes = append(b.episodes, episodes[:n]...)
+		}
+		episodes = episodes[n:]
+	}
+	return found
+}
+
+// takeWidespread takes the periods in which many subjects fail briefly, one after another, at a rate well above that of
+// the rest of the log. A connection whose loss is logged once has no retries that could form such a period.
+func (r *Retries) takeWidespread() (found []Problem) {
+	if r.Once || len(r.Subjects) < 2 {
+		return nil
+	}
+	var taken Periods
+	episodes := r.untaken()
 	for _, run := range SplitAtGaps(episodes, RetryGap) {
-		all := Merge(run)
-		span := all.Last.Sub(all.From)
+		span := run[len(run)-1].Last.Sub(run[0].From)
 		rest := r.Log.End.Sub(r.Log.Begin) - span
 		hasEnoughData := len(run) >= minWidespreadLines && span > r.Limit && rest >= span
 		atUsualRate := float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours()
-		if !hasEnoughData || !r.exceedsBackgroundNoise(&all) || atUsualRate {
-			brief = append(brief, run...)
-			continue
+		if all := Merge(run); hasEnoughData && !atUsualRate && r.exceedsNoise(&all) {
+			taken = append(taken, all)
+			found = append(found,
+				Problem{Outage: all, Pattern: diagnosis.Widespread, Count: len(run), list: len(r.backlogs)})
 		}
-		p := Problem{Outage: all, Pattern: diagnosis.Widespread, Count: len(run)}
-		r.track().Conclude(&p.Outage, p.Pattern)
-		problems = append(problems, p)
 	}
-	return problems, brief
+	isTaken := func(e Outage) bool { return taken.Contain(e.From, e.Last) }
+	for _, b := range r.backlogs {
+		b.episodes, b.isolated = slices.DeleteFunc(b.episodes, isTaken), slices.DeleteFunc(b.isolated, isTaken)
+	}
+	return found
 }
 
-// findLongTerm finds a problem among the brief episodes of one subject that shows only over hours or days. It returns
-// that problem, if any, and the remaining episodes.
-func (r *Retries) findLongTerm(episodes []Outage) ([]Problem, []Outage) {
-	if chain, period := r.findPeriodic(episodes); chain != nil {
-		rest := slices.DeleteFunc(slices.Clone(episodes), func(e Outage) bool {
-			_, found := slices.BinarySearchFunc(chain, e, ByStart)
-			return found
-		})
-		return []Problem{
-			{Outage: Merge(chain), Pattern: diagnosis.Periodic, Count: len(chain), Period: period},
-		}, rest
+// takePeriodic takes the episodes of a scheduled request that fails every time.
+func (b *backlog) takePeriodic() []Problem {
+	periodic, period := b.findPeriodic(b.episodes)
+	if periodic == nil {
+		return nil
 	}
-	if i := r.findRateIncrease(episodes); i >= 0 {
-		rise := Problem{Outage: Merge(episodes[i:]), Pattern: diagnosis.Rising, Count: len(episodes) - i}
-		return []Problem{rise}, episodes[:i]
+	b.episodes = slices.DeleteFunc(b.episodes, func(e Outage) bool {
+		_, found := slices.BinarySearchFunc(periodic, e, ByStart)
+		return found
+	})
+	return []Problem{{Outage: Merge(periodic), Pattern: diagnosis.Periodic, Count: len(periodic), Period: period}}
+}
+
+// takeRising takes the episodes from the time at which their rate rose.
+func (b *backlog) takeRising() []Problem {
+	i := b.findRateIncrease(b.episodes)
+	if i < 0 {
+		return nil
 	}
-	return nil, episodes
+	rise := Problem{Outage: Merge(b.episodes[i:]), Pattern: diagnosis.Rising, Count: len(b.episodes) - i}
+	b.episodes = b.episodes[:i]
+	return []Problem{rise}
 }
 
 // findPeriodic returns the episodes of a scheduled request that fails every time, and their period.
@@ -197,16 +247,16 @@ func (r *Retries) findPeriodic(episodes []Outage) ([]Outage, time.Duration) {
 	}
 	slices.Sort(intervals)
 	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
-		chain, among := longestPeriodicRun(episodes, period)
-		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
+		run, among := longestPeriodicRun(episodes, period)
+		if len(run) < minPeriodicRuns || 2*len(run) < among {
 			continue
 		}
-		isNew := chain[0].From.Sub(r.Log.Begin) > 2*period
-		identical := !slices.ContainsFunc(chain,
-			func(e Outage) bool { return len(e.Lines) != len(chain[0].Lines) })
+		isNew := run[0].From.Sub(r.Log.Begin) > 2*period
+		identical := !slices.ContainsFunc(run,
+			func(e Outage) bool { return len(e.Lines) != len(run[0].Lines) })
 		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
 		if isNew || identical && r.Noise == nil {
-			return chain, period
+			return run, period
 		}
 	}
 	return nil, 0
@@ -214,7 +264,7 @@ func (r *Retries) findPeriodic(episodes []Outage) ([]Outage, time.Duration) {
 
 // longestPeriodicRun returns the longest sequence of episodes that start one period apart, and the number of all
 // episodes from its first to its last.
-func longestPeriodicRun(episodes []Outage, period time.Duration) (chain []Outage, among int) {
+func longestPeriodicRun(episodes []Outage, period time.Duration) (run []Outage, among int) {
 	if period < event.Settled {
 		return nil, 0
 	}
@@ -227,7 +277,7 @@ func longestPeriodicRun(episodes []Outage, period time.Duration) (chain []Outage
 		previous[i] = -1
 		want := e.From.Add(-period)
 		k, _ := slices.BinarySearchFunc(episodes, Outage{From: want.Add(-tolerance)}, ByStart)
-		if k < i && episodes[k].From.Sub(want) <= tolerance {
+		if episodes[k].From.Sub(want) <= tolerance {
 			length[i] = length[k] + 1
 			previous[i] = k
 		}
@@ -236,11 +286,11 @@ func longestPeriodicRun(episodes []Outage, period time.Duration) (chain []Outage
 		}
 	}
 	for i := best; i >= 0; i = previous[i] {
-		chain = append(chain, episodes[i])
+		run = append(run, episodes[i])
 		among = best - i + 1
 	}
-	slices.Reverse(chain)
-	return chain, among
+	slices.Reverse(run)
+	return run, among
 }
 
 // findRateIncrease returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
@@ -252,11 +302,11 @@ func (r *Retries) findRateIncrease(episodes []Outage) int {
 		minPerDay /= 2
 	}
 	best := -1
-	bestScore := 0.0
+	bestScore := math.Inf(-1)
 	for i := 0; i+minEpisodes <= len(episodes); i++ {
 		before := episodes[i].From.Sub(r.Log.Begin)
 		after := episodes[len(episodes)-1].Last.Sub(episodes[i].From)
-		lacksBaseline := before <= 0 || r.OnDemand && before < demandBaseline
+		lacksBaseline := r.OnDemand && before < demandBaseline
 		isOneBurst := episodes[len(episodes)-1].Last.Sub(episodes[(i+len(episodes))/2].From) <= r.Limit
 		if lacksBaseline || after <= time.Hour || isOneBurst {
 			continue
@@ -268,7 +318,7 @@ func (r *Retries) findRateIncrease(episodes []Outage) int {
 			continue
 		}
 		// The change point with the highest likelihood.
-		if score := n*math.Log(rate) + float64(i)*math.Log(earlier); best < 0 || score > bestScore {
+		if score := n*math.Log(rate) + float64(i)*math.Log(earlier); score > bestScore {
 			best = i
 			bestScore = score
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -12,8 +13,8 @@ import (
 const (
 	// DefaultLimit is how long a retried failure may last, unless its signature says otherwise.
 	DefaultLimit = 5 * time.Minute
-	// seriesGap is the longest pause between episodes that belong to the same trouble.
-	seriesGap = 30 * time.Minute
+	// maxRelatedPause is the longest pause between episodes that may have one cause.
+	maxRelatedPause = 30 * time.Minute
 	// familiarAfter is how many times a failure must have recovered before a brief open episode is expected to.
 	familiarAfter = 2
 )
@@ -32,6 +33,7 @@ type Retries struct {
 	Stray     func() Periods          // see Series.Stray; rarely needed
 	Expected  func(*Outage) bool      // reports whether a planned event excuses an episode
 
+	backlogs   []*backlog            // one for each of Subjects
 	excess     map[*event.Match]bool // lines above the noise rate, or in too short a log to tell
 	proven     map[*event.Match]bool // lines above the noise rate
 	familiar   bool                  // the failure has recovered several times before
@@ -69,7 +71,7 @@ type Dials interface {
 	HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool)
 }
 
-// A Problem is a run of episodes that deserves an alarm.
+// A Problem is an outage that a row of alarms has reported. It consists of one or more episodes.
 type Problem struct {
 	Outage
 	Pattern diagnosis.Pattern
@@ -80,44 +82,34 @@ type Problem struct {
 	Provisional bool
 	// NextSuccess is set if it came so long after Last that the time of the recovery is unknown.
 	NextSuccess time.Time
+	DecidedBy   table.Rule // the row of alarms that reported it
+
+	list int // its index in the result of Judge
 }
 
-// Judge splits the failures into episodes. It returns the problems of each subject, and the brief episodes that are not
-// expected.
+// Judge splits the failures into episodes, and applies the table alarms. It returns the problems of each subject, in
+// order, and the episodes that are no problem. Episodes that a planned event excuses are in neither.
 func (r Retries) Judge() (problems [][]Problem, interruptions []Outage) {
-	r.minSilence = r.Limit
-	if r.Log.HidesSuccesses { // silence has to stand in for a success line
-		switch isNetwork := !r.Log.NetworkEnd.IsZero() && !r.OnDemand; {
-		case isNetwork && r.Once: // its failed retries will alarm, if there are any
-			r.minSilence = 0
-		case isNetwork: // it would have retried by then
-			r.minSilence = event.Nearby
-		case r.Once:
-			r.minSilence = event.Settled
-		}
-		r.Once = false
-	}
-	r.familiar = len(SplitAtGaps(Failures(r.Lines), seriesGap)) > familiarAfter
-	r.excess = r.Noise.exceededBy(r.Lines, r.Log, r.familiar)
-	r.proven = r.Noise.exceededBy(r.Lines, r.Log, true)
-
-	var brief []Outage
-	for _, subject := range r.Subjects {
-		found, rest := r.judgeSubject(subject)
-		brief = append(brief, rest...)
-		if len(found) > 0 {
-			problems = append(problems, found)
+	r.prepare()
+	problems = make([][]Problem, len(r.Subjects)+1) // the last list is for problems of many subjects
+	for found, rule := range alarms.All(&r) {
+		for _, p := range found {
+			p.DecidedBy = rule
+			r.track().Conclude(&p.Outage, p.Pattern)
+			problems[p.list] = append(problems[p.list], p)
 		}
 	}
-	slices.SortStableFunc(brief, ByStart)
-	if len(r.Subjects) > 1 && !r.Once {
-		var found []Problem
-		found, brief = r.findWidespread(brief)
-		if len(found) > 0 {
-			problems = append(problems, found)
+	for _, list := range problems {
+		slices.SortStableFunc(list, func(a, b Problem) int { return ByStart(a.Outage, b.Outage) })
+	}
+	for _, b := range r.backlogs {
+		for i := range b.episodes {
+			if e := &b.episodes[i]; r.exceedsNoise(e) && r.isOpenAtEnd(e) { // it is stray, but the answer mentions it
+				e.End = Unobserved
+			}
 		}
 	}
-	for _, e := range brief {
+	for _, e := range r.untaken() {
 		interruptions = append(interruptions, r.Log.splitAtIdle(e)...)
 	}
 	return problems, interruptions
@@ -134,39 +126,42 @@ func (r Retries) Episodes() (all []Outage) {
 	return all
 }
 
-// judgeSubject returns the problems of one subject, in order, and its remaining episodes.
-func (r *Retries) judgeSubject(subject Subject) (problems []Problem, brief []Outage) {
-	tl := r.track()
-	tl.Successes = subject.Successes
-	parts := make([]*event.Match, 0, len(subject.Lines))
-	for _, m := range subject.Lines {
-		parts = m.AppendSplit(parts, tl.Successes)
-	}
-	episodes, isolated := r.findEpisodes(tl, parts)
-	total := len(episodes) + len(isolated)
-	if total >= minPersistentEpisodes {
-		if successes, logged := r.requestSuccesses(subject); logged {
-			problems, episodes = r.findPersistent(episodes, Track{Successes: successes})
+// prepare computes what the rows of alarms need to know, and fills the backlogs.
+func (r *Retries) prepare() {
+	r.minSilence = r.Limit
+	if r.Log.HidesSuccesses { // silence has to stand in for a success line
+		switch {
+		case !r.Log.NetworkEnd.IsZero() && !r.OnDemand: // a failed retry would be in the log
+			r.minSilence = 0
+		case r.Once:
+			r.minSilence = event.Settled
 		}
+		r.Once = false
 	}
-	gap := seriesGap
-	if r.OnDemand {
-		gap = DemandPatience
+	r.familiar = len(SplitAtGaps(Failures(r.Lines), maxRelatedPause)) > familiarAfter
+	r.excess = r.Noise.exceededBy(r.Lines, r.Log, r.familiar)
+	r.proven = r.Noise.exceededBy(r.Lines, r.Log, true)
+	for _, subject := range r.Subjects {
+		track := r.track()
+		track.Successes = subject.Successes
+		lines := make([]*event.Match, 0, len(subject.Lines))
+		for _, m := range subject.Lines {
+			lines = m.AppendSplit(lines, subject.Successes)
+		}
+		b := &backlog{Retries: r, subject: subject}
+		b.episodes, b.isolated = r.findEpisodes(track, lines)
+		b.total = len(b.episodes) + len(b.isolated)
+		r.backlogs = append(r.backlogs, b)
 	}
-	for _, series := range SplitAtGaps(episodes, gap) {
-		found, rest := r.judgeSeries(series, total)
-		problems = append(problems, found...)
-		brief = append(brief, rest...)
+}
+
+// untaken returns the episodes of all subjects that no row has taken, in order.
+func (r *Retries) untaken() (all []Outage) {
+	for _, b := range r.backlogs {
+		all = append(append(all, b.episodes...), b.isolated...)
 	}
-	sparse, brief := r.findPersistentDials(brief)
-	slow, brief := r.findLongTerm(brief)
-	problems = slices.Concat(problems, sparse, slow)
-	slices.SortStableFunc(problems, func(a, b Problem) int { return ByStart(a.Outage, b.Outage) })
-	for i := range problems {
-		problems[i].Subject = subject.Name
-		tl.Conclude(&problems[i].Outage, problems[i].Pattern)
-	}
-	return problems, append(brief, isolated...)
+	slices.SortStableFunc(all, ByStart)
+	return all
 }
 
 // findEpisodes returns the unexpected episodes of one subject: those to be judged, and those of isolated failures.
@@ -190,89 +185,7 @@ func (r *Retries) findEpisodes(tl *Track, ms []*event.Match) (episodes, isolated
 
 // goesOn reports whether e is more than an isolated failure.
 func (r *Retries) goesOn(e Outage) bool {
-	return r.runningTime(&e) > r.Limit ||
-		slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return !r.Isolated(m) })
-}
-
-// judgeSeries judges episodes that follow each other closely. total is the number of the subject's episodes.
-func (r *Retries) judgeSeries(series []Outage, total int) (problems []Problem, brief []Outage) {
-	// Without a success between them, the neighbors of an alarming episode are part of the same outage.
-	for rest := series; len(rest) > 0; {
-		n := 1
-		for n < len(rest) && rest[n-1].End == Silence {
-			n++
-		}
-		chain := rest[:n]
-		rest = rest[n:]
-		switch {
-		case r.isFrequent(chain, total-len(series)):
-			problems = append(problems, Problem{Outage: Merge(chain), Pattern: diagnosis.Frequent, Count: n})
-		case slices.ContainsFunc(chain, func(e Outage) bool { return r.alarming(e) && !r.isStray(e) }):
-			provisional := !slices.ContainsFunc(chain, r.isConfirmedProblem)
-			problems = append(problems, Problem{Outage: Merge(chain), Count: n, Provisional: provisional})
-		default:
-			brief = append(brief, chain...)
-			if last := &brief[len(brief)-1]; r.alarming(*last) { // it is stray, but the answer mentions it
-				last.End = Unobserved
-			}
-		}
-	}
-	// An outage does not make a pattern of the few interruptions around it.
-	flaps := series
-	if slices.ContainsFunc(problems, func(p Problem) bool { return !p.Provisional }) {
-		flaps = brief
-	}
-	if r.isFrequent(flaps, total-len(series)) {
-		return []Problem{{Outage: Merge(series), Pattern: diagnosis.Frequent, Count: len(series)}}, nil
-	}
-	return problems, brief
-}
-
-// alarming reports whether e is a problem on its own, because it is too long or has not ended.
-func (r *Retries) alarming(e Outage) bool {
-	if !r.exceedsBackgroundNoise(&e) {
-		return false
-	}
-	if r.RateOnly || r.isLasting(&e) {
-		return true
-	}
-	if e.End != Open || r.familiar {
-		return false
-	}
-	end := r.Log.End
-	if r.OnDemand || r.Log.SilentWhenWell { // it logs nothing while all is well
-		end = event.Later(end, r.Log.NetworkEnd)
-	}
-	return r.Once || end.Sub(e.Last) < min(event.Settled, max(r.minSilence, 3*e.Last.Sub(e.From)))
-}
-
-// isStray reports whether e has so few failed requests that it is no outage, even if the logs end during it.
-func (r *Retries) isStray(e Outage) bool {
-	return !r.RateOnly && !r.isLasting(&e) && r.Stray().Contain(e.From, e.Last)
-}
-
-// isConfirmedProblem reports whether e is a problem regardless of how the log continues.
-func (r *Retries) isConfirmedProblem(e Outage) bool {
-	proven := r.Noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return r.proven[m] })
-	return proven && (r.RateOnly || r.isLasting(&e))
-}
-
-// isLasting reports whether e lasted too long, or is this node's share of dials that failed for too long.
-func (r *Retries) isLasting(e *Outage) bool {
-	return r.runningTime(e) > r.Limit || slices.ContainsFunc(r.Sustained, func(o Outage) bool {
-		if r.OnDemand {
-			return !e.Last.Before(o.From) && !e.From.After(o.Last)
-		}
-		// The connection was down from the start. Dials can outlast it while links back off.
-		end := event.Later(e.Last, e.Until)
-		lasted := o.Last.Sub(end) < event.Nearby || end.Sub(o.From) > DefaultLimit
-		return e.From.Sub(o.From) < event.Nearby && lasted && r.runningTime(e) > o.Last.Sub(o.From)/2
-	})
-}
-
-// exceedsBackgroundNoise reports whether e exceeds the signature's background noise.
-func (r *Retries) exceedsBackgroundNoise(e *Outage) bool {
-	return r.Noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return r.excess[m] })
+	return r.exceedsLimit(&e) || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return !r.Isolated(m) })
 }
 
 // runningTime returns how long e lasted while the program was running.
@@ -281,7 +194,7 @@ func (r *Retries) runningTime(e *Outage) time.Duration {
 	if r.Once {
 		to = cmp.Or(e.Until, r.Log.End)
 	}
-	if r.Once && r.Granted && e.End == Success { // a host that nobody can dial logs nothing either
+	if r.Granted && e.End == Success { // a host that nobody can dial logs nothing either
 		return to.Sub(e.From)
 	}
 	return to.Sub(e.From) - r.Log.idleBetween(e.From, to)

@@ -41,7 +41,7 @@ type Judged struct {
 	Conditional  bool            // it is a finding only if it explains another one
 	Unconfirmed  bool            // the input is too short to tell it from a brief disruption
 	Stray        bool            // it is one failure that was not retried, and no problem unless others join it
-	DecidedBy    []table.Rule    // the rows that decided which of its bursts count
+	DecidedBy    []table.Rule    // the rows that decided which of its failures are an outage
 	Bugs         Bugs
 	JudgedOthers []*Judged // Others, judged
 }

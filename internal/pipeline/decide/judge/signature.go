@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/base/table"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -65,6 +66,7 @@ type problems struct {
 	lines         []*event.Match
 	occurrences   [][]diagnosis.Occurrence
 	latest        *health.Problem // the last problem that consists of several episodes
+	decidedBy     []table.Rule    // the rows that reported the problems
 	retried       bool            // some lines were judged by episode
 	periodic      bool            // some problem is periodic
 	confirmed     bool            // some failure is not retried, or some current problem is not provisional
@@ -99,6 +101,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	}
 	c.Lines = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime)
 	c.Retried = p.retried
+	c.DecidedBy = slices.Concat(p.decidedBy, c.DecidedBy)
 	c.Nodes = c.SummarizeLines()
 	c.Severity = sig.Severity
 	c.Confidence = diagnosis.Likely
@@ -169,6 +172,7 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 			one := &list[i]
 			p.lines = append(p.lines, one.Lines...)
 			place = append(place, one.Occurrence())
+			p.decidedBy = one.DecidedBy.AddTo(p.decidedBy)
 			if one.Provisional {
 				_, end := j.Span(ms[0].Node)
 				p.provisionalAt = event.Later(p.provisionalAt, end)

@@ -1,0 +1,154 @@
+package health
+
+import (
+	"slices"
+
+	"zlog/internal/base/table"
+	"zlog/internal/data/event"
+)
+
+// alarms decides which episodes are an outage. All rows are tried, in order, and each takes the episodes that it
+// reports from the backlogs. What no row takes is an interruption. docs/outages.md explains the rows to operators.
+var alarms = table.New([]table.Row[*Retries, []Problem]{
+	// A hosting tunneler fails to reach a backend at 09:00, 12:00 and 15:00, and connects no dial in between.
+	{Name: "never-succeeds", Says: "Three requests failed with no success in between, in a log that records successes.",
+		Try: forEachSubject((*backlog).takePersistent)},
+	// A router loses its controller and reconnects every five minutes, from 09:00 to 09:35.
+	{Name: "keeps-returning", Says: "Brief failures returned too often to be chance.",
+		Try: forEachSubject((*backlog).takeFrequent)},
+	// A rule calls two of its lines in an hour harmless, and they are logged at 09:00, 09:20 and 09:40.
+	{Name: "above-harmless-rate", Says: "The message was logged more often than its rule calls harmless.",
+		Try: forEachEpisode((*Retries).exceedsRate)},
+	// A router's attempts to reach its controller fail from 09:00 to 09:06.
+	{Name: "lasts-too-long", Says: "The failures lasted longer than a restart or a failover takes.",
+		Try: forEachEpisode((*Retries).exceedsLimit)},
+	// Dials of a service fail from 09:00 to 09:10 on several clients, each of which logs three minutes of failures.
+	{Name: "dials-keep-failing", Says: "Dials kept failing for minutes, although each log shows only some of them.",
+		Try: forEachEpisode((*Retries).isPartOfSustained)},
+	// A router's attempts to reach its controller fail from 09:00, and its log ends at 09:02.
+	{Name: "logs-end-failing", Says: "The log ends during the failures, so it cannot show that they were brief.",
+		Try: forEachEpisode(func(r *Retries, e *Outage) bool { return r.isOpenAtEnd(e) && !r.isStray(e) })},
+	// A client that logs its successful dials fails to dial a service at 09:00, 10:30 and 12:00, and at no other time.
+	{Name: "client-never-succeeds", Says: "Three of a client's dials to one service failed with no success in between.",
+		Try: forEachSubject((*backlog).takePersistentDials)},
+	// A backup job's dials fail at 02:00 on five nights in a row.
+	{Name: "fails-on-schedule", Says: "A request failed five times at regular intervals.",
+		Try: forEachSubject((*backlog).takePeriodic)},
+	// A link drops once a week, and then every hour for a day.
+	{Name: "rate-rises", Says: "Brief failures have become eight times as frequent as earlier in the log.",
+		Try: forEachSubject((*backlog).takeRising)},
+	// A router fails to reach a different peer every minute from 09:00 to 09:10.
+	{Name: "many-peers-fail", Says: "Ten brief failures toward different peers or services followed each other.",
+		Try: func(r *Retries) ([]Problem, bool) {
+			found := r.takeWidespread()
+			return found, len(found) > 0
+		}},
+})
+
+// A backlog holds the episodes of one subject that no row has taken yet.
+type backlog struct {
+	*Retries
+	subject  Subject
+	episodes []Outage // in order
+	isolated []Outage // the episodes that the table bursts has set aside
+	total    int      // how many episodes the subject has, taken or not
+}
+
+// forEachSubject returns a row that calls take for the backlog of each subject, and applies if that finds a problem.
+func forEachSubject(take func(*backlog) []Problem) func(*Retries) ([]Problem, bool) {
+	return func(r *Retries) (all []Problem, applies bool) {
+		for i, b := range r.backlogs {
+			for _, p := range take(b) {
+				p.Subject, p.list = b.subject.Name, i
+				all = append(all, p)
+			}
+		}
+		return all, len(all) > 0
+	}
+}
+
+// forEachEpisode returns a row that takes each episode for which isOutage holds, with the rest of its chain.
+func forEachEpisode(isOutage func(*Retries, *Outage) bool) func(*Retries) ([]Problem, bool) {
+	return forEachSubject(func(b *backlog) (found []Problem) {
+		rest := b.episodes[:0]
+		for _, chain := range b.chains(b.episodes) {
+			if slices.ContainsFunc(chain, func(e Outage) bool { return b.exceedsNoise(&e) && isOutage(b.Retries, &e) }) {
+				provisional := !slices.ContainsFunc(chain, b.isConfirmed)
+				found = append(found, Problem{Outage: Merge(chain), Count: len(chain), Provisional: provisional})
+			} else {
+				rest = append(rest, chain...)
+			}
+		}
+		b.episodes = rest
+		return found
+	})
+}
+
+// neighborhoods divides some episodes wherever the pause is too long for them to have one cause.
+func (r *Retries) neighborhoods(episodes []Outage) [][]Outage {
+	if r.OnDemand {
+		return SplitAtGaps(episodes, DemandPatience)
+	}
+	return SplitAtGaps(episodes, maxRelatedPause)
+}
+
+// chains divides each neighborhood of some episodes at every recovery. Nothing shows that the operation worked between
+// the episodes of a chain, so if any of them is an outage, they all are part of it.
+func (r *Retries) chains(episodes []Outage) (all [][]Outage) {
+	for _, rest := range r.neighborhoods(episodes) {
+		for len(rest) > 0 {
+			n := 1
+			for n < len(rest) && rest[n-1].End == Silence {
+				n++
+			}
+			all, rest = append(all, rest[:n]), rest[n:]
+		}
+	}
+	return all
+}
+
+// exceedsNoise reports whether e has a line above the harmless rate of its rule, or the rule has no such rate.
+func (r *Retries) exceedsNoise(e *Outage) bool {
+	return r.Noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return r.excess[m] })
+}
+
+// exceedsRate reports whether a rate is the only limit of the rule, so that any episode above that rate is an outage.
+func (r *Retries) exceedsRate(*Outage) bool { return r.RateOnly }
+
+// exceedsLimit reports whether e lasted too long. Time in which the program was stopped or asleep does not count.
+func (r *Retries) exceedsLimit(e *Outage) bool { return r.runningTime(e) > r.Limit }
+
+// isPartOfSustained reports whether e is this node's share of a period in which dials kept failing.
+func (r *Retries) isPartOfSustained(e *Outage) bool {
+	return slices.ContainsFunc(r.Sustained, func(dials Outage) bool {
+		if r.OnDemand {
+			return !e.Last.Before(dials.From) && !e.From.After(dials.Last)
+		}
+		// A connection must have been down from the start. Dials can outlast it while links back off.
+		end := event.Later(e.Last, e.Until)
+		lasted := dials.Last.Sub(end) < event.Nearby || end.Sub(dials.From) > DefaultLimit
+		return e.From.Sub(dials.From) < event.Nearby && lasted && r.runningTime(e) > dials.Last.Sub(dials.From)/2
+	})
+}
+
+// isOpenAtEnd reports whether the logs end before they can show that e is over. A failure that has recovered several
+// times before is expected to do so again.
+func (r *Retries) isOpenAtEnd(e *Outage) bool {
+	if e.End != Open || r.familiar {
+		return false
+	}
+	end := r.Log.End
+	if r.OnDemand || r.Log.SilentWhenWell { // the log is silent while all is well, so it lasts as long as the others
+		end = event.Later(end, r.Log.NetworkEnd)
+	}
+	return r.Once || end.Sub(e.Last) < min(event.Settled, max(r.minSilence, 3*e.Last.Sub(e.From)))
+}
+
+// isStray reports whether e has so few failed requests that it is no outage, even if the logs end during it.
+func (r *Retries) isStray(e *Outage) bool { return r.Stray().Contain(e.From, e.Last) }
+
+// isConfirmed reports whether e is an outage however the log continues.
+func (r *Retries) isConfirmed(e Outage) bool {
+	proven := r.Noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return r.proven[m] })
+	return proven && (r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e))
+}
