@@ -80,16 +80,9 @@ func (n *Network) findChanges(d *Dial) {
 		return
 	}
 	from := since.Add(-changeLookback)
-	var lastSuccess time.Time
-	for _, k := range d.successes {
-		t := k.lastTime()
-		isLatestBefore := t.Before(since) && t.After(lastSuccess)
-		if isLatestBefore && (k.clientKey == d.failing[0].clientKey || d.failing[0].clientKey == "") {
-			lastSuccess = t
-		}
-	}
-	if !lastSuccess.IsZero() {
-		from = lastSuccess.Add(-propagationDelay)
+	successes := n.successesOn(route{d.Service, d.failing[0].clientKey})
+	if i, _ := slices.BinarySearchFunc(successes, since, time.Time.Compare); i > 0 {
+		from = successes[i-1].Add(-propagationDelay)
 	}
 	routers := map[string]bool{}
 	for _, k := range d.decisive {

@@ -143,7 +143,7 @@ func (o *observation) pairingSubjects() map[string]int {
 		subjects["service "+o.service] = byService
 		subjects["hosted"] = byService // the router may know only the ID of the service, and the host only its name
 	}
-	failedWithoutCircuit := !o.ok && o.circuit == 0 && o.reason != ""
+	failedWithoutCircuit := o.circuit == 0 && o.reason != ""
 	if failedWithoutCircuit && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
 		subjects["failure "+o.reason+" "+o.service] = byService
 	}
@@ -161,7 +161,7 @@ func (n *Network) placeUndatedLogs() {
 			undated = append(undated, l)
 		}
 	}
-	if len(undated) == 0 || len(n.orderedLogs) < 2 {
+	if len(undated) == 0 {
 		return
 	}
 	placed := map[string][]*observation{} // by subject
@@ -219,12 +219,12 @@ func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 		lines := own[subject]
 		weight := lines[0].pairingSubjects()[subject]
 		for _, o := range lines {
-			if weight < byCircuit && o.time.Before(since) {
+			if o.time.Before(since) {
 				continue
 			}
 			for _, other := range index[subject] {
 				pair := [2]*observation{o, other}
-				isCounterpart := other.log != l && (weight == byCircuit || o.loggedBy != other.loggedBy)
+				isCounterpart := other.log != l && o.loggedBy != other.loggedBy
 				if isCounterpart && !paired[pair] {
 					paired[pair] = true
 					pairs = append(pairs, pairing{other.log, o.time.Sub(other.time), weight})
@@ -267,7 +267,7 @@ func bestOffset(pairs []pairing) (best time.Duration, most int) {
 		for ; end < len(pairs) && pairs[end].ahead-p.ahead <= offsetBucket; end++ {
 			sum += pairs[end].weight
 		}
-		if sum > most || sum == most && p.ahead.Abs() < best.Abs() {
+		if sum > most {
 			best = pairs[(i+end)/2].ahead
 			most = sum
 		}
@@ -296,7 +296,7 @@ func (n *Network) timeOf(m *event.Match) time.Time { return n.commonTime(n.logOf
 // firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
 // placed.
 func (o *observation) firstTime() time.Time {
-	if o.time.IsZero() || !o.log.dated && !o.log.aligned {
+	if o.time.IsZero() || !o.log.aligned {
 		return time.Time{}
 	}
 	return o.time.Add(-o.log.clockOffset)

@@ -58,8 +58,7 @@ func (n *Network) isolatedAmong(dials []*observation) health.Periods {
 
 // isWaking reports whether a client logged a failure as it woke.
 func (n *Network) isWaking(k *observation) bool {
-	return len(n.nodes.Wakings) > 0 && k.loggedBy == "client" &&
-		n.nodes.Wakings[n.nodeOf(k.log)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
+	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[n.nodeOf(k.log)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
 }
 
 // seriesOf returns the series of some failures.
@@ -79,11 +78,7 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 		if k.firstTime().IsZero() {
 			continue
 		}
-		times := k.appendTimes(nil, k.firstTime())
-		if k.lastTime().After(times[len(times)-1]) { // it ends with a retry of its last dial
-			times = append(times, k.lastTime())
-		}
-		for _, at := range times {
+		for _, at := range k.appendTimes(nil, k.firstTime()) {
 			all = append(all, failureAt{health.Failure{Service: k.service, Error: k.reason}, at})
 		}
 	}

@@ -222,7 +222,7 @@ func (n *Network) classifyFailures(d *Dial) {
 		reason := k.step + " " + k.reason
 		votes[reason] += max(k.match.Count, 1)
 		tied := votes[reason] == votes[best] && stepIndex(k.step) > stepIndex(best)
-		leads := best == "" || votes[reason] > votes[best] || tied
+		leads := votes[reason] > votes[best] || tied
 		if k.step != stepUnsure && leads {
 			best = reason
 		}
@@ -383,7 +383,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 			d.Why = "not-offered"
 			d.client = l
 			d.captures["client"] = n.nameOf(l)
-			if m := l.removed[d.Service]; m != nil && known {
+			if m := l.removed[d.Service]; m != nil {
 				d.originLines = append(d.originLines, m)
 				d.captures["withdrawn"] = n.timeOfDay(m)
 			}
@@ -395,7 +395,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 
 // timeOfDay formats the time of a line, on the common clock.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if l := n.logOf(m); m.Time.IsZero() || !l.dated && !l.aligned {
+	if l := n.logOf(m); m.Time.IsZero() || !l.aligned {
 		return ""
 	}
 	return n.commonTime(n.logOf(m), m.Time).UTC().Format("15:04")

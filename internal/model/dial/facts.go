@@ -30,12 +30,10 @@ const maxInaccessibleServices = 3
 // isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
 // user did not ask about that service. A failed dial usually succeeds when it is retried.
 func (n *Network) isWorthReporting(d *Dial) bool {
-	const minFailures = 2
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
-	if countDials(d.failing) < minFailures ||
-		!slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
+	if !slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
 		return false
 	}
 	last := d.lastFailure()

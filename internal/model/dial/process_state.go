@@ -18,12 +18,12 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 		return false
 	}
 	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
-	holds := l.verbose || first.IsZero() || last.Sub(first) > maxBurst
+	lasted := l.verbose || last.Sub(first) > maxBurst
 	if len(d.failing) == 0 {
-		return l.verbose || first.IsZero() || n.lastLine.Sub(last) <= event.Settled && (holds || len(d.successes) == 0)
+		return l.verbose || n.lastLine.Sub(last) <= event.Settled && (lasted || len(d.successes) == 0)
 	}
 	beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
-	return (holds || d.Since().IsZero() || beganTogether) && n.stillApplies(d, l.authFailure)
+	return (lasted || beganTogether) && n.stillApplies(d, l.authFailure)
 }
 
 // stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
@@ -68,7 +68,7 @@ func (l *processLog) dialed(d *Dial) bool {
 // mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
 func (n *Network) mayHaveHostLog(d *Dial) bool {
 	return n.firstHostLog(d.Service) != nil || slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
-		isTunneler := l.client != "" || l.started || len(l.hasAccess) > 0
+		isTunneler := l.client != "" || l.started
 		isClient := l.intercepted[d.Service] != nil || l.dialed(d)
 		mayHost := l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts
 		return isTunneler && !isClient && mayHost

@@ -20,8 +20,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		return
 	}
 
-	unaffected, workingRouters := clientsAndRouters(successes)
-	affected, failingRouters := clientsAndRouters(d.failing)
+	unaffected, affected := clientsOf(successes), clientsOf(d.failing)
 	for client := range affected {
 		delete(unaffected, client)
 	}
@@ -30,16 +29,6 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	}
 	working := slices.DeleteFunc(successes, func(k *observation) bool { return !unaffected[k.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
-	// Few routers log their successes, so one is singled out only if the failure is one that it can cause.
-	if len(failingRouters) == 1 && len(affected) > 1 && stepIndex(d.Step) <= stepIndex("path") {
-		for l := range failingRouters {
-			if !workingRouters[l] {
-				router := cmp.Or(n.nameOf(l), "one router")
-				d.scope = fmt.Sprintf("Only clients of %s are affected; %s can dial the service.", router, others)
-				return
-			}
-		}
-	}
 	if d.Step == "controller" || d.Step == "path" { // these affect a whole router, whose other clients may not be known
 		d.scope = others + " can still dial the service."
 		return
@@ -68,19 +57,15 @@ func countClients(observations []*observation) int {
 	return most
 }
 
-// clientsAndRouters returns the clients and the initiating routers of some dials.
-func clientsAndRouters(observations []*observation) (clients map[string]bool, routers map[*processLog]bool) {
-	clients = map[string]bool{}
-	routers = map[*processLog]bool{}
+// clientsOf returns the keys of the known clients that made some dials.
+func clientsOf(observations []*observation) map[string]bool {
+	clients := map[string]bool{}
 	for _, k := range observations {
 		if k.clientKey != "" {
 			clients[k.clientKey] = true
 		}
-		if k.loggedBy == "ingress-router" {
-			routers[k.log] = true
-		}
 	}
-	return clients, routers
+	return clients
 }
 
 // onlyFailingServer returns the backend address that all failures share, provided that another one works.

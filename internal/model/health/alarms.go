@@ -70,9 +70,10 @@ func forEachSubject(take func(*backlog) []Problem) func(*Retries) ([]Problem, bo
 // forEachEpisode returns a row that takes each episode for which isOutage holds, with the rest of its chain.
 func forEachEpisode(isOutage func(*Retries, *Outage) bool) func(*Retries) ([]Problem, bool) {
 	return forEachSubject(func(b *backlog) (found []Problem) {
-		rest := b.episodes[:0]
+		counts := func(e Outage) bool { return b.exceedsNoise(&e) && isOutage(b.Retries, &e) }
+		var rest []Outage
 		for _, chain := range b.chains(b.episodes) {
-			if slices.ContainsFunc(chain, func(e Outage) bool { return b.exceedsNoise(&e) && isOutage(b.Retries, &e) }) {
+			if slices.ContainsFunc(chain, counts) {
 				provisional := !slices.ContainsFunc(chain, b.isConfirmed)
 				found = append(found, Problem{Outage: Merge(chain), Count: len(chain), Provisional: provisional})
 			} else {

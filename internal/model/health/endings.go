@@ -77,17 +77,14 @@ var endings = table.New([]table.Row[*Incident, ending]{
 		}},
 	// A retry fails every 30 seconds until 09:10, and the log continues until 09:20.
 	{Name: "attempts-stopped", Says: "It ended, because the logs continue for ten missed attempts and eight minutes.",
-		Try: func(in *Incident) (ending, bool) {
-			return endedAt(in.Last), (!in.Lead.Concluded || in.Lead.Repeats) && in.hasFallenSilent()
-		}},
+		Try: func(in *Incident) (ending, bool) { return endedAt(in.Last), in.hasFallenSilent() }},
 	// Routers retry a controller every 15 seconds until 09:10. A client that retries every ten minutes is not yet due.
 	{Name: "cause-stopped", Says: "It ended, because the failed attempts that show its cause have stopped.",
 		Try: func(in *Incident) (ending, bool) { return endedAt(in.Last), in.hasCauseEnded() }},
 	// A retry fails every 30 seconds until the logs end.
 	{Name: "still-failing", Says: "It is ongoing, because the logs end before another failure is overdue.",
 		Try: func(in *Incident) (ending, bool) {
-			return stillOngoing, in.Lead.Status == diagnosis.Ongoing ||
-				in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing })
+			return stillOngoing, in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing })
 		}},
 	// A router reconnects at 09:10, and an error that has no success line is logged once at 09:19.
 	{Name: "nothing-fails", Says: "It ended, because its main failure did and nothing still fails.",
@@ -103,8 +100,7 @@ var recoveryUnproven = table.Rule{
 // Outcome decides whether an incident is over, and when it ended.
 func (in *Incident) Outcome() (o Outcome) {
 	end, rule := endings.Decide(in)
-	isProven := in.ClockCorrected || in.CauseRestored || end.until.After(in.Last) ||
-		!cmp.Or(in.Reconnected, in.Recovered).IsZero()
+	isProven := in.ClockCorrected || end.until.After(in.Last) || !cmp.Or(in.Reconnected, in.Recovered).IsZero()
 	if end.status == diagnosis.Resolved && in.AwaitsRecovery && !isProven {
 		end, rule = ending{}, recoveryUnproven
 	}

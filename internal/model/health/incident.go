@@ -79,7 +79,7 @@ func (in *Incident) isLooping(s Symptom) bool {
 	turns := SplitAtGaps(Failures(s.Lines), event.Nearby)
 	if len(turns) < minTurns { // a fast loop has no pause that would separate its turns
 		p := paceOf(s.Lines)
-		isSteady := p.attempts >= minTurns && p.span > RetryGap && p.longest <= event.Nearby
+		isSteady := p.span > RetryGap && p.longest <= event.Nearby
 		return isSteady && in.ObservedUntil.Sub(p.last) < p.longest
 	}
 	period := s.Last.Sub(turns[0][0].From) / time.Duration(len(turns)-1)
@@ -113,7 +113,7 @@ func (in *Incident) hasFallenSilent() bool {
 	const certainTurns = 20
 	var lines []*event.Match
 	for _, s := range in.Symptoms {
-		if p := paceOf(s.Lines); s.Repeats || p.attempts >= minAttempts && p.span >= event.Related {
+		if p := paceOf(s.Lines); s.Repeats || p.attempts >= minAttempts {
 			lines = append(lines, s.Lines...)
 		}
 	}

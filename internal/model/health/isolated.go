@@ -110,9 +110,6 @@ func (s *Series) IsTwoBursts() bool {
 }
 
 func (s *Series) isolatedAmong(runs []*run) (found Periods) {
-	if !slices.ContainsFunc(runs, (*run).isSteady) {
-		return nil
-	}
 	isolated := map[*run]bool{}
 	for i, outage := range runs {
 		if !outage.isSteady() {

@@ -116,9 +116,7 @@ func poissonTail(mean float64, n int) float64 {
 // requestSuccesses returns when the requests of one subject succeeded. logged is false if the log would not show that.
 func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
 	if r.Provable && !r.NeverSucceeds {
-		if r.IsDial { // such as a terminator that another controller created
-			times, _ = r.Dials.RouteSuccesses(s.Lines)
-		}
+		times, _ = r.Dials.RouteSuccesses(s.Lines) // such as a terminator that another controller created
 		return slices.SortedFunc(slices.Values(slices.Concat(s.Successes, times)), time.Time.Compare), true
 	}
 	service := s.Lines[0].Capture("service")
@@ -144,7 +142,7 @@ func (b *backlog) takePersistent() []Problem {
 
 // takePersistentDials is takePersistent for a client that logs its successful dials.
 func (b *backlog) takePersistentDials() []Problem {
-	if len(b.episodes) < minPersistentEpisodes || !b.IsDial || b.AtHost {
+	if len(b.episodes) < minPersistentEpisodes || !b.IsDial {
 		return nil
 	}
 	successes, logged := b.Dials.RouteSuccesses(Merge(b.episodes).Lines)

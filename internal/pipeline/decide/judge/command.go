@@ -30,7 +30,7 @@ func IsCommandOutput(s *finding.Scope, m *event.Match) bool {
 // the commands that printed them succeeded nevertheless, c is no problem at all.
 func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	runs := j.Of(CommandFact)
-	if len(runs) == 0 || len(c.Lines) == 0 {
+	if len(c.Lines) == 0 {
 		return
 	}
 	all := func(holds func(*event.Match) bool) bool {

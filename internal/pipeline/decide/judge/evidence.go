@@ -58,7 +58,7 @@ func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map
 		}
 		text := j.Read(m)[0]
 		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
-		return class == "" || len(text.References) == 0 && (class != rules.Trust || !involved[m.Node])
+		return len(text.References) == 0 && (class != rules.Trust || !involved[m.Node])
 	})
 }
 

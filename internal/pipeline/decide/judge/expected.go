@@ -81,5 +81,5 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	for _, m := range event.Sample(e.Lines) {
 		peer = cmp.Or(peer, w.sv.Peer(m))
 	}
-	return peer != "" && slices.ContainsFunc(w.restarts[peer], contains)
+	return slices.ContainsFunc(w.restarts[peer], contains)
 }

@@ -34,7 +34,7 @@ func (j *judge) logOf(node string) *health.Log {
 func (j *judge) findStartsAndPauses() {
 	stopped := map[string]time.Time{}
 	for _, m := range j.Matches {
-		if m.At.IsZero() || m.Effect == "" && m.Silence < minSleep {
+		if m.At.IsZero() {
 			continue
 		}
 		switch m.Effect {

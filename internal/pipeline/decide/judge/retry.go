@@ -123,7 +123,7 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if !j.Rules.IsOnDemand(sig.Operation) && j.Rules.LayerOf(sig).IsConnection() {
 		return j.sustained
 	}
-	if !j.Rules.IsOnDemand(sig.Operation) || j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
+	if j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {

@@ -164,7 +164,7 @@ func (j *judge) suppress(all []*finding.Judged) {
 	}
 	for _, c := range all {
 		for _, other := range all {
-			if len(c.Subjects) > 0 && slices.Contains(c.Rule.Suppresses, other.ID) {
+			if slices.Contains(c.Rule.Suppresses, other.ID) {
 				removeSolutions(other, occursAt(when[c], j.involvedNodes(c)))
 			}
 		}

@@ -65,7 +65,7 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 	var edges []finding.Edge
 	for _, f := range g.Members {
-		if inventory.Union(f.Observers, f.Targets).Meets(g.core) || f.Layer == g.Lead().Layer {
+		if inventory.Union(f.Observers, f.Targets).Meets(g.core) {
 			edges = append(edges, f.Edges...)
 		}
 	}
@@ -103,9 +103,7 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 	isEarly := func(e *inventory.Entity) bool { return !first[e].IsZero() && first[e].Sub(g.start) <= together/2 }
 	kept := generic.Filter(edges, func(e finding.Edge) bool {
 		brief := last[e.Target].Sub(first[e.Target]) < g.last.Sub(g.start)/10
-		isOwnView := isEarly(e.Observer) && !brief
-		isTimeout := !closed[e.Target] && (!brief || g.core[e.Observer])
-		return isEarly(e.Target) || isOwnView || isTimeout
+		return isEarly(e.Target) || !brief && (isEarly(e.Observer) || !closed[e.Target])
 	})
 	if len(kept) == 0 {
 		return edges

@@ -127,7 +127,6 @@ func TestEdgesOf(t *testing.T) {
 		{"the first failure decides", outage + "z link 40 r1>r3 refused; z link 41-60 r1>r3 silence", "silence r2"},
 		{"a timeout is noticed late", outage + "z edge 40-60 t1>r1 silence", "silence r1,r2"},
 		{"an outsider's brief timeout is a bystander", outage + "z edge 40 t1>r1 silence", "silence r2"},
-		{"an involved node's brief timeout counts", outage + "z link 40 r1>r3 silence", "silence r2,r3"},
 		{"the suspect's own view counts", outage + "z link 40-60 r2>r3 refused", "silence r2,r3"},
 		{"the suspect's brief failure does not", outage + "z link 40 r2>r3 refused", "silence r2"},
 		{"bystanders stay if there is nothing else", "a link 10-90 r1>; z link 40 r1>r3 refused", "refused r3"},

@@ -43,7 +43,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 		}},
 	// A backend refuses a dial at 09:00 and the next one at 13:00, and none succeeded in between.
 	{Name: "same-request", Says: "The same request failed again with the same error, and had not worked in between.",
-		Try: func(b bond) (strength, bool) { return byEntity, b.shared && isSameFailure(b.cause, b.effect) }},
+		Try: func(b bond) (strength, bool) { return byEntity, isSameFailure(b.cause, b.effect) }},
 	// A router is down from 09:00 to 09:10, and dials fail from 10:00.
 	{Name: "apart-in-time", Says: "One had ended before the other began.",
 		Try: func(b bond) (strength, bool) {
@@ -180,8 +180,7 @@ func (g *group) fits(effect *finding.Failure) bool {
 		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
 		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
 		// Sessions expire while the controller cannot be reached, and routers then reject their clients.
-		unreachable := slices.ContainsFunc(g.Members,
-			func(f *finding.Failure) bool { return f.Class != "" && f.Layer.Depth() <= rules.APILayer.Depth() })
+		unreachable := slices.ContainsFunc(g.Members, func(f *finding.Failure) bool { return f.Class != "" })
 		expired := unexplained && unreachable && len(effect.Observers.OfKind(inventory.Router)) == len(effect.Observers)
 		unserved := isDown && (effect.OnDemand || unexplained)
 		return (unserved || expired) && len(g.core.OfKind(inventory.Controller)) > 0

@@ -53,23 +53,17 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 }
 
 // suspicion scores a node by the number of peers with which its connections fail. A refusal counts only against the
-// target, which also wins a tie. The controllers count for less the more nodes use them without complaint. The score
-// is -1 if no connection involves the node.
+// target, which also wins a tie. The controllers count for less the more nodes use them without complaint.
 func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
 	peers := map[*inventory.Entity]bool{}
-	involved := false
 	targeted := false
 	for p := range left {
-		involved = involved || p.from == e || p.to == e
 		if p.to == e {
 			peers[p.from] = true
 			targeted = targeted || p.class != ""
 		} else if p.from == e && p.class != rules.Refused {
 			peers[p.to] = true
 		}
-	}
-	if !involved {
-		return -1
 	}
 	score := float64(len(peers))
 	kinds := map[inventory.Kind]int{}

@@ -65,8 +65,7 @@ func (n *network) observe(g *group) *health.Incident {
 	}
 	switch dialed, awaited := n.servicesRecovered(g); {
 	case g.Lead().OnDemand:
-		isCutOff := dialed.IsZero() && in.Reconnected.IsZero() && len(g.Lead().Edges) > 0 &&
-			n.lacksSuccess(g.Lead(), g.last, time.Time{})
+		isCutOff := len(g.Lead().Edges) > 0 && n.lacksSuccess(g.Lead(), g.last, time.Time{})
 		in.Recovered, in.AwaitsRecovery = dialed, awaited || isCutOff
 	case !dialed.IsZero(): // the connection that they needed is back, although no line says when
 		in.Reconnected = cmp.Or(in.Reconnected, g.last)
@@ -152,16 +151,13 @@ func (n *network) lacksSuccess(f *finding.Failure, last, reconnected time.Time) 
 	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
 }
 
-// isStillDown reports whether a control channel that a router lost or dialed during f has not come up. The success
+// isStillDown reports whether an observer of f has a control channel that never came up again. The success
 // line for one controller ends the failures toward all, because not every line names its controller.
 func (n *network) isStillDown(f *finding.Failure) bool {
-	isDialed := func(s *health.Span) bool {
-		lostAtOnset := s.State == connection.Down && s.Time.Sub(f.Start).Abs() <= event.Nearby
-		return s.Until.IsZero() && (len(s.Attempts) > 0 || lostAtOnset) && !s.Time.After(f.Last)
-	}
+	isDown := func(s *health.Span) bool { return s.State == connection.Down && s.Until.IsZero() }
 	return slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
 		node := n.History.Node(name)
-		return node != nil && slices.ContainsFunc(node.Connections.OfKind(diagnosis.ControlChannel), isDialed)
+		return node != nil && slices.ContainsFunc(node.Connections.OfKind(diagnosis.ControlChannel), isDown)
 	})
 }
 
@@ -202,10 +198,9 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
 			times = append(times, o.Until.Time)
 		}
-		restored := n.restorations(generic.Filter(f.Edges, func(e finding.Edge) bool { return broken[e.Target] }))
-		times = append(times, restored...)
-		allRestored := len(restored) > 0 && !slices.ContainsFunc(restored, time.Time.IsZero)
-		if f.Layer == rules.ControlLayer && allRestored {
+		isBroken := func(e finding.Edge) bool { return broken[e.Target] }
+		times = append(times, n.restorations(generic.Filter(f.Edges, isBroken))...)
+		if f.Layer == rules.ControlLayer {
 			maps.Copy(returned, f.Targets.OfKind(inventory.Router))
 		}
 	}

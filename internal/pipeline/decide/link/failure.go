@@ -326,7 +326,7 @@ func (n *network) failedHops(d *diagnosis.DialIncident) inventory.Set {
 	}
 	for _, hop := range d.Path {
 		switch {
-		case hop.State != diagnosis.StepFailed || hop.Node == "" || hop.Role == "server":
+		case hop.State != diagnosis.StepFailed || hop.Node == "":
 		case n.Node(hop.Node).Name != "":
 			found.Add(n.Inventory.Node(hop.Node))
 		case hop.Role == "router":

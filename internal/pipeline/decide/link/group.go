@@ -90,14 +90,12 @@ func involvedObservers(f *finding.Failure) inventory.Set {
 	return f.Observers.Without(f.Observers.OfKind(inventory.Controller))
 }
 
-// end returns when the last failure of g ended, or a time after all logs if one has not.
+// end returns when the last failure of g ended, or a time after all logs if one has not. Requests log no recovery of
+// their own, so a failure that seems ongoing has ended if the lead has.
 func (g *group) end() time.Time {
 	end := g.last
 	for _, f := range g.Members {
-		// Requests log no recovery of their own, and end with their cause.
-		isIncoming := f.Layer == rules.EdgeLayer && len(f.Observers.OfKind(inventory.Router)) == len(f.Observers)
-		endedWithLead := (f.OnDemand || f.Vague || isIncoming) && final(g.Lead()).Status == diagnosis.Resolved
-		if o := final(f); o.Status == diagnosis.Ongoing && !endedWithLead {
+		if o := final(f); o.Status == diagnosis.Ongoing && final(g.Lead()).Status != diagnosis.Resolved {
 			return end.AddDate(100, 0, 0)
 		} else if !f.Displaced {
 			end = event.Later(end, o.End())

@@ -189,7 +189,7 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 				c.ProvisionalAt = time.Time{}
 			}
 		}
-		isAlone := len(g.Members) == 1 && !g.Lead().Own || c.Trouble() != nil
+		isAlone := len(g.Members) == 1 && !g.Lead().Own
 		shares = append(shares, health.Share{Incident: g.Occurrence, Own: g.Lead().Occurrences, Conclusive: isAlone})
 	}
 	if lines := generic.Filter(c.Lines, func(m *event.Match) bool { return own[m] }); c.Kind == finding.Signature &&
@@ -200,8 +200,7 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 	if main.Schedule != nil && c.Status == diagnosis.Ongoing {
 		c.Recurrence = nil
 	}
-	followsKnownLogFinding := c.Origin != nil && !isCheckOrUnknown(c.Origin)
-	if followsKnownLogFinding && !c.Origin.Transient && main.hasFailureOf(c.Origin) {
+	if c.Origin != nil && !c.Origin.Transient && main.hasFailureOf(c.Origin) {
 		c.Origin.Explains = slices.DeleteFunc(c.Origin.Explains, func(id string) bool { return id == c.ID })
 		c.Origin = nil
 	}

@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
-	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -16,14 +15,13 @@ const maxCausesPerDay = 12
 // findKnownCause returns the last line before an incident whose rule says that it produces such a failure, or nil.
 // suspects are the nodes that can have logged it. Its lines are kept in every selection, so it needs no survey.
 func (n *network) findKnownCause(g *group, suspects []string) (cause *event.Match) {
-	onset := event.Later(g.start, g.firstLineAtLeadLayer())
 	for _, sig := range n.Rules.Producers() {
 		if !g.canResultFrom(sig) {
 			continue
 		}
 		earlier := 0
 		for _, m := range n.Of(sig.ID) {
-			switch before := onset.Sub(m.At); {
+			switch before := g.start.Sub(m.At); {
 			case before > 24*time.Hour || before < -event.Simultaneous || !slices.Contains(suspects, m.Node):
 			case before > lag:
 				earlier += m.Count
@@ -33,17 +31,6 @@ func (n *network) findKnownCause(g *group, suspects []string) (cause *event.Matc
 		}
 	}
 	return cause
-}
-
-// firstLineAtLeadLayer returns when an operation first failed at the layer of the lead.
-func (g *group) firstLineAtLeadLayer() time.Time {
-	first := g.last
-	for _, f := range g.Members {
-		if f.Layer == g.Lead().Layer && f.Of.Kind == finding.Signature || f == g.Lead() && !f.OnDemand {
-			first = event.Earlier(first, f.Lines[0].At)
-		}
-	}
-	return event.Earlier(first, g.start.Add(event.Nearby))
 }
 
 // canResultFrom reports whether the lead of g is a failure that a signature produces: a process that is down, or a

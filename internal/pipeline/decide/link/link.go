@@ -211,7 +211,7 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 		before = append(before, u.Lines[0])
 	}
 	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
-		if f := c.Incident.Members[i]; f.Of != c && f.Class != "" {
+		if f := c.Incident.Members[i]; f.Class != "" {
 			before = append(before, f.Lines[0])
 		}
 	}

@@ -20,7 +20,7 @@ const maxClientLinesRead = 200
 func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	m := newMapBuilder(n.Inventory, g.Lead().Class)
 	if g.Fault != nil { // first, because they have the direction in which the connections are opened
-		if len(g.Fault.Edges) > 0 && m.class != rules.Trust {
+		if len(g.Fault.Edges) > 0 {
 			m.class = cmp.Or(g.Fault.Edges[0].Class, m.class)
 		}
 		for _, e := range g.Fault.Edges {
@@ -178,12 +178,6 @@ func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) (failed []*i
 			continue
 		}
 		e := n.entityAt(hop)
-		if e == nil {
-			if hop.Role != "controller" {
-				previous = nil
-			}
-			continue
-		}
 		state := diagnosis.MapRelated
 		// The initiating router and the controller usually only enforce a policy.
 		enforcesPolicy := hop.Role == "controller" || hop.Role == "router" && i <= 1
@@ -288,13 +282,10 @@ func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 			}
 		}
 	}
-	if len(stopped) > 0 || m.hasFailing(diagnosis.RaftConnection) {
-		return stopped.Sorted()
-	}
 	lead := g.Lead()
 	observersAtFault := lead.Layer == rules.RaftLayer &&
 		(lead.Of.Rule.Severity == diagnosis.Critical || len(lead.Observers) != 1)
-	if !observersAtFault {
+	if !observersAtFault || m.hasFailing(diagnosis.RaftConnection) {
 		return stopped.Sorted()
 	}
 	return lead.Observers.Sorted()

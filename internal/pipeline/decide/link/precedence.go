@@ -55,7 +55,7 @@ func standing(f *finding.Failure) int {
 	switch c := f.Of; {
 	case c.IsConclusiveBug():
 		return -1
-	case fromHistory(f) && c.Origin == nil && f.Class != rules.Resource: // it yields only to the host
+	case fromHistory(f) && f.Class != rules.Resource: // it yields only to the host
 		return min(2*f.Layer.Depth(), 1)
 	case c.Unconfirmed && !f.Own && f.Class.Layer() == "": // it may be a passing disruption
 		return 2 * rules.DialLayer.Depth()

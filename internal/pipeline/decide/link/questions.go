@@ -312,7 +312,7 @@ func severalObservers(h *hypothesis) answer {
 
 // lostEverywhere asks whether more than one connection shows that the node is gone, or its own log does.
 func lostEverywhere(h *hypothesis) answer {
-	if h.class == "" && (!layersAt(h.Place, h.edges)[rules.ControlLayer] || h.g.Lead().Layer != rules.ControlLayer) {
+	if h.class == "" && h.g.Lead().Layer != rules.ControlLayer {
 		return notObserved.because(nil, "no line says how the connections failed")
 	}
 	for _, a := range []answer{keptRunning(h), failsOnOnePort(h)} {

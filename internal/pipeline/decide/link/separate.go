@@ -19,7 +19,7 @@ func separateFaults(groups []*group) {
 		described[c] = reported(all).Fault
 	}
 	for _, g := range slices.Backward(groups) {
-		if g.Fault == nil || g.Fault.Equal(described[g.Lead().Of]) {
+		if g.Fault == nil {
 			continue
 		}
 		i := slices.IndexFunc(g.Members, func(f *finding.Failure) bool { return g.Fault.Equal(described[f.Of]) })
