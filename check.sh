@@ -104,7 +104,7 @@ go_test() { go test -vet=off "$@"; }
 
 # Of the tests that run whole commands, the quick step has those of the fixtures, the golden files, the rule samples,
 # the documentation and the source tree.
-quick_tests='Golden|^Test(Fixtures|Cluster_|Answer_|Incidents_|Dial_|Explain_|Pack_|Docs_|Readme_|Source_)'
+quick_tests='Golden|^Test(Fixtures|Cluster_|Answer_|Incidents_|Dial_|Explain_|Pack_|Rows_|Docs_|Readme_|Source_)'
 
 do_quick() {
   local packages status=0

@@ -28,7 +28,7 @@ var genericTexts = map[string]string{
 
 // isInProduct reports whether a Go file is compiled into zlog. The simulators in lab are modules of their own.
 func isInProduct(file string) bool {
-	isTest := strings.HasSuffix(file, "_test.go") || strings.Contains(file, "/tabletest/")
+	isTest := strings.HasSuffix(file, "_test.go")
 	return !isTest && !strings.HasPrefix(file, "lab/")
 }
 

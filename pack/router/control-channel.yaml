@@ -235,7 +235,7 @@ signatures:
     meaning: >-
       The last connection to this controller closed. The router redials, but OpenZiti 2.0 does not log why an attempt
       fails.
-    resolved-meaning: Until the router reconnected, the controller could not route new circuits through it.
+    resolved-meaning: During the outage, the controller could not route new circuits through the router.
     causes:
       - The controller is not running.
       - The controller's host is down, or a firewall blocks its control port.

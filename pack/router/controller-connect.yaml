@@ -29,7 +29,7 @@ signatures:
       unreachable controller cannot use this router.
     retried: {limit: 10m, subject: [_context]}
     meaning: Without a control channel, the controller cannot route new circuits through this router.
-    resolved-meaning: Until the router reconnected, the controller could not route new circuits through it.
+    resolved-meaning: During the outage, the controller could not route new circuits through the router.
     causes:
       - cause: Connection refused means that the controller is not running, or listens on a different port.
         stage: connect

@@ -47,7 +47,7 @@ signatures:
       succeed over a longer path.
     retried: {limit: 10m, once: true, subject: [target]}
     meaning: Circuits cannot use the link to {.peer|a peer router} until a dial succeeds.
-    resolved-meaning: Circuits could not use the link to {.peer|a peer router} until a dial succeeded.
+    resolved-meaning: Circuits could not use the link to {.peer|a peer router} during the outage.
     causes:
       - cause: The peer advertises a malformed link address.
         if: {text: [error parsing link address]}

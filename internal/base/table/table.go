@@ -72,6 +72,9 @@ func (t Table[In, Out]) All(in In) iter.Seq2[Out, Rule] {
 	}
 }
 
+// Names returns the names of the rows of all tables.
+func Names() []string { return slices.Clone(names) }
+
 // Without calls f while the named row is skipped, so that a test can show what the row is for. No other goroutine may
 // use a table meanwhile.
 func Without(name string, f func()) {

@@ -70,7 +70,7 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	var all []failureAt
 	s := &health.Series{
 		Source: health.Requests, End: event.Later(n.nodes.End, n.lastLine), OneUser: true,
-		Successes: n.Successes, Restored: n.Restored,
+		Successes: n.Successes,
 	}
 	for _, k := range failures {
 		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller" &&

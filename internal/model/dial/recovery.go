@@ -97,12 +97,10 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 	return times, slices.ContainsFunc(n.outcomes(first.service), isOwn)
 }
 
-// Restored reports whether, as some failures stopped, a service got a terminator, or a router reconnected that had
-// disconnected as they began.
-func (n *Network) Restored(service string, failures health.Outage) bool {
-	from := event.Later(failures.From, failures.Last.Add(-propagationDelay))
-	hosted, _ := health.FirstBetween(n.hostedAt[n.names.Services.Name(service)], from, time.Time{})
-	at := firstKnown(hosted, n.routerReturn(failures.From, from))
+// RouterReturned reports whether a router lost its control channel as some failures began, and reconnected as they
+// stopped.
+func (n *Network) RouterReturned(failures health.Outage) bool {
+	at := n.routerReturn(failures.From, event.Later(failures.From, failures.Last.Add(-propagationDelay)))
 	return !at.IsZero() && at.Sub(failures.Last) < propagationDelay
 }
 

@@ -87,24 +87,20 @@ func TestAnalyzeService_NewTerminatorSeparatesOutages(t *testing.T) {
 	}
 }
 
-func TestRestored(t *testing.T) {
+func TestRouterReturned(t *testing.T) {
 	n := newNetwork(newTerminator("08:31:00"))
 	lost := &health.Span{Until: at("09:31:00"), Recovery: &health.Span{}}
 	lost.Time, lost.Kind = at("09:00:00"), diagnosis.ControlChannel
 	n.spans = map[string]health.Spans{"ctrl": {lost}}
 	for _, c := range []struct {
-		name, service, from, last string
-		want                      bool
+		name, from, last string
+		want             bool
 	}{
-		{"a new terminator", "s1", "08:00:00", "08:30:00", true},
-		{"that of another service", "crm", "08:00:00", "08:30:00", false},
-		{"the failures go on", "wiki", "08:00:00", "08:40:00", false},
-		{"they stopped long before", "wiki", "08:00:00", "08:20:00", false},
-		{"a router returns", "crm", "09:01:00", "09:30:00", true},
-		{"it left after they began", "crm", "08:50:00", "09:30:00", false},
-		{"they outlast its return", "crm", "09:01:00", "09:40:00", false},
+		{"a router returns", "09:01:00", "09:30:00", true},
+		{"it left after they began", "08:50:00", "09:30:00", false},
+		{"they outlast its return", "09:01:00", "09:40:00", false},
 	} {
-		if got := n.Restored(c.service, health.Outage{From: at(c.from), Last: at(c.last)}); got != c.want {
+		if got := n.RouterReturned(health.Outage{From: at(c.from), Last: at(c.last)}); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}

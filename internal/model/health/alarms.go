@@ -13,13 +13,13 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	// A hosting tunneler fails to reach a backend at 09:00, 12:00 and 15:00, and connects no dial in between.
 	{Name: "never-succeeds", Says: "Three requests failed with no success in between, in a log that records successes.",
 		Try: forEachSubject((*backlog).takePersistent)},
-	// A router loses its controller and reconnects every five minutes, from 09:00 to 09:35.
+	// A dial fails every ten minutes from 09:00 to 09:30.
 	{Name: "keeps-returning", Says: "Brief failures returned too often to be chance.",
 		Try: forEachSubject((*backlog).takeFrequent)},
 	// A rule calls two of its lines in an hour harmless, and they are logged at 09:00, 09:20 and 09:40.
 	{Name: "above-harmless-rate", Says: "The message was logged more often than its rule calls harmless.",
 		Try: forEachEpisode((*Retries).exceedsRate)},
-	// A router's attempts to reach its controller fail from 09:00 to 09:06.
+	// A client's dials fail from 09:00 to 09:06.
 	{Name: "lasts-too-long", Says: "The failures lasted longer than a restart or a failover takes.",
 		Try: forEachEpisode((*Retries).exceedsLimit)},
 	// Dials of a service fail from 09:00 to 09:10 on several clients, each of which logs three minutes of failures.
@@ -34,10 +34,10 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	// A backup job's dials fail at 02:00 on five nights in a row.
 	{Name: "fails-on-schedule", Says: "A request failed five times at regular intervals.",
 		Try: forEachSubject((*backlog).takePeriodic)},
-	// A link drops once a week, and then every hour for a day.
+	// After six quiet days, a router fails to reach its controller once every hour.
 	{Name: "rate-rises", Says: "Brief failures have become eight times as frequent as earlier in the log.",
 		Try: forEachSubject((*backlog).takeRising)},
-	// A router fails to reach a different peer every minute from 09:00 to 09:10.
+	// A hosting tunneler fails to reach a different backend every minute from 09:00 to 09:09.
 	{Name: "many-peers-fail", Says: "Ten brief failures toward different peers or services followed each other.",
 		Try: func(r *Retries) ([]Problem, bool) {
 			found := r.takeWidespread()

@@ -31,11 +31,6 @@ var bursts = table.New([]table.Row[burst, bool]{
 	// Dials to another service fail at 09:50, 10:10 and 10:30.
 	{Name: "burst-recurs", Says: "Three bursts with one error and service are a problem.",
 		Try: func(b burst) (bool, bool) { return true, 1+len(b.alike) >= 3 }},
-	// The hosting tunneler restarts at 10:30: two dials fail, and its terminator is back at 10:31.
-	{Name: "burst-of-restart", Says: "A burst that ends with a new terminator or a reconnect is a separate restart.",
-		Try: func(b burst) (bool, bool) {
-			return false, b.isRestored(b.run) && (!b.follows || b.isRestored(b.outage))
-		}},
 	// Eight dials fail at 10:30 with another error, and the logs end at 10:35.
 	{Name: "burst-ends-logs", Says: "The logs end on eight failures, or on those of the only client.",
 		Try: func(b burst) (bool, bool) {
@@ -52,9 +47,6 @@ var bursts = table.New([]table.Row[burst, bool]{
 	// A dial fails at 10:30, and the logs end at 10:35.
 	{Name: "burst-may-go-on", Says: "The outage's error returned, and the logs end before ten attempts are missed.",
 		Try: func(b burst) (bool, bool) { return true, b.follows && b.silence() <= max(b.patience(), RetryGap) }},
-	// The service gets a terminator at 09:30, and dials fail at 10:00 and 10:20.
-	{Name: "burst-after-repair", Says: "The outage had ended with a new terminator or a reconnect.",
-		Try: func(b burst) (bool, bool) { return false, b.follows && b.isRestored(b.outage) }},
 	// The only client tries again at 10:30.
 	{Name: "burst-after-pause", Says: "The outage's error returned, and users may only have stopped trying.",
 		Try: func(b burst) (bool, bool) {
@@ -84,8 +76,3 @@ func (b burst) patience() time.Duration { return missedTurns * b.outage.mean }
 
 // silence returns how long the logs continue after the burst.
 func (b burst) silence() time.Duration { return b.series.End.Sub(b.Last) }
-
-// isRestored reports whether the service of the burst got a terminator or a router back as a run ended.
-func (b burst) isRestored(r *run) bool {
-	return b.series.Restored(b.service(), r.Outage)
-}

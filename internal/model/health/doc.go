@@ -5,8 +5,8 @@
 //
 //   - An attempt is one try at an operation, such as a dial. A failed attempt can leave lines in several logs.
 //   - An episode is the failed attempts of one node toward one subject, up to a success or a pause. See Track.
-//   - An outage is an episode that lasts too long, or several that return too often. See Retries.Judge. The type Outage
-//     holds any period of failures, whether or not it has been judged.
+//   - An outage is an episode that lasts too long, or several that return too often. The table alarms decides that.
+//     The type Outage holds any period of failures, whether or not it has been judged.
 //   - A burst is at most two minutes of failures near an outage. The table bursts decides whether it counts.
 //     One that does not is isolated. A few failed requests with no outage near them are stray.
 //   - An incident is the outages, on any nodes, that have one cause. The table endings decides whether it is over.

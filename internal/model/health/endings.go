@@ -82,13 +82,10 @@ var endings = table.New([]table.Row[*Incident, ending]{
 	{Name: "cause-stopped", Says: "It ended, because the failed attempts that show its cause have stopped.",
 		Try: func(in *Incident) (ending, bool) { return endedAt(in.Last), in.hasCauseEnded() }},
 	// A retry fails every 30 seconds until the logs end.
-	{Name: "still-failing", Says: "It is ongoing, because the logs end before another failure is overdue.",
+	{Name: "still-failing", Says: "Nothing shows an end, and the logs stop before another failure is overdue.",
 		Try: func(in *Incident) (ending, bool) {
 			return stillOngoing, in.any(func(s Symptom) bool { return s.Status == diagnosis.Ongoing })
 		}},
-	// A router reconnects at 09:10, and an error that has no success line is logged once at 09:19.
-	{Name: "nothing-fails", Says: "It ended, because its main failure did and nothing still fails.",
-		Try: func(in *Incident) (ending, bool) { return endedAt(in.end()), in.Lead.Status == diagnosis.Resolved }},
 })
 
 // recoveryUnproven replaces the row of an incident that has only stopped, in logs that would have shown a recovery.

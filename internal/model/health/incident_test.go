@@ -89,7 +89,7 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 		{"all symptoms recovered", outcome(plain, 9, over(Symptom{}, -9), over(Symptom{}, 2)), "over 2"},
 		{"all recovered, whatever the next dial", outcome(Incident{Recovered: minute(8)}, 9, over(Symptom{}, -9), over(Symptom{}, 2)), "over 2"},
 		{"one controller is still down", outcome(plain, 1, over(Symptom{StillDown: true, Lines: steady}, 0)), "ongoing"},
-		{"no symptom is ongoing", outcome(plain, 9, over(Symptom{}, -9), unknown), "over 0"},
+		{"a later error has no known end", outcome(plain, 9, over(Symptom{}, -9), unknown), "unknown"},
 		{"nothing is known", outcome(plain, 500, unknown), "unknown"},
 		{"a dial dates the end", outcome(Incident{Recovered: minute(1)}, 2, open), "over 1"},
 		{"requests are not retried after a reconnect", outcome(Incident{Reconnected: minute(1)}, 1, ongoing(Symptom{OnDemand: true, Lines: steady})), "over 1"},

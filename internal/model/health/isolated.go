@@ -23,8 +23,6 @@ type Series struct {
 	Sample func(Outage) []Failure
 	// Successes returns the times, in order, at which a service worked in and around a period.
 	Successes func(service string, from, to time.Time) []time.Time
-	// Restored reports whether a service got a terminator or a router back as some failures stopped.
-	Restored func(service string, failures Outage) bool
 
 	// DecidedBy lists the rows that Isolated has used.
 	DecidedBy []table.Rule

@@ -13,11 +13,6 @@ func TestSeries_Isolated(t *testing.T) {
 	worked := func(at float64) func(string, time.Time, time.Time) []time.Time {
 		return func(string, time.Time, time.Time) []time.Time { return []time.Time{minute(at)} }
 	}
-	restored := func(ends ...float64) Series {
-		return Series{Source: Requests, Restored: func(_ string, o Outage) bool {
-			return slices.ContainsFunc(ends, func(at float64) bool { return Periods{o}.Contain(minute(at), minute(at)) })
-		}}
-	}
 	requests := Series{Source: Requests}
 	// An outage fails every minute from 100 to 130, and the logs end at 200.
 	for _, tc := range []struct {
@@ -32,11 +27,6 @@ func TestSeries_Isolated(t *testing.T) {
 		{"retries have no lull", Series{Source: PeerRetries}, bursts{143: same}, 1},
 		{"the logs end soon after", requests, bursts{195: same}, 0},
 		{"a few have missed ten turns", requests, bursts{188: same}, 1},
-		{"a later restart", restored(130, 195), bursts{195: same}, 1},
-		{"an earlier restart", restored(87), bursts{87: same}, 1},
-		{"the outage ends after a lull", restored(195), bursts{195: same}, 0},
-		{"the outage returns", restored(130), bursts{195: same}, 0},
-		{"two dials after its repair", restored(130), bursts{160: same, 180: same}, 2},
 		{"with another error", requests, bursts{195: otherError}, 1},
 		{"with another service", requests, bursts{195: otherService}, 1},
 		{"after a success", Series{Source: Requests, Successes: worked(140)}, bursts{195: same}, 1},
@@ -54,9 +44,6 @@ func TestSeries_Isolated(t *testing.T) {
 		s.End = minute(200)
 		if s.Successes == nil {
 			s.Successes = func(string, time.Time, time.Time) []time.Time { return nil }
-		}
-		if s.Restored == nil {
-			s.Restored = restored().Restored
 		}
 		for at := 100.0; at <= 130; at++ {
 			tc.bursts[at] = same

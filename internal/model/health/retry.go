@@ -66,7 +66,7 @@ type Subject struct {
 // Dials is what all logs together show about the dials of a network. Package dial documents its methods.
 type Dials interface {
 	Recovery(*Outage) time.Time
-	Restored(service string, failures Outage) bool
+	RouterReturned(failures Outage) bool
 	RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool)
 	HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool)
 }
@@ -227,7 +227,7 @@ func (r *Retries) track() *Track {
 // endOfRestart returns the end of a burst that lasted only as long as a control channel was down, or the zero time. The
 // controller restarted, and a client may make its next request minutes later.
 func (r *Retries) endOfRestart(e *Outage) time.Time {
-	if e.Last.Sub(e.From) > RetryGap || !r.Dials.Restored("", *e) {
+	if e.Last.Sub(e.From) > RetryGap || !r.Dials.RouterReturned(*e) {
 		return time.Time{}
 	}
 	return e.Last

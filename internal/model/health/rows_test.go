@@ -3,27 +3,22 @@ package health
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"zlog/internal/base/table"
-	"zlog/internal/base/table/tabletest"
 )
-
-func TestMain(m *testing.M) { tabletest.Main(m) }
-
-func TestRows_EachHasACase(t *testing.T) {
-	tabletest.RequireCases(t, bursts, "TestSeries_Isolated")
-	tabletest.RequireCases(t, endings, "TestIncident_Outcome")
-}
 
 func TestRows_AreExplainedToOperators(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/outages.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	names := append(each(bursts, func(r table.Row[burst, bool]) any { return r.Name }),
-		each(endings, func(r table.Row[*Incident, ending]) any { return r.Name })...)
+	names := slices.Concat(
+		each(alarms, func(r table.Row[*Retries, []Problem]) any { return r.Name }),
+		each(bursts, func(r table.Row[burst, bool]) any { return r.Name }),
+		each(endings, func(r table.Row[*Incident, ending]) any { return r.Name }))
 	rest := string(page)
 	for _, name := range names {
 		var found bool

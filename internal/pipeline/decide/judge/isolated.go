@@ -24,8 +24,8 @@ type isolation struct {
 func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolation {
 	s := health.Series{
 		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
-		Successes: j.Dials.Successes, Restored: j.Dials.Restored,
-		Sample: func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
+		Successes: j.Dials.Successes,
+		Sample:    func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
 	}
 	nodes := map[string]bool{}
 	for _, m := range lines {

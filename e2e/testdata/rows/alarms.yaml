@@ -1,0 +1,104 @@
+# A fixture for each row of internal/model/health/alarms.go. See README.md.
+
+# A backend refuses the only three dials of a day, which are hours apart.
+never-succeeds:
+  logs:
+    host:
+      - 07:00 tunneler-starts db1 er1
+      - 07:00 hosts wiki
+      - 08:00 dial-arrives wiki
+      - 09:00 backend-fails wiki connection_refused
+      - 12:00 backend-fails wiki connection_refused
+      - 15:30 backend-fails wiki connection_refused
+      - 16:30 dial-arrives wiki
+      - 18:00 tunneler-runs
+  with: [host-server-unreachable over 09:00-15:30]
+  without: []
+
+# A dial fails every ten minutes.
+keeps-returning:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 09:00..09:30/10m circuit-fails wiki, 12:00 controller-runs]
+  with: [dial-service-no-terminators over 09:00-09:30]
+  without: []
+
+# The rule calls ten of these lines harmless. There are twelve, within two minutes.
+above-harmless-rate:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 09:00..09:01:50/10s links-ignored er1, 12:00 controller-runs]
+  with: [defect-ziti-4196 over 09:00-09:01:50]
+  without: []
+
+# Dials fail for six minutes.
+lasts-too-long:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:06/90s no-terminator wiki, 12:00 tunneler-runs]
+  with: [client-dial-no-terminators over 09:00-09:06]
+  without: []
+
+# Dials fail for nine minutes, but for only three on each client.
+dials-keep-failing:
+  logs:
+    anna: [07:00 tunnel-works wiki, 09:00..09:03/30s tunnel-fails wiki, 12:00 tunnel-works wiki]
+    ben: [07:00 tunnel-works wiki, 09:03..09:06/30s tunnel-fails wiki, 12:00 tunnel-works wiki]
+    carl: [07:00 tunnel-works wiki, 09:06..09:09/30s tunnel-fails wiki, 12:00 tunnel-works wiki]
+  with: [dial-service-no-terminators over 09:00-09:09]
+  without: []
+
+# The log ends two minutes into the failures.
+logs-end-failing:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 07:01..08:59 router-runs
+      - 09:00..09:02/20s control-fails ctrl1 connect:_connection_refused
+  with: [router-cannot-reach-controller ongoing 09:00-]
+  without: []
+
+# A client that logs its successful dials fails three times in half an hour.
+client-never-succeeds:
+  logs:
+    anna:
+      - 07:00..08:20 tunnel-works wiki
+      - 09:00 tunnel-fails wiki
+      - 09:12 tunnel-fails wiki
+      - 09:30 tunnel-fails wiki
+      - 12:00..13:00/1h tunnel-works wiki
+  with: [dial-service-no-terminators over 09:00-09:30]
+  without: []
+
+# A job fails at 02:00 on five nights.
+fails-on-schedule:
+  logs:
+    job: [07:00 tunnel-works wiki, 74:00..170:00/24h tunnel-fails backup, 175:00 tunnel-works wiki]
+  with: [dial-service-no-terminators ongoing 02:00-]
+  without: []
+
+# After six quiet days, a router fails to reach its controller once every hour.
+rate-rises:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 150:00..174:00/1h control-fails ctrl1 connect:_connection_refused
+      - 175:00 router-runs
+  with: [router-cannot-reach-controller ongoing 06:00-]
+  without: []
+
+# A tunneler fails to reach ten backends, one each minute.
+many-peers-fail:
+  logs:
+    db1:
+      - 07:00 tunneler-starts db1 er1
+      - 09:00 backend-fails app0 connection_refused
+      - 09:01 backend-fails app1 connection_refused
+      - 09:02 backend-fails app2 connection_refused
+      - 09:03 backend-fails app3 connection_refused
+      - 09:04 backend-fails app4 connection_refused
+      - 09:05 backend-fails app5 connection_refused
+      - 09:06 backend-fails app6 connection_refused
+      - 09:07 backend-fails app7 connection_refused
+      - 09:08 backend-fails app8 connection_refused
+      - 09:09 backend-fails app9 connection_refused
+      - 12:00 tunneler-runs
+  with: [host-server-unreachable over 09:00-09:09]
+  without: []

@@ -1,0 +1,136 @@
+# A fixture for each row of internal/pipeline/decide/link/bonds.go. See README.md.
+
+# A router's clock is a year ahead, and the controller logs its loss today.
+wrong-clock:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er1
+      - 09:00 router-disconnected er1
+      - 12:00 controller-runs
+    er2: [07:00 router-starts er2, 12:00 router-runs]
+    er3: [07:00 router-starts er3, 12:00 router-runs]
+    er1:
+      - 8769:00 router-starts er1
+      - 8769:00..8772:00/1m control-fails ctrl1 x509:_certificate_has_expired_or_is_not_yet_valid
+  with: [router-cannot-reach-controller ongoing 09:00-, '> dial-router-disconnected ongoing 09:00-']
+  without: [router-cannot-reach-controller ongoing 09:01-, dial-router-disconnected ongoing 09:00-]
+
+# A backend refuses a dial every three hours, and then one every minute.
+same-request:
+  logs:
+    db1:
+      - 07:00 tunneler-starts db1 er1
+      - 07:00 hosts wiki
+      - 08:00 dial-arrives wiki
+      - 08:30..14:30/3h backend-fails wiki connection_refused
+      - 17:00..17:30 backend-fails wiki connection_refused
+      - 17:30 tunneler-runs
+  with: [dial-server-refuses ongoing 08:30-, '> host-server-unreachable ongoing 08:30-']
+  without: [dial-server-refuses ongoing 17:00-, host-server-unreachable ongoing 08:30-]
+
+# A router's control channel is back long before its link fails. A backend's outage spans both.
+apart-in-time:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00..09:15/20s control-fails ctrl1 i/o_timeout
+      - 09:15:10 control-back ctrl1
+      - 10:00..10:10/20s link-fails er2 connect:_connection_refused
+      - 12:00 router-runs
+    db1: [07:00 tunneler-starts db1 er1, 08:00..12:00 backend-fails wiki connection_refused, 12:00 tunneler-runs]
+  with:
+    - dial-server-refuses ongoing 08:00-
+    - router-cannot-reach-controller over 09:00-09:15:10
+    - link-dial-fails over 10:00-10:10
+  without:
+    - dial-server-refuses ongoing 08:00-
+    - host-server-unreachable ongoing 10:31-
+    - router-cannot-reach-controller over 09:00-09:15:10
+    - link-dial-fails over 10:00-10:10
+
+# Quorum returns at 19:35, and a router still cannot reach ctrl3 at 20:00.
+outlasts-cluster:
+  recording: testdata/logs/quorum-loss
+  logs:
+    er1: [19:34:45..20:00/20s control-fails ctrl3 connect:_connection_refused]
+  with: [router-cannot-reach-controller ongoing 19:34:45-, quorum-loss over 19:34:42-19:35:31]
+  without: [quorum-loss over 19:34:42-19:35:31, '> router-cannot-reach-controller over 19:34:45-19:59:45']
+
+# A controller with migrated data joins a cluster, and the databases diverge.
+declared:
+  recording: testdata/logs/migrated-joins-cluster
+  with: [two-bootstrapped-clusters-joined ongoing 23:33:38-, '> divergent-state ongoing 23:33:38-']
+  without: [two-bootstrapped-clusters-joined ongoing 23:33:46-, '> divergent-state ongoing 23:33:38-']
+
+# One voter dies, and stopping another costs the cluster its quorum.
+cluster-history:
+  recording: e2e/testdata/rows/two-voters-lost
+  with: [quorum-loss over 07:58:22-08:08:16, '> member-down ongoing 07:53:11-']
+  without: [member-down ongoing 07:53:11-, quorum-loss over 07:58:22-08:08:16]
+
+# A router's disk fills up as the cluster loses quorum.
+names-own-cause:
+  recording: testdata/logs/quorum-loss
+  logs:
+    er1: [19:34:30..19:36/10s router-disk-full]
+  with: [disk-full ongoing 19:34:30-, quorum-loss over 19:34:42-19:35:31]
+  without: [disk-full ongoing 19:34:30-, '> quorum-loss over 19:34:42-19:35:31']
+
+# A link has failed for an hour when its router loses the controller.
+earlier-explains-later:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 08:00..10:00/20s link-fails er2 connect:_connection_refused
+      - 09:00..10:00/20s control-fails ctrl1 connect:_connection_refused
+  with: [link-dial-fails ongoing 08:00-, router-cannot-reach-controller ongoing 09:00-]
+  without: [link-dial-fails ongoing 08:00-, '> router-cannot-reach-controller ongoing 09:00-']
+
+# One router has had no controller for two days when another rejects dials for half an hour.
+came-and-went:
+  logs:
+    er1: [07:00 router-starts er1, 09:00..80:00/2m control-fails ctrl1 connect:_connection_refused]
+    er2: [07:00 router-starts er2, 58:00..58:30 router-dial-fails invalid_session, 80:00 router-runs]
+  with: [router-cannot-reach-controller ongoing 09:00-, dial-session-unknown-to-controller over 10:00-10:30]
+  without: [router-cannot-reach-controller ongoing 09:00-, '> dial-session-unknown-to-controller over 10:00-10:30']
+
+# A tunneler's router and its backend refuse connections at the same time.
+only-host-reaches-backend:
+  logs:
+    db1:
+      - 07:00 tunneler-starts db1 er1
+      - 09:00..10:00/20s edge-fails er1 -111/connection_refused
+      - 09:00..10:00/20s backend-fails wiki connection_refused
+      - 10:00 tunneler-runs
+  with: [dial-server-refuses ongoing 09:00-, client-edge-router-unreachable ongoing 09:00-]
+  without: [client-edge-router-unreachable ongoing 09:00-, '> dial-server-refuses ongoing 09:00-']
+
+# A router's link fails from 09:00, and a client cannot reach that router from 09:30.
+no-dependency:
+  logs:
+    er1: [07:00 router-starts er1, 09:00..10:00/20s link-fails er2 connect:_connection_refused]
+    anna:
+      - 07:00 tunneler-starts anna er1
+      - 09:30..10:00/20s edge-fails er1 -110/connection_timed_out
+      - 10:00 tunneler-runs
+  with: [link-dial-fails ongoing 09:00-, client-edge-router-unreachable ongoing 09:30-]
+  without: [link-dial-fails ongoing 09:00-, '> client-edge-router-unreachable ongoing 09:30-']
+
+# A router loses its controller and a link at once.
+entity-or-onset:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00..10:00/20s control-fails ctrl1 i/o_timeout
+      - 09:00..10:00/20s link-fails er2 connect:_connection_refused
+  with: [router-cannot-reach-controller ongoing 09:00-, '> link-dial-fails ongoing 09:00-']
+  without: [link-dial-fails ongoing 09:00-, router-cannot-reach-controller ongoing 09:00-]
+
+# A router has no controller from 09:00, and a client's dials fail from 09:40.
+fits:
+  logs:
+    er1: [07:00 router-starts er1, 09:00..10:00/20s control-fails ctrl1 connect:_connection_refused]
+    anna: [09:40..10:00/20s tunnel-fails wiki]
+  with: [router-cannot-reach-controller ongoing 09:00-, '> dial-nobody-hosts ongoing 09:40- (asks for a log)']
+  without: [dial-nobody-hosts ongoing 09:40- (asks for a log), router-cannot-reach-controller ongoing 09:00-]

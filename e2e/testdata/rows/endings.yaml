@@ -1,0 +1,149 @@
+# A fixture for each row of internal/model/health/endings.go. See README.md.
+
+# A router's clock is a year ahead until it is set right.
+clock-corrected:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 12:00 controller-runs]
+    er2: [07:00 router-starts er2, 12:00 router-runs]
+    er1:
+      - 07:00 router-starts er1
+      - 8769:00..8769:20/20s control-fails ctrl1 x509:_certificate_has_expired_or_is_not_yet_valid
+      - clock set back
+      - 09:20:10 control-back ctrl1
+      - 12:00 router-runs
+  with: [router-cannot-reach-controller over 09:00:10-09:20:10]
+  without: [router-cannot-reach-controller ongoing 09:00:10-]
+
+# A controller runs out of memory every ten minutes, last at 09:30.
+crash-loop:
+  logs:
+    ctrl1: [09:00..09:30/10m killed-and-restarted]
+    er1: [07:00 router-starts er1, 09:35 router-runs]
+  with: [host-out-of-memory ongoing 09:00-, '> killed-without-trace ongoing 09:30-']
+  without: [host-out-of-memory over 09:00-09:30, '> killed-without-trace ongoing 09:30-']
+
+# A router reconnects to ctrl2, but not to ctrl3.
+partly-reconnected:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00 control-lost ctrl3
+      - 09:00:05..09:15/5s control-fails ctrl3 connect:_connection_refused
+      - 09:15:01 control-back ctrl2
+  with: [router-cannot-reach-controller ongoing 09:00:05-]
+  without: [router-cannot-reach-controller over 09:00:05-09:15:01]
+
+# Quorum returns at 19:35, and requests still fail five minutes later.
+cluster-recovered:
+  recording: testdata/logs/quorum-loss
+  logs:
+    anna: [19:35..19:40/20s tunnel-fails wiki]
+  with: [quorum-loss over 19:34:42-19:35:31, '> dial-nobody-hosts over 19:35-19:40 (asks for a log)']
+  without: [quorum-loss ongoing 19:34:42-, '> dial-nobody-hosts ongoing 19:35- (asks for a log)']
+
+# Two clusters were joined at 19:32. Dials fail for some minutes, and then work again.
+cluster-not-recovered:
+  recording: testdata/logs/two-bootstrapped-join
+  logs:
+    anna: [19:32:30..19:40/20s tunnel-fails wiki, 19:41..20:10/5m tunnel-works wiki]
+  with:
+    - two-bootstrapped-clusters-joined ongoing 19:32:20-
+    - '> divergent-state ongoing 19:32:20-'
+    - '> dial-service-no-terminators over 19:32:30-19:39:50'
+  without:
+    - two-bootstrapped-clusters-joined over 19:32:20-19:39:50
+    - '> divergent-state ongoing 19:32:20-'
+    - '> dial-service-no-terminators over 19:32:30-19:39:50'
+
+# A tunneler loses its router, retries for ten minutes, and never logs a reconnect.
+success-missing:
+  logs:
+    anna:
+      - 07:00 tunneler-starts anna er1
+      - 09:00 edge-lost er1
+      - 09:00:20..09:10/20s edge-fails er1 -111/connection_refused
+      - 12:00 tunneler-runs
+  with: [client-edge-router-unreachable ongoing 09:00-, '> client-edge-router-lost unknown 09:00-']
+  without: [client-edge-router-unreachable over 09:00-09:10, '> client-edge-router-lost over 09:00-09:10']
+
+# A router reconnects at 09:15, and a dial still fails a minute later, as the logs end.
+lead-ended:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00..09:15/20s control-fails ctrl1 i/o_timeout
+      - 09:15:10 control-back ctrl1
+      - 09:17 router-runs
+    anna: [09:00..09:16/20s tunnel-fails wiki]
+  with: [router-cannot-reach-controller over 09:00-09:16, '> dial-nobody-hosts over 09:00-09:16 (asks for a log)']
+  without: [router-cannot-reach-controller ongoing 09:00-, '> dial-nobody-hosts ongoing 09:00- (asks for a log)']
+
+# A router reconnects at 09:15, and its two links are back at 09:24 and 09:26.
+all-ended:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00..09:15/20s control-fails ctrl1 i/o_timeout
+      - 09:15:10 control-back ctrl1
+      - 09:00..09:23/20s link-fails er2 i/o_timeout
+      - 09:00..09:23/20s link-fails er3 i/o_timeout
+      - 09:24 link-back er3
+      - 09:26 link-back er2
+      - 09:30 router-runs
+  with: [router-cannot-reach-controller over 09:00-09:26, '> link-dial-fails over 09:00-09:26']
+  without: [router-cannot-reach-controller over 09:00-09:24, '> link-dial-fails over 09:00-09:26']
+
+# A tunneler runs out of file descriptors, and is restarted.
+works-again:
+  logs:
+    db1:
+      - 07:00 tunneler-starts db1 er1
+      - 09:00..09:10/2m backend-fails wiki too_many_open_files
+      - 09:12 tunneler-starts db1 er1
+      - 09:35 tunneler-runs
+  with: [host-server-unreachable over 09:00-09:12]
+  without: [host-server-unreachable ongoing 09:00-]
+
+# Dials fail until their router reconnects, and nobody dials afterward.
+reconnected:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er1
+      - 07:00 terminator-created er1 wiki
+      - 09:00 router-disconnected er1
+      - 09:00:10..09:10/20s circuit-fails wiki
+      - 09:10:10 router-accepted er1
+      - 09:16 controller-runs
+  with: [dial-egress-offline over 09:00-09:10:10 (asks for a log)]
+  without: [dial-egress-offline ongoing 09:00- (asks for a log)]
+
+# Dials fail every 20 seconds until 09:10, and the log continues until 09:30.
+attempts-stopped:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 09:00..09:10/20s circuit-fails wiki, 09:30 controller-runs]
+  with: [dial-nobody-hosts over 09:00-09:10 (asks for a log)]
+  without: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+
+# Two tunnelers retry a controller every 15 seconds until 09:30. Their slower retries of a router are not yet overdue.
+cause-stopped:
+  logs:
+    anna:
+      - 07:00 tunneler-starts anna er1
+      - 09:00..09:30/15s api-fails -111(connection_refused)
+      - 09:00..09:30/10m edge-fails er1 -110/connection_timed_out
+      - 09:40 tunneler-runs
+    ben:
+      - 07:00 tunneler-starts ben er1
+      - 09:00..09:30/15s api-fails -111(connection_refused)
+      - 09:00..09:30/10m edge-fails er1 -110/connection_timed_out
+      - 09:40 tunneler-runs
+  with: [client-controller-unreachable over 09:00-09:30, '> client-edge-router-unreachable over 09:00-09:30']
+  without: [client-controller-unreachable ongoing 09:00-, '> client-edge-router-unreachable ongoing 09:00-']
+
+# The retries go on until the log ends.
+still-failing:
+  logs:
+    er1: [07:00 router-starts er1, 09:00..09:30/20s control-fails ctrl1 connect:_connection_refused]
+  with: [router-cannot-reach-controller ongoing 09:00-]
+  without: [router-cannot-reach-controller unknown 09:00-]

@@ -1,0 +1,62 @@
+# The lines that the fixtures of this directory are made of, without their timestamps. See README.md.
+
+# Controllers
+controller-starts: '{"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}'
+controller-runs: '{"level":"info","index":"$N","msg":"apply log with type *model.UpdateTerminatorCmd"}'
+router-accepted: |
+  {"level":"info","msg":"accepted new router connection","routerId":"$1"}
+  {"level":"info","msg":"broker detected edge router connecting","routerId":"$1","routerName":"$1"}
+router-disconnected: '{"level":"warning","msg":"disconnected","routerId":"$1"}'
+terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
+circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
+links-ignored: '{"level":"info","msg":"ignoring links message processed from old router connection","routerId":"$1","linkId":"l1"}'
+killed-and-restarted: |
+  $TIME ctrl1 systemd[1]: ziti-controller.service: A process of this unit has been killed by the OOM killer.
+  $TIME ctrl1 systemd[1]: Started ziti-controller.service - OpenZiti Controller.
+  $TIME ctrl1 ziti[$N]: {"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"$TIME"}
+
+# Routers
+router-starts: |
+  {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"successfully connected to controller"}
+router-stops: '{"level":"info","msg":"shutting down ziti router"}'
+router-runs: '{"level":"info","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","msg":"link already known","routerId":"er9"}'
+control-lost: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"rx error. closed peer and starting reconnection process","error":"EOF"}'
+control-fails: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnection attempt [#1] failed (dial tcp 192.0.2.3:6262: $2)"}'
+control-back: |
+  {"level":"info","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnected"}
+  {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}
+  {"level":"info","msg":"received server hello, replying"}
+link-fails: '{"level":"error","msg":"error dialing link","key":"default->tls:$1->default","linkId":"l$1","error":"error dialing outgoing link [l/l$1@2]: error dialing link [l/l$1] (dial tcp 198.51.100.2:6000: $2)"}'
+link-back: '{"level":"info","msg":"link registered","dest":"$1","newLinkId":"l$1","newLinkIteration":"$N"}'
+router-dial-fails: '{"level":"warning","msg":"failed to dial fabric","connId":"$N","error":"$1"}'
+session-rejected: '{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).handleAccept","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]"}'
+router-disk-full: '{"level":"error","func":"github.com/openziti/ziti/router.(*Router).run","msg":"failed to save endpoints","error":"write /var/lib/ziti/endpoints: no space left on device"}'
+
+# Clients that use the Go SDK
+tunnel-works: '{"level":"info","msg":"tunnel started","circuitId":"c$N","dst-local":"zitiConn connId=7 svcId=$1 sourceIdentity="}'
+tunnel-fails: '{"level":"error","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (dial failed: service id-$1 has no terminators)"}'
+
+# ziti-edge-tunnel
+tunneler-starts: |
+  INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc980ea(HEAD) starting at (2026-11-22T07:00:00.000)
+  INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[$1] connected to controller
+  INFO ziti-sdk:channel.c:356 new_ziti_channel() ch[0] ($2) new channel for ztx[0] identity[$1]
+  INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8
+tunneler-stops: 'WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
+tunneler-runs: 'INFO ziti-sdk:legacy_auth.c:322 legacy_session_cb() legacy_auth[ctrl1.test]: refresh in 600 s'
+service-added: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:680 on_event() === service event (added) - $1:id-$1 ==='
+service-removed: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:661 on_event() === service event (removed) - $1:id-$1 ==='
+intercepts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1003 on_service() starting intercepting for service[$1]'
+hosts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:$1.test:80] service[$1]'
+bind-rejected: 'WARN ziti-sdk:bind.c:321 bind_service() server[0.1]($1) not authorized to Bind service[$1]'
+dial-arrives: 'INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[$1] client[anna] dst_addr[tcp:$1.test:80]: incoming connection'
+backend-fails: 'ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[$1] client[anna] client_src_addr[tcp:100.64.0.1:$N]: connect to $1.test:80 failed: $2'
+dial-fails: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=$2'
+no-terminator: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=service id-$1 has no terminators'
+no-edge-router: 'WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.$N/x/Connecting]($1) connect timeout: no suitable edge router for service[$1]'
+dial-unanswered: 'WARN ziti-sdk:connect.c:386 connect_timeout() conn[0.$N/x/Connecting]($1) failed to establish connection to service[$1] in 10000ms on ch[0]'
+api-fails: 'WARN ziti-sdk:ziti_ctrl.c:179 ctrl_resp_cb() ctrl[https://ctrl1.test:1280] request[/current-identity] failed: $1'
+login-fails: 'WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth error: UNAUTHORIZED'
+edge-lost: 'WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[$1] -4095(end of file)'
+edge-fails: 'ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[0] failed to connect to ER[$1] [$2]'
