@@ -29,9 +29,9 @@ func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.
 	for _, m := range d.evidence() {
 		out.Evidence = append(out.Evidence, n.evidence(m))
 	}
-	for _, k := range d.all {
-		out.First.Time = cmp.Or(out.First.Time, k.firstTime())
-		out.Last.Time = event.Later(out.Last.Time, k.lastTime())
+	for _, o := range d.all {
+		out.First.Time = cmp.Or(out.First.Time, o.firstTime())
+		out.Last.Time = event.Later(out.Last.Time, o.lastTime())
 	}
 	if out.LastAttempt = out.Last; len(d.failing) > 0 {
 		out.Count(n.currentTally(d))
@@ -107,7 +107,7 @@ func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dia
 	if past != nil {
 		until = past.Until.Add(routerWait)
 	}
-	follows := func(k *observation) bool { return k.lastTime().After(event.Earlier(last, until)) }
+	follows := func(o *observation) bool { return o.lastTime().After(event.Earlier(last, until)) }
 	if !last.IsZero() && slices.ContainsFunc(d.successes, follows) {
 		return n.analyzeSince(service, until), false
 	}
@@ -146,10 +146,10 @@ func (d *Dial) evidence() []*event.Match {
 		return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy))
 	})
 	seen := map[string]bool{}
-	for _, k := range decisive {
-		if !seen[k.match.Source] && len(out) < limit {
-			seen[k.match.Source] = true
-			out = append(out, k.match)
+	for _, o := range decisive {
+		if !seen[o.match.Source] && len(out) < limit {
+			seen[o.match.Source] = true
+			out = append(out, o.match)
 		}
 	}
 	return out
@@ -188,24 +188,24 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	}
 	if d.client != nil {
 		set("intercept", n.nameOf(d.client))
-		observations = slices.DeleteFunc(slices.Clone(observations), func(k *observation) bool {
-			return k.clientKey != n.names.Clients.Find(d.client.clientKey())
+		observations = slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
+			return o.clientKey != n.names.Clients.Find(d.client.clientKey())
 		})
 	}
 	c := n.captures(d)
 	set("egress-router", cmp.Or(c["egress"], c["to"]))
 	set("host", c["host"])
 	set("server", c["server"])
-	for _, k := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
-		switch k.loggedBy {
+	for _, o := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
+		switch o.loggedBy {
 		case "client":
-			set("intercept", n.nameOf(k.log))
-			set("ingress-router", k.log.ingress)
+			set("intercept", n.nameOf(o.log))
+			set("ingress-router", o.log.ingress)
 		case "host", "server":
-			set("host", n.nameOf(k.log))
-			set("server", k.server)
+			set("host", n.nameOf(o.log))
+			set("server", o.server)
 		default:
-			set(k.loggedBy, n.nameOf(k.log))
+			set(o.loggedBy, n.nameOf(o.log))
 		}
 	}
 	set("intercept", n.failingClient(d))
@@ -221,7 +221,7 @@ func lastDialOfClient(all []*observation) []*observation {
 	for _, last := range slices.Backward(all) {
 		if last.loggedBy == "client" {
 			return slices.DeleteFunc(slices.Clone(all),
-				func(k *observation) bool { return k.timeDistance(last) > maxLogDelay })
+				func(o *observation) bool { return o.timeDistance(last) > maxLogDelay })
 		}
 	}
 	return nil

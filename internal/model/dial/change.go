@@ -85,11 +85,11 @@ func (n *Network) findChanges(d *Dial) {
 		from = successes[i-1].Add(-propagationDelay)
 	}
 	routers := map[string]bool{}
-	for _, k := range d.decisive {
+	for _, o := range d.decisive {
 		for _, key := range []string{"from", "to", "router", "egress"} {
-			routers[k.match.Capture(key)] = true
+			routers[o.match.Capture(key)] = true
 		}
-		routers[k.log.router] = true
+		routers[o.log.router] = true
 	}
 	delete(routers, "")
 	if d.Step == "egress-router" && d.Why != "misconfigured" { // the failures name only the initiating router

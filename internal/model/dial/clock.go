@@ -38,7 +38,7 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 	first := map[string]*sighting{}
 	see := func(id string, s sighting) {
 		switch known := first[id]; {
-		case s.at.IsZero() || !s.log.dated:
+		case s.at.IsZero() || !s.log.hasDates:
 		case known == nil:
 			first[id] = &s
 		case known.log != s.log && known.pairedWith != s.log:
@@ -73,14 +73,14 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
 	routers := map[string][]*observation{}
 	for _, l := range n.orderedLogs {
-		if l.dated && l.isRouter() {
+		if l.hasDates && l.isRouter() {
 			l.addBySubject(routers)
 		}
 	}
 	found := make([][]pairing, len(n.orderedLogs))
 	panics.Each(len(found), len(found), func() func(int) {
 		return func(i int) {
-			if l := n.orderedLogs[i]; l.dated && !l.isRouter() && len(routers) > 0 {
+			if l := n.orderedLogs[i]; l.hasDates && !l.isRouter() && len(routers) > 0 {
 				found[i] = l.offsetsFrom(routers)
 			}
 		}
@@ -156,8 +156,8 @@ func (n *Network) placeUndatedLogs() {
 	var undated []*processLog
 	for _, l := range n.orderedLogs {
 		l.clockOffset = l.nodeOffset
-		l.aligned = l.dated
-		if !l.dated && len(l.observations) > 0 {
+		l.isPlaced = l.hasDates
+		if !l.hasDates && len(l.observations) > 0 {
 			undated = append(undated, l)
 		}
 	}
@@ -166,7 +166,7 @@ func (n *Network) placeUndatedLogs() {
 	}
 	placed := map[string][]*observation{} // by subject
 	for _, l := range n.orderedLogs {
-		if l.dated {
+		if l.hasDates {
 			l.addBySubject(placed)
 		}
 	}
@@ -175,7 +175,7 @@ func (n *Network) placeUndatedLogs() {
 	}
 	for range 2 { // a log may share dials only with another undated one
 		for _, l := range undated {
-			if !l.aligned && l.placeAmong(placed) {
+			if !l.isPlaced && l.placeAmong(placed) {
 				l.addBySubject(placed)
 			}
 		}
@@ -283,8 +283,8 @@ func (l *processLog) placeAmong(placed map[string][]*observation) bool {
 		pairs[i].ahead += pairs[i].other.clockOffset
 	}
 	l.clockOffset, _ = bestOffset(pairs)
-	l.aligned = len(pairs) > 0
-	return l.aligned
+	l.isPlaced = len(pairs) > 0
+	return l.isPlaced
 }
 
 // commonTime converts a time in l to the common clock.
@@ -296,7 +296,7 @@ func (n *Network) timeOf(m *event.Match) time.Time { return n.commonTime(n.logOf
 // firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
 // placed.
 func (o *observation) firstTime() time.Time {
-	if o.time.IsZero() || !o.log.aligned {
+	if o.time.IsZero() || !o.log.isPlaced {
 		return time.Time{}
 	}
 	return o.time.Add(-o.log.clockOffset)

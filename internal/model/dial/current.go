@@ -13,21 +13,21 @@ import (
 // after the last outage that was resolved or that a new terminator ended.
 func (n *Network) currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
 	lastSuccess := map[string]time.Time{} // by client; "" is any client
-	for _, k := range successes {
-		for _, client := range []string{k.clientKey, ""} {
-			lastSuccess[client] = event.Later(lastSuccess[client], k.lastTime())
+	for _, o := range successes {
+		for _, client := range []string{o.clientKey, ""} {
+			lastSuccess[client] = event.Later(lastSuccess[client], o.lastTime())
 		}
 	}
 	hosted := n.lastHostedBefore(failures)
 	var since []*observation
-	for _, k := range failures {
-		from := event.Later(lastSuccess[k.route().client], resolved)
-		if isServiceWide(k.reason) {
+	for _, o := range failures {
+		from := event.Later(lastSuccess[o.route().client], resolved)
+		if isServiceWide(o.reason) {
 			from = event.Later(from, hosted)
 		}
-		if t := k.firstTime(); t.IsZero() || !t.Before(from) {
-			since = append(since, k)
-		} else if rest := k.between(from, k.lastTime()); rest != nil { // of a folded run
+		if t := o.firstTime(); t.IsZero() || !t.Before(from) {
+			since = append(since, o)
+		} else if rest := o.between(from, o.lastTime()); rest != nil { // of a folded run
 			since = append(since, rest)
 		}
 	}
@@ -36,29 +36,29 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 	}
 	// A rarely dialed service may have too few failures of its own to tell a stray one from an outage of many services.
 	bursts := []health.Periods{n.isolatedAmong(failures), n.isolatedInNetwork()}
-	isIsolated := func(k *observation) bool {
-		return n.isWaking(k) ||
-			slices.ContainsFunc(bursts, func(p health.Periods) bool { return p.Contain(k.firstTime(), k.lastTime()) })
+	isIsolated := func(o *observation) bool {
+		return n.isWaking(o) ||
+			slices.ContainsFunc(bursts, func(p health.Periods) bool { return p.Contain(o.firstTime(), o.lastTime()) })
 	}
 	if rest := slices.DeleteFunc(slices.Clone(since), isIsolated); len(rest) > 0 {
 		since = rest
 	}
 	sortByTime(since)
 	start := n.seriesOf(since).LastStart()
-	return slices.DeleteFunc(since, func(k *observation) bool {
-		return k.lastTime().Before(start) && !k.event // circuit events would show a success
+	return slices.DeleteFunc(since, func(o *observation) bool {
+		return o.lastTime().Before(start) && !o.isEvent // circuit events would show a success
 	})
 }
 
 // isolatedAmong returns the isolated bursts among the failures of some dials.
 func (n *Network) isolatedAmong(dials []*observation) health.Periods {
-	failures := slices.DeleteFunc(slices.Clone(dials), func(k *observation) bool { return k.ok || n.isWaking(k) })
+	failures := slices.DeleteFunc(slices.Clone(dials), func(o *observation) bool { return o.ok || n.isWaking(o) })
 	return n.seriesOf(failures).Isolated()
 }
 
 // isWaking reports whether a client logged a failure as it woke.
-func (n *Network) isWaking(k *observation) bool {
-	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[n.nodeOf(k.log)].Contain(k.nodeTime(), k.nodeTime().Add(k.span))
+func (n *Network) isWaking(o *observation) bool {
+	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[n.nodeOf(o.log)].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
 }
 
 // seriesOf returns the series of some failures.

@@ -96,7 +96,7 @@ func TestAnalyzeService_FoldedFailuresWithoutDates(t *testing.T) {
 	n := newNetwork(failedDial("client", 1, time.Unix(60, 0), "client", "unsure host-refused", "service wiki"))
 	n.correlate()
 	k := n.byService["wiki"][0]
-	k.log.dated, k.log.aligned = false, false
+	k.log.hasDates, k.log.isPlaced = false, false
 	k.repeats, k.span = []time.Duration{time.Minute}, time.Minute
 	if why := n.AnalyzeService("wiki").Why; why != "host-refused" {
 		t.Errorf("why = %q, want host-refused", why)

@@ -51,13 +51,13 @@ func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 	d.all = n.byService[d.Service]
 	var failures []*observation
 	overruled := supersededObservations(d.all)
-	for _, k := range d.all {
+	for _, o := range d.all {
 		switch {
-		case overruled[k]:
-		case k.ok:
-			d.successes = append(d.successes, k)
+		case overruled[o]:
+		case o.ok:
+			d.successes = append(d.successes, o)
 		default:
-			failures = append(failures, k)
+			failures = append(failures, o)
 		}
 	}
 	d.Failed = countDials(failures)
@@ -96,7 +96,7 @@ func (n *Network) knownServices() []string {
 // vantagePoint returns the kind of log in which an observation was made, such as the client's or the controller's.
 // Circuit events repeat the controller's log, so they count as a separate vantage point.
 func (o *observation) vantagePoint() string {
-	if o.event {
+	if o.isEvent {
 		return "events"
 	}
 	return o.loggedBy
@@ -108,18 +108,18 @@ func (o *observation) vantagePoint() string {
 func countDials(observations []*observation) int {
 	counts, accepted := map[string]int{}, 0
 	seen := map[sighting]bool{}
-	for _, k := range observations {
-		if k.circuit != 0 {
-			key := sighting{place: k.vantagePoint(), circuit: k.circuit}
+	for _, o := range observations {
+		if o.circuit != 0 {
+			key := sighting{place: o.vantagePoint(), circuit: o.circuit}
 			if seen[key] {
 				continue
 			}
 			seen[key] = true
 		}
-		if k.ok && k.loggedBy == "host" {
-			accepted += k.dials
+		if o.ok && o.loggedBy == "host" {
+			accepted += o.dials
 		}
-		counts[k.vantagePoint()] += k.dials
+		counts[o.vantagePoint()] += o.dials
 	}
 	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
 		counts["egress-router"], accepted)
@@ -133,18 +133,18 @@ func countDials(observations []*observation) int {
 // whose retry succeeded, and lines that report progress for a dial that then failed. The observations of each log must
 // be in order.
 func supersededObservations(observations []*observation) map[*observation]bool {
-	if !slices.ContainsFunc(observations, func(k *observation) bool { return !k.ok }) {
+	if !slices.ContainsFunc(observations, func(o *observation) bool { return !o.ok }) {
 		return nil
 	}
 	established := map[uint64]bool{}
 	failed := map[uint64]bool{}
-	for _, k := range observations {
+	for _, o := range observations {
 		switch {
-		case k.circuit == 0:
-		case !k.ok:
-			failed[k.circuit] = true
-		case stepIndex(k.loggedBy) <= stepIndex("controller"): // these report success only for a complete circuit
-			established[k.circuit] = true
+		case o.circuit == 0:
+		case !o.ok:
+			failed[o.circuit] = true
+		case stepIndex(o.loggedBy) <= stepIndex("controller"): // these report success only for a complete circuit
+			established[o.circuit] = true
 		}
 	}
 	type caller struct {
@@ -153,17 +153,17 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 	}
 	out := map[*observation]bool{}
 	unpaired := map[caller][]*observation{} // later failures, the earliest last
-	for _, k := range slices.Backward(observations) {
-		if k.refuted || failed[k.circuit] && k.ok != established[k.circuit] {
-			out[k] = true
+	for _, o := range slices.Backward(observations) {
+		if o.refuted || failed[o.circuit] && o.ok != established[o.circuit] {
+			out[o] = true
 		}
-		if k.loggedBy == "host" && !k.folded { // a host logs no circuit IDs
-			c := caller{k.log, k.service, k.client}
+		if o.loggedBy == "host" && !o.folded { // a host logs no circuit IDs
+			c := caller{o.log, o.service, o.client}
 			switch later := unpaired[c]; {
-			case !k.ok:
-				unpaired[c] = append(later, k)
-			case len(later) > 0 && later[len(later)-1].time.Sub(k.time) < routerWait:
-				out[k] = true
+			case !o.ok:
+				unpaired[c] = append(later, o)
+			case len(later) > 0 && later[len(later)-1].time.Sub(o.time) < routerWait:
+				out[o] = true
 				unpaired[c] = later[:len(later)-1]
 			}
 		}
@@ -187,15 +187,15 @@ const minFailedCircuits = 3
 func (d *Dial) latestFailureRun() []*observation {
 	var run []*observation
 	seen := map[uint64]bool{}
-	for _, k := range slices.Backward(d.failing) {
-		if !k.event || k.circuit != 0 && seen[k.circuit] {
+	for _, o := range slices.Backward(d.failing) {
+		if !o.isEvent || o.circuit != 0 && seen[o.circuit] {
 			continue
 		}
-		if len(run) > 0 && k.capture("cause") != run[0].capture("cause") {
+		if len(run) > 0 && o.capture("cause") != run[0].capture("cause") {
 			break
 		}
-		seen[k.circuit] = true
-		run = append(run, k)
+		seen[o.circuit] = true
+		run = append(run, o)
 	}
 	if countDials(run) < minFailedCircuits {
 		return nil
@@ -209,27 +209,27 @@ func (n *Network) classifyFailures(d *Dial) {
 	if run := d.latestFailureRun(); run != nil {
 		d.captures["cause"] = run[0].capture("cause")
 		first := run[len(run)-1]
-		recent = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
-			if k.event {
-				return k.capture("cause") != d.captures["cause"]
+		recent = slices.DeleteFunc(slices.Clone(recent), func(o *observation) bool {
+			if o.isEvent {
+				return o.capture("cause") != d.captures["cause"]
 			}
-			return k.lastTime().Before(first.firstTime().Add(-routerWait))
+			return o.lastTime().Before(first.firstTime().Add(-routerWait))
 		})
 	}
 	votes := map[string]int{}
 	best := ""
-	for _, k := range recent {
-		reason := k.step + " " + k.reason
-		votes[reason] += max(k.match.Count, 1)
-		tied := votes[reason] == votes[best] && stepIndex(k.step) > stepIndex(best)
+	for _, o := range recent {
+		reason := o.step + " " + o.reason
+		votes[reason] += max(o.match.Count, 1)
+		tied := votes[reason] == votes[best] && stepIndex(o.step) > stepIndex(best)
 		leads := votes[reason] > votes[best] || tied
-		if k.step != stepUnsure && leads {
+		if o.step != stepUnsure && leads {
 			best = reason
 		}
 	}
 	d.Step, d.Why, _ = strings.Cut(best, " ")
-	d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
-		return k.step != d.Step || k.reason != d.Why
+	d.decisive = slices.DeleteFunc(slices.Clone(recent), func(o *observation) bool {
+		return o.step != d.Step || o.reason != d.Why
 	})
 	if best == "" {
 		n.classifyWithoutKnownStep(d, recent)
@@ -249,24 +249,24 @@ func stepIndex(step string) int {
 func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
 	last := failures[0] // the latest of the most specific ones
-	for _, k := range failures {
-		if vagueness[k.reason] <= vagueness[last.reason] {
-			last = k
+	for _, o := range failures {
+		if vagueness[o.reason] <= vagueness[last.reason] {
+			last = o
 		}
 	}
 	d.Why = last.reason
-	d.decisive = slices.DeleteFunc(slices.Clone(failures), func(k *observation) bool { return k.reason != d.Why })
+	d.decisive = slices.DeleteFunc(slices.Clone(failures), func(o *observation) bool { return o.reason != d.Why })
 	host := n.firstHostLog(d.Service)
 	switch {
 	case d.Why == "host-refused" && host != nil:
 		d.Step = "host"
 	case d.Why == "host-silent" && host != nil:
 		d.Step = "host"
-		for _, k := range d.all {
-			if k.log == host && k.ok && !k.firstTime().Before(d.Since().Add(-routerWait)) {
+		for _, o := range d.all {
+			if o.log == host && o.ok && !o.firstTime().Before(d.Since().Add(-routerWait)) {
 				d.Step = "server"
 				d.Why = "no-answer"
-				d.captures["server"] = k.server
+				d.captures["server"] = o.server
 			}
 		}
 	case d.Why == "host-refused", d.Why == "host-silent":
@@ -304,9 +304,9 @@ func (n *Network) hostLogs(service string) []*processLog {
 			hosts = append(hosts, l)
 		}
 	}
-	for _, k := range n.byService[service] {
-		if stepIndex(k.loggedBy) >= stepIndex("host") && !slices.Contains(hosts, k.log) {
-			hosts = append(hosts, k.log)
+	for _, o := range n.byService[service] {
+		if stepIndex(o.loggedBy) >= stepIndex("host") && !slices.Contains(hosts, o.log) {
+			hosts = append(hosts, o.log)
 		}
 	}
 	return hosts
@@ -328,9 +328,9 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	}
 	succeeded := map[string]bool{} // by client
 	attributed := false
-	for _, k := range d.successes {
-		succeeded[k.clientKey] = true
-		attributed = attributed || k.clientKey != ""
+	for _, o := range d.successes {
+		succeeded[o.clientKey] = true
+		attributed = attributed || o.clientKey != ""
 	}
 	for _, l := range n.possibleClients() {
 		isClient := l.intercepts || l.steps["client"]
@@ -338,7 +338,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 			d.client = l
 		}
 	}
-	knownToWork := len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].event)
+	knownToWork := len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].isEvent)
 	switch {
 	case d.client == nil && knownToWork:
 		d.Step = stepNone
@@ -376,7 +376,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 	}
 	for _, l := range n.possibleClients() {
 		sees, known := l.hasAccess[d.Service]
-		neverOffered := l.started && !known
+		neverOffered := l.hasStartup && !known
 		withdrawn := known && !sees
 		if l.intercepts && (neverOffered || withdrawn) {
 			d.Step = "intercept"
@@ -395,7 +395,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 
 // timeOfDay formats the time of a line, on the common clock.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if l := n.logOf(m); m.Time.IsZero() || !l.aligned {
+	if l := n.logOf(m); m.Time.IsZero() || !l.isPlaced {
 		return ""
 	}
 	return n.commonTime(n.logOf(m), m.Time).UTC().Format("15:04")
@@ -403,8 +403,8 @@ func (n *Network) timeOfDay(m *event.Match) string {
 
 // Since returns when the current incident began, or the zero time if that is unknown.
 func (d *Dial) Since() time.Time {
-	for _, k := range d.failing {
-		if t := k.firstTime(); !t.IsZero() {
+	for _, o := range d.failing {
+		if t := o.firstTime(); !t.IsZero() {
 			return t
 		}
 	}

@@ -33,7 +33,7 @@ func (n *Network) isWorthReporting(d *Dial) bool {
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
-	if !slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
+	if !slices.ContainsFunc(d.failing, func(o *observation) bool { return !o.isEvent }) {
 		return false
 	}
 	last := d.lastFailure()
@@ -86,7 +86,7 @@ func (d *Dial) hasKnownReason() bool {
 	if d.Step != "" {
 		return d.Step != stepNone
 	}
-	fromEvents := len(d.decisive) > 0 && d.decisive[0].event || d.captures["cause"] != ""
+	fromEvents := len(d.decisive) > 0 && d.decisive[0].isEvent || d.captures["cause"] != ""
 	return d.Why == "nobody-hosts" || d.Why == "host-left" || fromEvents
 }
 
@@ -100,8 +100,8 @@ func (n *Network) dialFailsFact(group []*Dial) *event.Match {
 			for _, m := range d.originLines {
 				yield(m)
 			}
-			for _, k := range slices.Concat(d.decisive, d.failing) {
-				yield(k.match)
+			for _, o := range slices.Concat(d.decisive, d.failing) {
+				yield(o.match)
 			}
 		}
 	})
@@ -146,7 +146,7 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 			client = l
 		}
 	}
-	if client == nil || !client.started {
+	if client == nil || !client.hasStartup {
 		return nil
 	}
 	var lacks []string
@@ -212,8 +212,8 @@ func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) 
 func (n *Network) captures(d *Dial) map[string]string {
 	internal := []string{"at", "went", "circuit", "conn", "socket", "service-id", "client-id", "peer", "event"}
 	all := map[string]string{}
-	for _, k := range slices.Backward(d.decisive) {
-		for _, c := range k.match.Captures {
+	for _, o := range slices.Backward(d.decisive) {
+		for _, c := range o.match.Captures {
 			if all[c.Key] == "" && !slices.Contains(internal, c.Key) {
 				all[c.Key] = c.Value
 			}
@@ -223,13 +223,13 @@ func (n *Network) captures(d *Dial) map[string]string {
 	for _, key := range []string{"router", "egress", "from", "to"} {
 		all[key] = n.routerName(all[key])
 	}
-	for _, k := range d.failing {
+	for _, o := range d.failing {
 		switch {
-		case k.loggedBy == "client":
-			all["client"] = cmp.Or(all["client"], k.log.client)
-			all["ingress"] = cmp.Or(all["ingress"], k.log.ingress)
-		case k.loggedBy == "ingress-router" && all["router"] == "":
-			all["router"] = n.nameOf(k.log)
+		case o.loggedBy == "client":
+			all["client"] = cmp.Or(all["client"], o.log.client)
+			all["ingress"] = cmp.Or(all["ingress"], o.log.ingress)
+		case o.loggedBy == "ingress-router" && all["router"] == "":
+			all["router"] = n.nameOf(o.log)
 		}
 	}
 	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
@@ -251,9 +251,9 @@ func (n *Network) captures(d *Dial) map[string]string {
 // hostName returns the name of the process that connects to the backend server. That is the terminating router if no
 // tunneler is known and the router logged the server's error.
 func (n *Network) hostName(d *Dial, egress string) string {
-	for _, k := range d.decisive {
-		if k.loggedBy == "host" {
-			return n.nameOf(k.log)
+	for _, o := range d.decisive {
+		if o.loggedBy == "host" {
+			return n.nameOf(o.log)
 		}
 	}
 	if host := n.firstHostLog(d.Service); host != nil {

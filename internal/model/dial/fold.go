@@ -49,7 +49,7 @@ func (f *folder) newObservation() *observation {
 	return o
 }
 
-// add adds the next observation of a log. It is folded if o.old is set.
+// add adds the next observation of a log. It is folded if o.canFold is set.
 func (f *folder) add(o *observation) {
 	if o.loggedBy == "host" && o.circuit != 0 {
 		f.discountRetry(o)
@@ -80,13 +80,13 @@ func (f *folder) flush(n int) {
 	overruled := supersededObservations(f.pending)
 	clear(f.counted)
 	for i, o := range f.pending {
-		if o.circuit != 0 && (i >= n || !o.old) {
+		if o.circuit != 0 && (i >= n || !o.canFold) {
 			f.counted[sighting{o.vantagePoint(), o.circuit, o.ok}] = true
 		}
 	}
 	for _, o := range f.pending[:n] {
 		switch {
-		case !o.old:
+		case !o.canFold:
 			o.refuted = overruled[o] && o.loggedBy == "host"
 			o.run = nil
 		case overruled[o] || f.fold(o):

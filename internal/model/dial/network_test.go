@@ -152,8 +152,8 @@ func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
 	}
 	n := Trace(store, nil)
 	for _, l := range n.orderedLogs {
-		if l.clockOffset != 0 || !l.aligned {
-			t.Errorf("%s: offset %s, aligned %t", l.source, l.clockOffset, l.aligned)
+		if l.clockOffset != 0 || !l.isPlaced {
+			t.Errorf("%s: offset %s, aligned %t", l.source, l.clockOffset, l.isPlaced)
 		}
 	}
 }

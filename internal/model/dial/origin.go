@@ -79,7 +79,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// A tunneler receives "wiki" and "billing" at its start, and hosts only "wiki".
 	{Name: "host-lacks-config", Says: "A tunneler that hosts other services received this one and ignored it.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
-			ignoresIt := l.hasAccess[q.Service] && l.started && !l.intercepts
+			ignoresIt := l.hasAccess[q.Service] && l.hasStartup && !l.intercepts
 			return atHost("no-host-config", l.offered[q.Service], q.lacksHost() && l.isHost() && ignoresIt)
 		})},
 	// Only the client's log is provided.

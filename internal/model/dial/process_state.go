@@ -18,9 +18,9 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 		return false
 	}
 	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
-	lasted := l.verbose || last.Sub(first) > maxBurst
+	lasted := l.logsRecoveries || last.Sub(first) > maxBurst
 	if len(d.failing) == 0 {
-		return l.verbose || n.lastLine.Sub(last) <= event.Settled && (lasted || len(d.successes) == 0)
+		return l.logsRecoveries || n.lastLine.Sub(last) <= event.Settled && (lasted || len(d.successes) == 0)
 	}
 	beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
 	return (lasted || beganTogether) && n.stillApplies(d, l.authFailure)
@@ -31,10 +31,10 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	last := d.lastFailure()
 	l := n.logOf(m)
-	if last.firstTime().IsZero() || l != last.log && !l.aligned {
+	if last.firstTime().IsZero() || l != last.log && !l.isPlaced {
 		return true
 	}
-	if !l.verbose && d.Since().Sub(n.timeOf(m)) > event.Settled {
+	if !l.logsRecoveries && d.Since().Sub(n.timeOf(m)) > event.Settled {
 		return false
 	}
 	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
@@ -44,7 +44,7 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 // the end of its log if the two clocks cannot be compared.
 func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
 	at := l.latest
-	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.aligned) {
+	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.isPlaced) {
 		at = last.lastTime().Add(l.clockOffset)
 	}
 	return n.spans[n.nodeOf(l)].At(at.Add(-l.nodeOffset)).OfKind(kind)
@@ -62,13 +62,13 @@ func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
 
 // dialed reports whether l is the log of a client that dialed the service.
 func (l *processLog) dialed(d *Dial) bool {
-	return slices.ContainsFunc(d.all, func(k *observation) bool { return k.log == l && k.loggedBy == "client" })
+	return slices.ContainsFunc(d.all, func(o *observation) bool { return o.log == l && o.loggedBy == "client" })
 }
 
 // mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
 func (n *Network) mayHaveHostLog(d *Dial) bool {
 	return n.firstHostLog(d.Service) != nil || slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
-		isTunneler := l.client != "" || l.started
+		isTunneler := l.client != "" || l.hasStartup
 		isClient := l.intercepted[d.Service] != nil || l.dialed(d)
 		mayHost := l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts
 		return isTunneler && !isClient && mayHost
@@ -84,9 +84,9 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 			add(router)
 		}
 	}
-	for _, k := range d.all {
-		if add(k.capture("egress")); k.loggedBy == "egress-router" {
-			add(k.log.router)
+	for _, o := range d.all {
+		if add(o.capture("egress")); o.loggedBy == "egress-router" {
+			add(o.log.router)
 		}
 	}
 	delete(all, "")

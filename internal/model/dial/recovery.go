@@ -19,15 +19,15 @@ type route struct{ service, client string }
 func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	failures := n.failuresBefore(e.Lines[len(e.Lines)-1], min(e.Last.Sub(e.From), health.RetryGap))
 	routes := map[route]string{}
-	for i, k := range failures {
+	for i, o := range failures {
 		if i == len(failures)-1 {
-			if k.service == "" && k.capture("to") != "" { // the client's next success may end at another router
+			if o.service == "" && o.capture("to") != "" { // the client's next success may end at another router
 				return time.Time{}
 			}
-			routes[k.route()] = k.reason
+			routes[o.route()] = o.reason
 		}
-		if k.service != "" { // other clients may not dial again
-			routes[route{service: k.service}] = k.reason
+		if o.service != "" { // other clients may not dial again
+			routes[route{service: o.service}] = o.reason
 		}
 	}
 	if _, unnamed := routes[route{}]; unnamed {
@@ -82,7 +82,7 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 			continue
 		}
 		first = cmp.Or(first, failures[len(failures)-1])
-		if !slices.ContainsFunc(failures, func(k *observation) bool { return k.route() == first.route() }) {
+		if !slices.ContainsFunc(failures, func(o *observation) bool { return o.route() == first.route() }) {
 			return nil, false
 		}
 	}
@@ -93,7 +93,7 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 	if isServiceWide(first.reason) {
 		times = slices.SortedFunc(slices.Values(slices.Concat(times, n.hostedAt[first.service])), time.Time.Compare)
 	}
-	isOwn := func(k *observation) bool { return k.ok && k.log == first.log }
+	isOwn := func(o *observation) bool { return o.ok && o.log == first.log }
 	return times, slices.ContainsFunc(n.outcomes(first.service), isOwn)
 }
 
@@ -106,9 +106,9 @@ func (n *Network) RouterReturned(failures health.Outage) bool {
 
 // lastHostedBefore returns the last time that a service got a terminator before one of its dials found none.
 func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
-	for _, k := range failures {
-		hosted := n.hostedAt[k.service]
-		if i, _ := slices.BinarySearchFunc(hosted, k.firstTime(), time.Time.Compare); i > 0 && isServiceWide(k.reason) {
+	for _, o := range failures {
+		hosted := n.hostedAt[o.service]
+		if i, _ := slices.BinarySearchFunc(hosted, o.firstTime(), time.Time.Compare); i > 0 && isServiceWide(o.reason) {
 			last = event.Later(last, hosted[i-1])
 		}
 	}
@@ -137,7 +137,7 @@ func firstKnown(a, b time.Time) time.Time { return event.Earlier(cmp.Or(a, b), c
 // returns nil if the line is about none of them.
 func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observation {
 	l := n.logOf(m)
-	if l == nil || !l.dated {
+	if l == nil || !l.hasDates {
 		return nil
 	}
 	if l.failures == nil {

@@ -12,8 +12,8 @@ import (
 // recordAffectedScope records who is affected if some dials still succeed, because that narrows down the cause.
 func (n *Network) recordAffectedScope(d *Dial) {
 	since := d.Since()
-	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool {
-		return k.firstTime().Before(since)
+	successes := slices.DeleteFunc(slices.Clone(d.successes), func(o *observation) bool {
+		return o.firstTime().Before(since)
 	})
 	if server := onlyFailingServer(d.failing, successes); server != "" {
 		d.scope = "Only " + server + " is affected; the service's other addresses work."
@@ -27,7 +27,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	if len(unaffected) == 0 || len(affected) == 0 {
 		return
 	}
-	working := slices.DeleteFunc(successes, func(k *observation) bool { return !unaffected[k.clientKey] })
+	working := slices.DeleteFunc(successes, func(o *observation) bool { return !unaffected[o.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
 	if d.Step == "controller" || d.Step == "path" { // these affect a whole router, whose other clients may not be known
 		d.scope = others + " can still dial the service."
@@ -47,11 +47,11 @@ func countClients(observations []*observation) int {
 	seen := map[[2]string]bool{}
 	counts := map[string]int{}
 	most := 0
-	for _, k := range observations {
-		if key := [2]string{k.loggedBy, k.clientKey}; k.clientKey != "" && !seen[key] {
+	for _, o := range observations {
+		if key := [2]string{o.loggedBy, o.clientKey}; o.clientKey != "" && !seen[key] {
 			seen[key] = true
-			counts[k.loggedBy]++
-			most = max(most, counts[k.loggedBy])
+			counts[o.loggedBy]++
+			most = max(most, counts[o.loggedBy])
 		}
 	}
 	return most
@@ -60,9 +60,9 @@ func countClients(observations []*observation) int {
 // clientsOf returns the keys of the known clients that made some dials.
 func clientsOf(observations []*observation) map[string]bool {
 	clients := map[string]bool{}
-	for _, k := range observations {
-		if k.clientKey != "" {
-			clients[k.clientKey] = true
+	for _, o := range observations {
+		if o.clientKey != "" {
+			clients[o.clientKey] = true
 		}
 	}
 	return clients
@@ -71,13 +71,13 @@ func clientsOf(observations []*observation) map[string]bool {
 // onlyFailingServer returns the backend address that all failures share, provided that another one works.
 func onlyFailingServer(failures, successes []*observation) string {
 	server := ""
-	for _, k := range failures {
-		if k.server != "" && server != "" && k.server != server {
+	for _, o := range failures {
+		if o.server != "" && server != "" && o.server != server {
 			return ""
 		}
-		server = cmp.Or(k.server, server)
+		server = cmp.Or(o.server, server)
 	}
-	if slices.ContainsFunc(successes, func(k *observation) bool { return k.server != "" && k.server != server }) {
+	if slices.ContainsFunc(successes, func(o *observation) bool { return o.server != "" && o.server != server }) {
 		return server
 	}
 	return ""
@@ -86,11 +86,11 @@ func onlyFailingServer(failures, successes []*observation) string {
 // failingClient returns the name of a client whose dials fail, or "" if no line has one.
 func (n *Network) failingClient(d *Dial) string {
 	name := ""
-	for _, k := range d.failing {
-		if k.loggedBy == "client" && k.log.client != "" {
-			return k.log.client
+	for _, o := range d.failing {
+		if o.loggedBy == "client" && o.log.client != "" {
+			return o.log.client
 		}
-		name = cmp.Or(name, k.client, k.peer)
+		name = cmp.Or(name, o.client, o.peer)
 	}
 	return name
 }

@@ -4,20 +4,20 @@ package dial
 func (n *Network) nameServices() {
 	byCircuit := map[uint64]string{}
 	for _, l := range n.orderedLogs {
-		for _, k := range l.observations {
-			if k.circuit != 0 && k.service != "" && k.service != k.serviceID {
-				byCircuit[k.circuit] = k.service
+		for _, o := range l.observations {
+			if o.circuit != 0 && o.service != "" && o.service != o.serviceID {
+				byCircuit[o.circuit] = o.service
 			}
 		}
 	}
 	for _, l := range n.orderedLogs {
-		for _, k := range l.observations {
-			name := k.service
-			if name == k.serviceID {
-				name = byCircuit[k.circuit]
+		for _, o := range l.observations {
+			name := o.service
+			if name == o.serviceID {
+				name = byCircuit[o.circuit]
 			}
-			if n.names.Services.NameOf[k.serviceID] == "" && name != k.serviceID {
-				n.names.Services.Add(name, k.serviceID)
+			if n.names.Services.NameOf[o.serviceID] == "" && name != o.serviceID {
+				n.names.Services.Add(name, o.serviceID)
 			}
 		}
 	}
@@ -26,8 +26,8 @@ func (n *Network) nameServices() {
 // useServiceNames replaces the IDs in observations by the names that are known.
 func (n *Network) useServiceNames() {
 	for _, l := range n.orderedLogs {
-		for _, k := range l.observations {
-			k.service = n.names.Services.Name(k.service)
+		for _, o := range l.observations {
+			o.service = n.names.Services.Name(o.service)
 		}
 	}
 }

@@ -17,7 +17,7 @@ type interval struct{ from, to time.Time }
 
 // expectedEventWindows are the times at which failures are side effects of an expected event.
 type expectedEventWindows struct {
-	sv       *judge
+	judge    *judge
 	events   []interval            // short transient events, which explain any retried failure
 	restarts map[string][]interval // by node; they explain failures to reach that node
 }
@@ -25,8 +25,8 @@ type expectedEventWindows struct {
 // maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
 const maxSideEffect = 30 * time.Minute
 
-func newExpectedEventWindows(sv *judge, found []*finding.Judged) *expectedEventWindows {
-	x := &expectedEventWindows{sv: sv, restarts: map[string][]interval{}}
+func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWindows {
+	x := &expectedEventWindows{judge: j, restarts: map[string][]interval{}}
 	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
 	for _, d := range found {
 		for _, o := range d.Occurrences {
@@ -34,14 +34,14 @@ func newExpectedEventWindows(sv *judge, found []*finding.Judged) *expectedEventW
 			case !d.Transient:
 			case d.Rule.Layer == rules.LinkLayer: // the failures while a link stays down may be what keeps it down
 				x.events = append(x.events, around(o.From.Time, o.From.Time))
-			case o.End().Sub(o.From.Time) <= maxSideEffect && sv.isTolerable(o.From.Time, o.End()):
+			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
 				x.events = append(x.events, around(o.From.Time, o.End()))
 			}
 		}
 	}
 	slices.SortFunc(x.events, func(a, b interval) int { return a.from.Compare(b.from) })
-	for _, f := range sv.Of("fact:restart") {
-		if !sv.isTolerable(f.At, f.LastAt) {
+	for _, f := range j.Of("fact:restart") {
+		if !j.isTolerable(f.At, f.LastAt) {
 			continue
 		}
 		all := x.restarts[f.Node]
@@ -79,7 +79,7 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	}
 	peer := ""
 	for _, m := range event.Sample(e.Lines) {
-		peer = cmp.Or(peer, w.sv.Peer(m))
+		peer = cmp.Or(peer, w.judge.Peer(m))
 	}
 	return slices.ContainsFunc(w.restarts[peer], contains)
 }

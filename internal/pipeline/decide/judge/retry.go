@@ -90,12 +90,12 @@ func newNoise(times int, in time.Duration, same []string) *health.Noise {
 
 // harmlessUntimed reports whether m, one of n matches without a time, is harmless. Its duration is unknown, so only a
 // later success line or a limit on the total count can show that.
-func (p *retryPolicy) harmlessUntimed(sv *judge, m *event.Match, n int) bool {
+func (p *retryPolicy) harmlessUntimed(j *judge, m *event.Match, n int) bool {
 	if p.RateOnly && p.Noise.In == 0 {
 		return n <= p.Noise.Times
 	}
 	return slices.ContainsFunc(p.success, func(id string) bool {
-		all := sv.Of(id)
+		all := j.Of(id)
 		i, _ := slices.BinarySearchFunc(all, &event.Match{Seq: m.Seq}, event.ByTime)
 		return i < len(all) && all[i].At.IsZero() && all[i].Node == m.Node
 	})

@@ -126,15 +126,15 @@ func isSameFailure(a, b *finding.Failure) bool {
 		a, b = b, a
 	}
 	isAlike := a.Layer == b.Layer && a.Reason != nil && a.Reason == b.Reason && a.Targets.Meets(b.Targets)
-	return isAlike && a.OnDemand && b.OnDemand && final(a).Status == diagnosis.Ongoing
+	return isAlike && a.OnDemand && b.OnDemand && lastOccurrence(a).Status == diagnosis.Ongoing
 }
 
 // outlasts reports whether the retries of a connection still fail long after the cluster recovered from cause. Quorum
 // returns without every member.
 func outlasts(effect, cause *finding.Failure) bool {
-	recovered := fromHistory(cause) && final(cause).Status == diagnosis.Resolved
-	stillRetries := effect.Of.Retried && len(effect.Edges) > 0 && final(effect).Status == diagnosis.Ongoing
-	return recovered && stillRetries && effect.Last.Sub(final(cause).Until.Time) > together
+	recovered := fromHistory(cause) && lastOccurrence(cause).Status == diagnosis.Resolved
+	stillRetries := effect.Of.Retried && len(effect.Edges) > 0 && lastOccurrence(effect).Status == diagnosis.Ongoing
+	return recovered && stillRetries && effect.Last.Sub(lastOccurrence(cause).Until.Time) > together
 }
 
 func (g *group) hasOriginOf(effect *group) bool {

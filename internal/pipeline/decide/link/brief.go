@@ -85,7 +85,7 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 // shows the recovery or it is one stray failure.
 func (g *group) isInterruption() bool {
 	provisional := generic.Every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
-	recoveredElsewhere := g.Status == diagnosis.Resolved && final(g.Lead()).Status != diagnosis.Resolved
+	recoveredElsewhere := g.Status == diagnosis.Resolved && lastOccurrence(g.Lead()).Status != diagnosis.Resolved
 	return provisional && (recoveredElsewhere || len(g.Members) == 1 && g.Lead().Of.Stray)
 }
 

@@ -79,7 +79,7 @@ func (n *network) observe(g *group) *health.Incident {
 // endsItsLogs reports whether all logs that show f end during it, although they would go on after a recovery. They may
 // have been collected before the others.
 func (n *network) endsItsLogs(f *finding.Failure) bool {
-	return final(f).Status == diagnosis.Ongoing && generic.Every(f.Observers.Names(), func(name string) bool {
+	return lastOccurrence(f).Status == diagnosis.Ongoing && generic.Every(f.Observers.Names(), func(name string) bool {
 		_, end := n.Span(name)
 		return end.Sub(f.Last) <= together && !n.HidesSuccesses(name)
 	})
@@ -90,8 +90,9 @@ func byLast(a, b *finding.Failure) int { return a.Last.Compare(b.Last) }
 func (n *network) symptomOf(f *finding.Failure) health.Symptom {
 	c := f.Of
 	s := health.Symptom{
-		Occurrence: final(f), Lines: f.Lines, OnDemand: f.OnDemand || f.Vague, Own: f.Own, Concluded: fromHistory(f),
-		Repeats: c.Retried && c.Pattern != diagnosis.Periodic || n.dialOf(c) != nil,
+		Occurrence: lastOccurrence(f), Lines: f.Lines, OnDemand: f.OnDemand || f.Vague, Own: f.Own,
+		Concluded: fromHistory(f),
+		Repeats:   c.Retried && c.Pattern != diagnosis.Periodic || n.dialOf(c) != nil,
 	}
 	if c.Kind == finding.Rule && f.Layer == rules.TrustLayer {
 		s.Repeats = c.Rule.Retried != nil && !c.Rule.Retried.Once
@@ -111,8 +112,10 @@ func (n *network) needsSuccess(f *finding.Failure) bool {
 	return retry != nil && retry.Once && !generic.Every(f.Observers.Names(), n.HidesSuccesses)
 }
 
-// final returns the last occurrence of a failure.
-func final(f *finding.Failure) diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
+// lastOccurrence returns the last occurrence of a failure.
+func lastOccurrence(f *finding.Failure) diagnosis.Occurrence {
+	return f.Occurrences[len(f.Occurrences)-1]
+}
 
 // witnessedUntil returns until when a log that would show the incident continues. Clients do not log successful dials,
 // but the hosts of their services do. A log that ends long after the others may be in another time zone, unless it is
@@ -139,7 +142,7 @@ func (n *network) witnessedUntil(g *group) time.Time {
 // A log that ends before the earliest time of a recovery, as a laptop's may, would not have it. That of a controller or
 // router is only quiet, unless another log shows a reconnect that it lacks.
 func (n *network) lacksSuccess(f *finding.Failure, last, reconnected time.Time) bool {
-	if final(f).Status != diagnosis.Ongoing {
+	if lastOccurrence(f).Status != diagnosis.Ongoing {
 		return false
 	}
 	observed := generic.Filter(f.Edges, func(e finding.Edge) bool {
@@ -195,7 +198,7 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 		for _, e := range generic.Filter(f.Edges, func(e finding.Edge) bool { return !e.Line.At.After(onset) }) {
 			broken.Add(e.Target)
 		}
-		if o := final(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
+		if o := lastOccurrence(f); f.Layer.IsConnection() && o.Until.After(o.Last.Time) { // a success line ended it
 			times = append(times, o.Until.Time)
 		}
 		isBroken := func(e finding.Edge) bool { return broken[e.Target] }

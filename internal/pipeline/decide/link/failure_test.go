@@ -92,7 +92,7 @@ func TestSplitPeriodic(t *testing.T) {
 	const whole, split = "ongoing 10-", "resolved 10-11; resolved 110-110; ongoing 210-"
 	check(t, func(s *scenario) any {
 		all := generic.Filter(s.net.splitPeriodic(s.failures()), func(f *finding.Failure) bool { return f.Of.ID == "a" })
-		return list(all, func(f *finding.Failure) string { return course(final(f)) })
+		return list(all, func(f *finding.Failure) string { return course(lastOccurrence(f)) })
 	}, []row{
 		{"most turns coincide with other failures", turns + others + "; t1 logs 300", split},
 		{"only the first does", turns + "; z edge 10 t2>", whole},

@@ -94,8 +94,9 @@ func involvedObservers(f *finding.Failure) inventory.Set {
 // their own, so a failure that seems ongoing has ended if the lead has.
 func (g *group) end() time.Time {
 	end := g.last
+	leadEnded := lastOccurrence(g.Lead()).Status == diagnosis.Resolved
 	for _, f := range g.Members {
-		if o := final(f); o.Status == diagnosis.Ongoing && final(g.Lead()).Status != diagnosis.Resolved {
+		if o := lastOccurrence(f); o.Status == diagnosis.Ongoing && !leadEnded {
 			return end.AddDate(100, 0, 0)
 		} else if !f.Displaced {
 			end = event.Later(end, o.End())

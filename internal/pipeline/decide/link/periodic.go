@@ -40,7 +40,7 @@ func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
 	if !f.Of.Retried {
 		return nil
 	}
-	for o, lines := range health.Turns(f.Lines, final(f), f.Of.Periodic, n.End("")) {
+	for o, lines := range health.Turns(f.Lines, lastOccurrence(f), f.Of.Periodic, n.End("")) {
 		turns = append(turns, &finding.Failure{
 			Of: f.Of, Lines: lines, Occurrences: []diagnosis.Occurrence{o}, Start: o.From.Time, Last: o.Last.Time,
 		})

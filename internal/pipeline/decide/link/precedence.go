@@ -16,7 +16,7 @@ func precedence(a, b *finding.Failure) int {
 	key := func(f *finding.Failure) []int {
 		c := f.Of
 		return []int{
-			standing(f),
+			layerRank(f),
 			generic.Btoi(c.Unconfirmed && c.Symptom),
 			generic.Btoi(!f.Own), // a node's error about itself
 			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
@@ -50,8 +50,8 @@ func namesTargetAndError(f *finding.Failure) bool {
 	return len(f.Targets) > 0 && f.Class != "" && !isDialTimeout
 }
 
-// standing places a failure among the layers, which have the even numbers.
-func standing(f *finding.Failure) int {
+// layerRank places a failure among the layers, which have the even numbers.
+func layerRank(f *finding.Failure) int {
 	switch c := f.Of; {
 	case c.IsConclusiveBug():
 		return -1

@@ -1,0 +1,106 @@
+package dial
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/input/record"
+)
+
+// observation is one line about one dial. Once folded, it may stand for many similar dials.
+type observation struct {
+	*kind
+	line      int
+	seq       int          // its position among those of its process
+	time      time.Time    // on the clock of its log
+	service   string       // the name, or else the ID; it may come from another line
+	circuit   uint64       // see record.CircuitKey
+	match     *event.Match // nil for a success
+	clientKey string       // the client's canonical name across all logs; see Network.identifyClients
+
+	folded  bool            // it summarizes several lines; see folder
+	refuted bool            // a host's next line, which may since have been folded, shows that the dial failed
+	canFold bool            // it is neither recent nor quotable, so it may be folded into a run
+	repeats []time.Duration // from the first dial to each later one
+	dials   int             // number of dials that it stands for
+	span    time.Duration   // from the first of them to the last
+}
+
+// A kind is what the observations share whose lines differ only in time and circuit.
+type kind struct {
+	log      *processLog
+	source   string // the file that has its lines
+	loggedBy string // the step that logged it
+	ok       bool
+	isEvent  bool   // it is a circuit event, not a log line
+	step     string // the step that failed; stepUnsure if this line cannot tell
+	reason   string
+
+	loggedService, serviceID string // the name, or else the ID; and the ID, if the line has it
+	peer, clientID, client   string // the client's hostname or ID as its router logs it, its identity ID, and its name
+	server                   string
+
+	run *observation // see folder.fold
+}
+
+// observe fills in the observation k for a match of a line. Only failures keep their text.
+func (n *Network) observe(o *observation, line *record.Line, i int) {
+	l := o.log
+	l.latest = line.Time
+	l.observed++
+	o.line, o.seq = line.Number, l.observed
+	o.time = line.Time
+	o.circuit = line.Circuit
+	o.dials = line.Count
+	o.span = line.Span
+	o.folded = line.Count > 1
+	o.service = o.loggedService
+	if !o.ok {
+		o.match = line.Match(i)
+		n.failed = true
+	}
+	if o.ok || l.router == "" { // a router that is shutting down still logs failures
+		l.exit = nil
+	}
+}
+
+// kindsOf returns the kind of each match of a line, or nil for one that is about no dial. n must hold only one log.
+func (n *Network) kindsOf(line *record.Line) []*kind {
+	for len(n.kinds) <= line.Series {
+		n.kinds = append(n.kinds, nil)
+	}
+	if n.kinds[line.Series] == nil {
+		for _, model := range line.Model {
+			n.kinds[line.Series] = append(n.kinds[line.Series], n.newKind(model))
+		}
+	}
+	return n.kinds[line.Series]
+}
+
+func (n *Network) newKind(model *event.Match) *kind {
+	if model.Effect != effect.Dial {
+		return nil
+	}
+	l := n.ensureLog(model)
+	get := model.Capture
+	k := &kind{
+		log: l, source: model.Source, loggedBy: get("at"), ok: get("went") == "ok", isEvent: get("event") != "",
+		loggedService: cmp.Or(get("service"), get("service-id")), serviceID: get("service-id"),
+		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
+	}
+	k.step, k.reason, _ = strings.Cut(get("why"), " ")
+	l.steps[k.loggedBy] = true
+	return k
+}
+
+// capture returns the named value captured from the observation's log line. Only failures keep their line, so it
+// returns "" for a success.
+func (o *observation) capture(name string) string {
+	if o.match == nil {
+		return ""
+	}
+	return o.match.Capture(name)
+}

@@ -1,0 +1,137 @@
+package dial
+
+import (
+	"cmp"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+)
+
+type logKey struct{ source, stream string }
+
+// processLog is the output of one process.
+type processLog struct {
+	source, stream string
+	order          int
+	observations   []*observation
+	observed       int             // how many observations there were before folding
+	failures       []*observation  // cache for failuresBefore
+	latest         time.Time       // time of its last match
+	hasDates       bool            // its timestamps include the day
+	clockOffset    time.Duration   // its clock minus the common clock
+	nodeOffset     time.Duration   // the same, as far as it is known without comparing dials
+	isPlaced       bool            // clockOffset is known
+	steps          map[string]bool // the steps at which it saw dials
+	client         string          // a tunneler's identity
+	router         string          // a router's ID, or its name if only that is known
+	ingress        string          // the edge router that a tunneler last connected to
+	hasStartup     bool            // the log includes the startup, at which a tunneler lists all its services
+	intercepts     bool
+	logsRecoveries bool   // it has lines below the warning level, as recoveries are
+	version        string // the version at the last startup
+
+	// These maps are keyed by service name.
+	hasAccess    map[string]bool         // false once the service was removed
+	hosts        map[string]string       // the backend address, if logged
+	intercepted  map[string]*event.Match // the tunneler began to intercept the service
+	bindRejected map[string]*event.Match // a bind was rejected
+	offered      map[string]*event.Match // the service was last added to the identity
+	removed      map[string]*event.Match // the service was removed from the identity
+
+	authFailure *event.Match // authentication failed and has not succeeded since
+	authRetry   *event.Match // its last failure
+	exit        *event.Match // the process exited and has not restarted
+
+	connections connection.Log
+}
+
+// datelessTimeCutoff separates timestamps without a date, which count from the epoch, from those that only lack the
+// year.
+var datelessTimeCutoff = time.Unix(0, 0).AddDate(0, 0, 2)
+
+// ensureLog returns the log that m came from, creating it if necessary. n must hold only one process.
+func (n *Network) ensureLog(m *event.Match) *processLog {
+	l, key := n.last, logKey{m.Source, m.Stream}
+	if l == nil {
+		l = &processLog{
+			source:       key.source,
+			stream:       key.stream,
+			order:        len(n.orderedLogs),
+			steps:        map[string]bool{},
+			hasAccess:    map[string]bool{},
+			hosts:        map[string]string{},
+			intercepted:  map[string]*event.Match{},
+			bindRejected: map[string]*event.Match{},
+			offered:      map[string]*event.Match{},
+			removed:      map[string]*event.Match{},
+		}
+		n.orderedLogs = append(n.orderedLogs, l)
+	}
+	n.logs[key] = l
+	l.hasDates = l.hasDates || m.Clock >= event.ClockLocal || !m.Time.Before(datelessTimeCutoff)
+	l.logsRecoveries = l.logsRecoveries || m.Level < event.LevelWarning
+	n.last = l
+	return l
+}
+
+// recordNamesAndState records what a line says about names and about the state of its process.
+func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
+	get := m.Capture
+	service := get("service")
+	n.names.Services.Add(service, get("service-id"))
+	n.names.Routers.Add(get("router"), get("router-id"))
+	if host := get("router-host"); host != "" {
+		n.names.RouterHosts[get("router")] = host
+	}
+	switch get("self") {
+	case "router":
+		l.router = cmp.Or(get("router-id"), l.router)
+		l.exit = nil
+	case "client":
+		l.authFailure = nil
+		l.client = cmp.Or(l.client, get("client"))
+		l.ingress = cmp.Or(get("ingress"), l.ingress)
+	}
+	switch {
+	case get("ends") != "":
+		l.exit = m
+		return
+	case get("starts") != "":
+		l.hasStartup = true
+		l.exit = nil
+		l.connections.Restart()
+	case get("sees")+get("hosts") != "":
+		l.exit = nil
+	}
+	switch {
+	case get("login") != "":
+		if l.authFailure == nil || !l.logsRecoveries && m.Time.Sub(l.authRetry.Last) > minIncidentDuration {
+			l.authFailure = m
+		}
+		l.authRetry = m
+		l.client = cmp.Or(l.client, get("client"))
+	case get("barred") != "":
+		if l.bindRejected[service] == nil {
+			l.bindRejected[service] = m
+		}
+	case get("role") == "client":
+		l.intercepts = true
+		l.intercepted[service] = m
+	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
+		n.addTerminator(service, get("egress"))
+		n.registered = append(n.registered, m)
+	case get("hosts") != "":
+		n.addBackendChange(l, m, service)
+		l.hosts[service] = get("server")
+		delete(l.bindRejected, service)
+	}
+	if sees := get("sees"); sees != "" {
+		l.hasAccess[service] = sees == "yes"
+		if l.hasAccess[service] {
+			l.offered[service] = m
+		} else {
+			l.removed[service] = m
+		}
+	}
+}
