@@ -127,11 +127,11 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 	clock := []string{router(0, "info", "tick"), router(time.Minute, "info", "tick"), router(2*time.Minute, "info", "shutting down ziti router")}
 	clock = append(clock, router(setBack, "info", "starting ziti router"))
 	unknown := []string{router(0, "info", "tick")}
-	var windows []string
-	for i := range time.Duration(12) {
-		clock = append(clock, router(setBack+(i+1)*time.Minute, "info", "tick"))
-		unknown = append(unknown, router(time.Hour+i*20*time.Second, "warning", "the widget is askew"))
-		windows = append(windows, "["+start.Add(i*time.Minute).Format("2006-01-02T15:04:05.000Z")+
+	var desktop []string
+	for after := time.Minute; after <= 12*time.Minute; after += time.Minute {
+		clock = append(clock, router(setBack+after, "info", "tick"))
+		unknown = append(unknown, router(time.Hour+after/3, "warning", "the widget is askew"))
+		desktop = append(desktop, "["+start.Add(after).Format("2006-01-02T15:04:05.000Z")+
 			"]   ERROR ziti-sdk:connect.c:524 process_connect() conn[0.1/x/Connecting](erp) ziti context is not authenticated, cannot connect to service[erp]\n")
 	}
 	for _, tc := range []struct {
@@ -141,7 +141,7 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 	}{
 		{"a clock that was set back", "router.log", "router-restarted", clock, 3},
 		{"an unknown message that repeats", "router.log", "unknown-", unknown, 0},
-		{"a log of Ziti Desktop Edge", "ziti-tunneler.log.202605200000.log", "ongoing", windows, 0},
+		{"a log of Ziti Desktop Edge", "ziti-tunneler.log.202605200000.log", "ongoing", desktop, 0},
 	} {
 		decide := func(cut int) string {
 			dir := t.TempDir()
