@@ -15,7 +15,8 @@ const (
 	maxListedServices = 10
 )
 
-// ServiceReport returns the report for a service, given by name or ID. r is the result of the same input.
+// ServiceReport returns the answer of "zlog dial" for a service, given by name or ID. r is the diagnosis of the same
+// input.
 func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.Dial {
 	d, resolved := n.analyzeWithResult(service, r)
 	suggestion, known := n.suggestOrResetIfUnknown(d)
@@ -71,9 +72,9 @@ func (n *Network) PrecedingChanges(d *Dial) []diagnosis.Evidence {
 	return out
 }
 
-// suggestOrResetIfUnknown reports whether the input mentions d's service. If it does not but has a similar name, the
-// user probably meant that one: it is returned as suggestion, and d is reset, discarding conclusions drawn from the
-// absence of the service.
+// suggestOrResetIfUnknown reports whether the input mentions the service of d. If it mentions only a similar name, the
+// user probably meant that service. The name is then returned as suggestion, and d is reset, because its conclusions
+// were drawn from the absence of the service.
 func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known bool) {
 	services := n.knownServices()
 	if slices.Contains(services, d.Service) {
@@ -95,8 +96,9 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 	return suggestion, false
 }
 
-// analyzeWithResult analyzes a service for which r may have found no current outage. Many clients do not dial again, so
-// the success of any then shows the recovery. Without one, the failures keep their analysis, and resolved is set.
+// analyzeWithResult analyzes a service so that the answer agrees with the diagnosis r. If r has no current outage of
+// the service, a later success of any client shows the recovery, because many clients do not dial again. If there is no
+// such success, the failures keep their analysis, and resolved says whether r found that their outage ended.
 func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dial, resolved bool) {
 	d = n.AnalyzeService(service)
 	if len(d.failing) == 0 || r.CurrentOutage(d.Service) != nil {
@@ -123,6 +125,7 @@ func (n *Network) ServiceSummaries(r *diagnosis.Result) []diagnosis.DialSummary 
 	return out
 }
 
+// evidence converts a line to its form in the report.
 func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	l := n.logOf(m)
 	return diagnosis.Evidence{
@@ -132,9 +135,9 @@ func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	}
 }
 
-// evidence returns the lines that show why dials fail: those that show the root cause, then the first failure in each
-// log, starting with the log that is closest to the server. If the root cause is known, only one failure is included,
-// since the other logs only pass it on.
+// evidence returns the lines that show why dials fail: the lines of the origin, and then the first failure in each log,
+// starting with the log closest to the backend server. If the origin is known, only one failure is included, because
+// the other logs only pass the error on.
 func (d *Dial) evidence() []*event.Match {
 	out := slices.Clone(d.originLines)
 	limit := maxEvidence
@@ -155,7 +158,7 @@ func (d *Dial) evidence() []*event.Match {
 	return out
 }
 
-// stateAtStep returns the outcome of the dials at a step.
+// stateAtStep returns whether the dials passed a step, failed at it, or were not seen there.
 func (d *Dial) stateAtStep(step string) diagnosis.StepState {
 	passed := stepIndex(d.Step) - 1
 	switch {
@@ -215,8 +218,8 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	return out
 }
 
-// lastDialOfClient returns the observations from the moment of the last one that a client logged. They take precedence,
-// so that a path is that of one dial.
+// lastDialOfClient returns the observations from the moment of the last dial that a client logged. Their nodes take
+// precedence, so that a path shows one dial and not a mixture of several.
 func lastDialOfClient(all []*observation) []*observation {
 	for _, last := range slices.Backward(all) {
 		if last.loggedBy == "client" {
@@ -227,7 +230,7 @@ func lastDialOfClient(all []*observation) []*observation {
 	return nil
 }
 
-// path returns the hops of a dial up to the one that fails. If that is undetermined, it continues to the host.
+// path returns the hops of a dial up to the failing hop. If that hop is undetermined, the path continues to the host.
 func (n *Network) path(d *Dial) []diagnosis.Hop {
 	hops := []diagnosis.Hop{}
 	if d.Step == "" && len(d.failing) == 0 {
@@ -256,7 +259,7 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 		switch {
 		case step == "client-login", step == "client-session", step == "path":
 		case optional && uninformative:
-		case step == "host" && hop.Node != "" && hop.Node == nodes["egress-router"]: // the router hosts it itself
+		case step == "host" && hop.Node != "" && hop.Node == nodes["egress-router"]: // the router is the host
 		default:
 			hops = append(hops, hop)
 		}

@@ -32,7 +32,7 @@ func (n *Network) Attach(nodes Nodes) {
 		l.nodeOffset = nodes.OffsetOf(l.source, l.stream)
 		shifted = shifted || l.nodeOffset != 0
 	}
-	if shifted { // other lines coincide now
+	if shifted { // with corrected clocks, different lines coincide
 		n.correlate()
 	}
 	for _, l := range n.orderedLogs {
@@ -46,11 +46,11 @@ func (n *Network) Attach(nodes Nodes) {
 // nodeOf returns the name of the node that wrote a log.
 func (n *Network) nodeOf(l *processLog) string { return n.nodes.NameOf(l.source, l.stream) }
 
-// connections returns what a log says about the connections of its process. A router whose log was provided is
-// named after its node, and the peer of a reported link is the pair of its routers.
+// connections returns the changes of connection state in the log of a process. A router whose log was provided is named
+// after its node. The peer of a link that a controller reports is the pair of its routers.
 func (n *Network) connections(source, stream string) []connection.Event {
 	l := n.logs[logKey{source, stream}]
-	if l == nil || l.source != source || l.stream != stream { // the first file of a process stands for all
+	if l == nil || l.source != source || l.stream != stream { // a rotated log is returned once, for its first file
 		return nil
 	}
 	events := slices.Clone(l.connections.Events())

@@ -9,15 +9,15 @@ import (
 	"zlog/internal/data/event"
 )
 
-// change is a line that reports that something on the path started, stopped or changed.
+// A change is a line that reports that something on the path of a dial started, stopped or was edited.
 type change struct {
 	log           *processLog
 	match         *event.Match
 	affects       string // space-separated steps and reasons that the change can cause to fail
-	router        string // the ID of the router that it concerns
-	service       string // set if it concerns only one service
+	router        string // the ID of the router that changed, if any
+	service       string // the service that changed, if any
 	refinement    string // "REASON SPECIFIC": a failure reason, and the more specific one that this line implies
-	formerVersion string // set if a process started with another one
+	formerVersion string // the previous version, if a process started with a different version
 	description   string // a description, if the line does not speak for itself
 }
 
@@ -26,6 +26,7 @@ const (
 	propagationDelay = 2 * time.Minute  // how long a change can take to reach every router
 )
 
+// addChange records the line m as a change, if its signature says which steps it can affect.
 func (n *Network) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
@@ -64,6 +65,7 @@ func (n *Network) addBackendChange(l *processLog, m *event.Match, service string
 	}
 }
 
+// when returns the time of c on the common clock.
 func (c *change) when(n *Network) time.Time { return n.commonTime(c.log, c.match.Time) }
 
 // canCause reports whether a change can explain the failing step of d.
@@ -73,7 +75,8 @@ func (c *change) canCause(n *Network, d *Dial) bool {
 	return affectsStep && (c.service == "" || n.names.Services.Name(c.service) == d.Service)
 }
 
-// findChanges records in d the changes between the last success and the first failure that can affect the failing step.
+// findChanges records in d the changes that can affect its failing step, between the last success and the first
+// failure.
 func (n *Network) findChanges(d *Dial) {
 	since := d.Since()
 	if since.IsZero() {
@@ -110,7 +113,7 @@ func (n *Network) findChanges(d *Dial) {
 	n.refineReason(d)
 }
 
-// refineReason uses the changes before an incident to make its reason more specific.
+// refineReason uses the changes before the failures of d to make its reason more specific.
 func (n *Network) refineReason(d *Dial) {
 	traced := d.captures["egress"] != ""
 	for _, c := range d.changes {
@@ -134,13 +137,13 @@ func (n *Network) refineReason(d *Dial) {
 type Change struct {
 	Line        *event.Match
 	Description string   // a sentence without its period
-	Affects     []string // the steps and reasons with which it can make dials fail
-	Service     string   // set if it concerns only one
-	IsLocal     bool     // it concerns only the node that logged it
+	Affects     []string // the steps and reasons with which dials can fail after it
+	Service     string   // the service that changed, if any
+	IsLocal     bool     // the change concerns only the node that logged it
 }
 
-// Changes returns the changes within a period, in order. It leaves out those that are made all day, and what several
-// controllers log about one write is one change.
+// Changes returns the changes within a period, in order. It leaves out changes that were made throughout the preceding
+// day, because those are routine. The lines of several controllers about one write count as one change.
 func (n *Network) Changes(from, to time.Time) (all []Change) {
 	const maxEarlierPerDay = 12
 	earlier := map[string]map[time.Time]bool{} // the ten-minute periods in which a change was made
@@ -176,7 +179,7 @@ func (n *Network) Changes(from, to time.Time) (all []Change) {
 	})
 }
 
-// describeLocal says what the node that logged a change did.
+// describeLocal returns a sentence on what the node that logged c did, such as a restart.
 func (c *change) describeLocal() string {
 	text := c.match.Node + " " + c.match.Capture("local")
 	if c.formerVersion != "" {

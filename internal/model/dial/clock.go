@@ -16,16 +16,17 @@ import (
 )
 
 const (
-	maxLogDelay = 2 * time.Second  // between two processes' lines about one dial
+	maxLogDelay = 2 * time.Second  // the longest delay between the lines of two logs about one dial
 	routerWait  = 35 * time.Second // how long a router keeps waiting after its client timed out
 
-	maxLinesPerSubject = 40          // lines that are compared per log and subject
-	maxPairsPerLog     = 12_800      // as for one subject that eight other logs have
+	maxLinesPerSubject = 40          // limits the lines that are compared for each log and subject
+	maxPairsPerLog     = 12_800      // 40 lines, paired with 40 in each of eight other logs
 	offsetBucket       = time.Second // many logs have only whole seconds
 )
 
-// SharedEvents calls yield for each circuit and link that two logs mention, with the time of its first line in each.
-// exact is false if either line may have been written after a timeout.
+// SharedEvents lets package clock compare the clocks of two logs. It calls yield for each circuit and each router link
+// that both mention, with how far the first line in b is ahead of the first line in a. exact is false if either line
+// may have been written after a timeout.
 func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
 	if len(n.orderedLogs) < 2 {
 		return
@@ -67,9 +68,9 @@ func (n *Network) SharedEvents(yield func(a, b streams.Key, ahead time.Duration,
 	n.sharedSeries(yield)
 }
 
-// sharedSeries yields the dials that a router and another node both logged without a circuit ID. Such a dial is
-// identified by its service, error or connection number and by its place in a series: the intervals between the dials
-// must be the same in both logs, and fit at only one offset.
+// sharedSeries is SharedEvents for the dials that a router and another node both logged without a circuit ID. Such a
+// dial is identified by its service, error or connection number, and by its place in a series: the intervals between
+// the dials must be the same in both logs, and must match at only one offset.
 func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration, exact bool)) {
 	routers := map[string][]*observation{}
 	for _, l := range n.orderedLogs {
@@ -94,7 +95,8 @@ func (n *Network) sharedSeries(yield func(a, b streams.Key, ahead time.Duration,
 	}
 }
 
-// offsetsFrom returns the offset of l from each router at which their dials fit, weighted by the number of those dials.
+// offsetsFrom returns, for each router with which l shares a series of dials, the offset between their clocks. The
+// weight is the number of dials that match at that offset.
 func (l *processLog) offsetsFrom(routers map[string][]*observation) (offsets []pairing) {
 	byRouter := map[*processLog][]pairing{}
 	for _, p := range l.pairWith(routers) {
@@ -130,7 +132,8 @@ const (
 	byService    = 1
 )
 
-// pairingSubjects returns the keys by which a line is paired with lines of other logs, with their weights.
+// pairingSubjects returns the keys by which o can be paired with the observations in other logs, such as its circuit or
+// its service. The weight of each key says how reliable it is.
 func (o *observation) pairingSubjects() map[string]int {
 	subjects := map[string]int{}
 	if conn := o.capture("conn"); o.circuit != 0 {
@@ -150,8 +153,8 @@ func (o *observation) pairingSubjects() map[string]int {
 	return subjects
 }
 
-// placeUndatedLogs finds when the dials happened in the logs that only count seconds since startup, and so have no
-// clock. Two logs write their lines about one dial at nearly the same moment.
+// placeUndatedLogs sets the clock offset of every log. A log that only counts seconds since startup is placed by its
+// dials, because two logs write their lines about one dial at nearly the same moment.
 func (n *Network) placeUndatedLogs() {
 	var undated []*processLog
 	for _, l := range n.orderedLogs {
@@ -170,7 +173,7 @@ func (n *Network) placeUndatedLogs() {
 			l.addBySubject(placed)
 		}
 	}
-	if len(placed) == 0 { // the others are placed relative to the first
+	if len(placed) == 0 { // no log has dates, so the first undated log is the reference
 		undated[0].addBySubject(placed)
 	}
 	for range 2 { // a log may share dials only with another undated one
@@ -182,7 +185,8 @@ func (n *Network) placeUndatedLogs() {
 	}
 }
 
-// addBySubject adds the latest dials of l to an index. Further attempts of a dial are left out.
+// addBySubject adds the latest observations of l to an index, under each of their pairingSubjects. The retries of a
+// dial are left out.
 func (l *processLog) addBySubject(index map[string][]*observation) {
 	const maxLines, maxLogsPerSubject = 1000, 8
 	added := map[string]int{}
@@ -205,10 +209,11 @@ func (l *processLog) addBySubject(index map[string][]*observation) {
 // A pairing is a line of one log and a line of another that may be about the same dial.
 type pairing struct {
 	other  *processLog
-	ahead  time.Duration // of the line in other
+	ahead  time.Duration // how far the first line is ahead of the line in other
 	weight int
 }
 
+// pairWith returns each way in which an observation of l and one in the index of other logs could be the same dial.
 func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 	own := map[string][]*observation{}
 	l.addBySubject(own)
@@ -235,8 +240,8 @@ func (l *processLog) pairWith(index map[string][]*observation) []pairing {
 	return pairs
 }
 
-// pairingStart returns the time from which the lines in own can be paired with those in index within maxPairsPerLog.
-// The latest lines are preferred, because those are what index has of the other logs.
+// pairingStart returns the time from which the observations in own can be paired with those in index without exceeding
+// maxPairsPerLog. The latest are preferred, because index has only the latest of the other logs.
 func pairingStart(own, index map[string][]*observation) time.Time {
 	type cost struct {
 		at    time.Time
@@ -258,7 +263,8 @@ func pairingStart(own, index map[string][]*observation) time.Time {
 	return time.Time{}
 }
 
-// bestOffset returns the time difference with the most weight, and that weight. It sorts pairs.
+// bestOffset returns the clock offset on which the most weight of pairs agrees, within a second, and that weight. It
+// sorts pairs.
 func bestOffset(pairs []pairing) (best time.Duration, most int) {
 	slices.SortFunc(pairs, func(a, b pairing) int { return cmp.Compare(a.ahead, b.ahead) })
 	sum := 0
@@ -276,7 +282,8 @@ func bestOffset(pairs []pairing) (best time.Duration, most int) {
 	return best, most
 }
 
-// placeAmong gives l the offset at which most of its lines coincide with placed ones, and reports whether it has any.
+// placeAmong gives l the clock offset at which most of its observations coincide with those of the placed logs. It
+// reports whether l shares any dial with them.
 func (l *processLog) placeAmong(placed map[string][]*observation) bool {
 	pairs := l.pairWith(placed)
 	for i := range pairs {
@@ -293,8 +300,8 @@ func (n *Network) commonTime(l *processLog, t time.Time) time.Time { return t.Ad
 // timeOf returns the time of a line on the common clock.
 func (n *Network) timeOf(m *event.Match) time.Time { return n.commonTime(n.logOf(m), m.Time) }
 
-// firstTime returns the time of an observation on the common clock. It is zero if the log has no dates and could not be
-// placed.
+// firstTime returns the time of the first dial of o on the common clock. It is zero if the log has no dates and could
+// not be placed.
 func (o *observation) firstTime() time.Time {
 	if o.time.IsZero() || !o.log.isPlaced {
 		return time.Time{}
@@ -302,5 +309,5 @@ func (o *observation) firstTime() time.Time {
 	return o.time.Add(-o.log.clockOffset)
 }
 
-// circuitName returns the circuit of o as a key among other kinds of subject.
+// circuitName returns the circuit of o as a key that cannot collide with the other pairingSubjects.
 func (o *observation) circuitName() string { return "circuit " + strconv.FormatUint(o.circuit, 16) }

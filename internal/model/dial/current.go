@@ -9,8 +9,9 @@ import (
 	"zlog/internal/model/health"
 )
 
-// currentFailures returns the incident at the end of the logs: the failures after each client's last success, and
-// after the last outage that was resolved or that a new terminator ended.
+// currentFailures returns the failures of one service that belong to its outage at the end of the logs. Those come
+// after the last success of their client, after the time resolved, and after the last new terminator if they found
+// none. Isolated bursts are left out, unless there is nothing else.
 func (n *Network) currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
 	lastSuccess := map[string]time.Time{} // by client; "" is any client
 	for _, o := range successes {
@@ -27,7 +28,7 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 		}
 		if t := o.firstTime(); t.IsZero() || !t.Before(from) {
 			since = append(since, o)
-		} else if rest := o.between(from, o.lastTime()); rest != nil { // of a folded run
+		} else if rest := o.between(from, o.lastTime()); rest != nil { // the later part of a folded run
 			since = append(since, rest)
 		}
 	}
@@ -50,18 +51,18 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 	})
 }
 
-// isolatedAmong returns the isolated bursts among the failures of some dials.
+// isolatedAmong returns the periods of the isolated bursts among the failures of some dials.
 func (n *Network) isolatedAmong(dials []*observation) health.Periods {
 	failures := slices.DeleteFunc(slices.Clone(dials), func(o *observation) bool { return o.ok || n.isWaking(o) })
 	return n.seriesOf(failures).Isolated()
 }
 
-// isWaking reports whether a client logged a failure as it woke.
+// isWaking reports whether a laptop logged the failure o as it woke from sleep.
 func (n *Network) isWaking(o *observation) bool {
 	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[n.nodeOf(o.log)].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
 }
 
-// seriesOf returns the series of some failures.
+// seriesOf converts some failed dials to the series in which package health looks for bursts.
 func (n *Network) seriesOf(failures []*observation) *health.Series {
 	type failureAt struct {
 		health.Failure

@@ -30,13 +30,13 @@ type Dial struct {
 	Why     string
 	Missing []string // logs that would narrow down the cause
 
-	all         []*observation    // in time order
-	successes   []*observation    // successes
-	failing     []*observation    // failures in the current incident
+	all         []*observation    // every observation of the service, in order
+	successes   []*observation    // the observations of dials that succeeded
+	failing     []*observation    // the failures of the current outage
 	decisive    []*observation    // the failures that show Step and Why
-	originLines []*event.Match    // other lines that show them
+	originLines []*event.Match    // the lines that show the origin
 	decidedBy   table.Rule        // the row of origins that found the root cause
-	changes     []*change         // between the last success and the first failure
+	changes     []*change         // the changes between the last success and the first failure
 	scope       string            // a sentence on who is affected, if not everyone is
 	client      *processLog       // the client's log, if no dial reached the network
 	captures    map[string]string // values for the diagnosis, in addition to the captures of decisive
@@ -45,7 +45,7 @@ type Dial struct {
 // AnalyzeService analyzes the dials of a service, given by name or ID.
 func (n *Network) AnalyzeService(service string) *Dial { return n.analyzeSince(service, time.Time{}) }
 
-// analyzeSince is AnalyzeService for a service whose failures before a time are known to be over.
+// analyzeSince is AnalyzeService for a service whose failures before the time since are known to be over.
 func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
@@ -102,9 +102,9 @@ func (o *observation) vantagePoint() string {
 	return o.loggedBy
 }
 
-// countDials returns the number of dials that observations represent. Each kind of log (client, router, controller)
-// sees some or all of them, so the highest count is the best. A hosting tunneler sees every retry of a failed dial, so
-// its failures are used only if no other log shows one.
+// countDials returns the number of dials behind some observations. Each kind of log (client, router, controller) sees
+// some or all of the dials, so the highest of their counts is the best. A hosting tunneler also sees every retry of a
+// failed dial, so its failures count only if no other log shows any.
 func countDials(observations []*observation) int {
 	counts, accepted := map[string]int{}, 0
 	seen := map[sighting]bool{}
@@ -143,7 +143,7 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 		case o.circuit == 0:
 		case !o.ok:
 			failed[o.circuit] = true
-		case stepIndex(o.loggedBy) <= stepIndex("controller"): // these report success only for a complete circuit
+		case stepIndex(o.loggedBy) <= stepIndex("controller"): // these steps log a success only for a complete circuit
 			established[o.circuit] = true
 		}
 	}
@@ -152,7 +152,7 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 		service, client string
 	}
 	out := map[*observation]bool{}
-	unpaired := map[caller][]*observation{} // later failures, the earliest last
+	unpaired := map[caller][]*observation{} // the later failures that no arrival has matched, the earliest last
 	for _, o := range slices.Backward(observations) {
 		if o.refuted || failed[o.circuit] && o.ok != established[o.circuit] {
 			out[o] = true
@@ -179,7 +179,7 @@ func (o *observation) lastTime() time.Time {
 	return o.firstTime().Add(o.span)
 }
 
-// minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.
+// minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an outage.
 const minFailedCircuits = 3
 
 // latestFailureRun returns the final failure event of each of the latest consecutive circuits that failed with the same
@@ -203,7 +203,8 @@ func (d *Dial) latestFailureRun() []*observation {
 	return run
 }
 
-// classifyFailures determines the failing step and the reason.
+// classifyFailures sets the failing step and the reason of d to those with the most lines, and then looks for their
+// origin, the preceding changes and who is affected.
 func (n *Network) classifyFailures(d *Dial) {
 	recent := d.failing
 	if run := d.latestFailureRun(); run != nil {
@@ -245,10 +246,10 @@ func stepIndex(step string) int {
 	return slices.Index(Steps, step)
 }
 
-// classifyWithoutKnownStep handles failures of which no line names the step.
+// classifyWithoutKnownStep sets the reason of d if no line names the failing step, and asks for the logs that would.
 func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
-	last := failures[0] // the latest of the most specific ones
+	last := failures[0] // the latest failure with the most specific reason
 	for _, o := range failures {
 		if vagueness[o.reason] <= vagueness[last.reason] {
 			last = o
@@ -320,8 +321,8 @@ func (n *Network) firstHostLog(service string) *processLog {
 	return nil
 }
 
-// classifyWithoutFailures handles a service without current failures. Either it works, or its dials never leave the
-// client.
+// classifyWithoutFailures sets the step of d for a service without current failures. Either the service works, or its
+// dials never leave the client.
 func (n *Network) classifyWithoutFailures(d *Dial) {
 	if n.blameClientAccess(d) {
 		return
@@ -362,7 +363,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 }
 
 // blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the
-// service.
+// service. If so, it records that in d.
 func (n *Network) blameClientAccess(d *Dial) bool {
 	for _, l := range n.possibleClients() {
 		if _, hosts := l.hosts[d.Service]; !hosts && n.isLoggedOut(d, l) {
@@ -401,7 +402,7 @@ func (n *Network) timeOfDay(m *event.Match) string {
 	return n.commonTime(n.logOf(m), m.Time).UTC().Format("15:04")
 }
 
-// Since returns when the current incident began, or the zero time if that is unknown.
+// Since returns when the current outage began, or the zero time if that is unknown.
 func (d *Dial) Since() time.Time {
 	for _, o := range d.failing {
 		if t := o.firstTime(); !t.IsZero() {
@@ -411,7 +412,7 @@ func (d *Dial) Since() time.Time {
 	return time.Time{}
 }
 
-// lastFailure returns the latest failure of the current incident, which must not be empty.
+// lastFailure returns the latest failure of the current outage. d must have one.
 func (d *Dial) lastFailure() *observation {
 	return slices.MaxFunc(d.failing, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
 }

@@ -1,1 +1,23 @@
+// Package dial correlates what the nodes of a network log about a dial: the client, the initiating router, the
+// controllers, the terminating router and the hosting tunneler. It reports the step at which dials fail, the lines that
+// show it, and the logs that would narrow it down.
+//
+// The package contains none of OpenZiti's log messages. The effect of a match marks its line as being about a dial, and
+// its captures say how far the dial got; see pack/dial.
+//
+// Package history builds a Network in two steps. Trace reads the lines of each process (network.go), and finds the
+// service and the client of each line (correlate.go). Attach then supplies the names and the clocks of the nodes.
+// AnalyzeService finds the failing step (dial.go) and follows it back to its origin (origin.go), and Facts passes the
+// result to the rules.
+//
+// The package uses these terms:
+//
+//   - A dial is one attempt of a client to connect to a service. It passes through the Steps in order.
+//   - An observation is what one log says about one dial. Several logs can each have an observation of the same dial.
+//   - A reason is the pack's word for why a step failed, such as "nobody-hosts" for a service without terminators.
+//   - Old observations of one kind are folded into a run, which keeps only the time of each dial.
+//   - An observation is superseded if another shows that the dial ended differently, as when a retry succeeds.
+//   - A route is the dials of one client to one service.
+//   - The common clock is the time to which all logs are converted. A log whose timestamps only count seconds since
+//     startup is placed on that clock by the dials that it shares with other logs.
 package dial

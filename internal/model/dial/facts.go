@@ -27,8 +27,8 @@ const (
 // intentional.
 const maxInaccessibleServices = 3
 
-// isWorthReporting reports whether a service's failures are frequent, lasting and recent enough to report even if the
-// user did not ask about that service. A failed dial usually succeeds when it is retried.
+// isWorthReporting reports whether the failures of d are lasting and recent enough to report although the user did not
+// ask about that service. A failed dial usually succeeds when it is retried.
 func (n *Network) isWorthReporting(d *Dial) bool {
 	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
@@ -43,9 +43,9 @@ func (n *Network) isWorthReporting(d *Dial) bool {
 	return s.Persists(health.Outage{From: d.Since(), Last: last.lastTime()}, logEnd)
 }
 
-// Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
-// fail for the same reason at the same place share one fact. asked is the service that the user asks about, if any. It
-// has a fact of its own, however few of its dials failed.
+// Facts returns a fact for each service whose dials keep failing, and the facts about access and router links. Services
+// that fail for the same reason at the same place share one fact. asked is the service that the user asks about, if
+// any. That service has a fact of its own, however few of its dials failed.
 func (n *Network) Facts(asked string) []*event.Match {
 	clear(n.incidents)
 	var out []*event.Match
@@ -93,7 +93,8 @@ func (d *Dial) hasKnownReason() bool {
 // maxNamedServices is how many services a fact names before it counts the rest.
 const maxNamedServices = 5
 
-// dialFailsFact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
+// dialFailsFact returns the dial-fails fact for some services that fail in the same way. The commands in the next steps
+// use the first service.
 func (n *Network) dialFailsFact(group []*Dial) *event.Match {
 	f := n.newFact("dial-fails", func(yield func(*event.Match)) {
 		for _, d := range group {
@@ -131,11 +132,12 @@ func (n *Network) dialFailsFact(group []*Dial) *event.Match {
 	return f
 }
 
-// Incident returns the failing dials behind a fact that Facts returned last, or nil if there are none.
+// Incident returns the traced dials behind a fact from the last call of Facts, or nil for any other match.
 func (n *Network) Incident(fact *event.Match) *diagnosis.DialIncident { return n.incidents[fact] }
 
-// inaccessibleServiceFacts returns a fact for the services that other identities use and a client has no access to. No
-// line shows that the client wants them, so this applies only if the logs include exactly one client.
+// inaccessibleServiceFacts returns a fact for the services that other identities use and that a client has no access
+// to. No line shows that the client wants those services, so the fact is given only if the logs include exactly one
+// client.
 func (n *Network) inaccessibleServiceFacts() []*event.Match {
 	var client *processLog
 	for _, l := range n.orderedLogs {
@@ -151,7 +153,7 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 	}
 	var lacks []string
 	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
-		if _, wasOffered := client.hasAccess[service]; wasOffered { // a line of its own reports a removal
+		if _, wasOffered := client.hasAccess[service]; wasOffered { // a removal has a rule of its own
 			continue
 		}
 		if d := n.AnalyzeService(service); d.Why == "not-offered" && len(d.successes) > 0 {
@@ -174,8 +176,8 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 	return []*event.Match{f}
 }
 
-// newFact returns a fact whose evidence is the lines that its last argument yields. The fact takes its position from
-// the first line.
+// newFact returns a fact that rests on the lines that evidence yields. The fact has the position of the first line, and
+// spans the times of all.
 func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}

@@ -8,15 +8,16 @@ import (
 	"zlog/internal/model/health"
 )
 
-// Correlating logs takes individual lines, but only recent ones and those that can be quoted. The others are folded
-// into runs as they are read from the record. A run has the time of each of its dials.
+// To correlate logs, individual lines are needed, but only the recent ones and those that can be quoted. The other
+// lines are folded into runs as they are read. A run keeps only the time of each of its dials.
 const (
-	maxRecentLines = 20_000 // of all logs, whose successes stay separate
-	minRecentLines = 200    // of one log
+	maxRecentLines = 20_000 // how many of the latest lines stay separate, in all logs together
+	minRecentLines = 200    // how many do so in each log, at least
 	foldBatch      = 2048
 )
 
-// A folder folds the observations of one log, once the lines that can overrule them have been read.
+// A folder folds the observations of one log. It holds them back until the later lines that could supersede them have
+// been read.
 type folder struct {
 	pending []*observation
 	spare   []*observation
@@ -24,13 +25,13 @@ type folder struct {
 	began   map[socket]time.Time // the first attempt of each recent dial
 }
 
-// A socket is the source of a dial as a host logs it. A client reuses it later.
+// A socket is the source address of a dial as a hosting tunneler logs it. A client reuses the address for later dials.
 type socket struct {
 	client string
 	key    uint64
 }
 
-// A sighting is the outcome of a circuit as one kind of log saw it.
+// A sighting is the outcome of a circuit as one kind of log reported it.
 type sighting struct {
 	place   string
 	circuit uint64
@@ -49,7 +50,7 @@ func (f *folder) newObservation() *observation {
 	return o
 }
 
-// add adds the next observation of a log. It is folded if o.canFold is set.
+// add adds the next observation of a log. It will be folded if o.canFold is set.
 func (f *folder) add(o *observation) {
 	if o.loggedBy == "host" && o.circuit != 0 {
 		f.discountRetry(o)
@@ -61,8 +62,8 @@ func (f *folder) add(o *observation) {
 	}
 }
 
-// discountRetry counts a host's failure only if it is the first attempt of its dial. The controller tries again, and
-// the host logs each attempt as it would a new dial.
+// discountRetry makes the failure o on a hosting tunneler count as a dial only if it is the first attempt. The
+// controller retries, and the tunneler logs each attempt as if it were a new dial.
 func (f *folder) discountRetry(o *observation) {
 	from := socket{o.client, o.circuit}
 	o.circuit = 0
@@ -73,8 +74,8 @@ func (f *folder) discountRetry(o *observation) {
 	}
 }
 
-// flush moves the first n pending observations to their log. Folding discards circuit IDs, so it drops the lines that
-// another one overrules, and counts each circuit once.
+// flush moves the first n pending observations to their log. Folding discards circuit IDs, so flush first drops the
+// superseded observations and makes each circuit count once.
 func (f *folder) flush(n int) {
 	fillServices(&processLog{observations: f.pending})
 	overruled := supersededObservations(f.pending)
@@ -98,7 +99,7 @@ func (f *folder) flush(n int) {
 	f.pending = slices.Delete(f.pending, 0, n)
 }
 
-// fold adds o to the latest run of its kind and returns true, or makes it the start of a new one.
+// fold adds o to the latest run of its kind and returns true, or makes o the start of a new run and returns false.
 func (f *folder) fold(o *observation) bool {
 	if o.circuit != 0 {
 		s := sighting{o.vantagePoint(), o.circuit, o.ok}
@@ -134,7 +135,7 @@ func (f *folder) fold(o *observation) bool {
 	return true
 }
 
-// between returns the dials of o within a period, or nil if there are none.
+// between returns the part of o whose dials are in [from, to], or nil if there are none.
 func (o *observation) between(from, to time.Time) *observation {
 	if o.lastTime().Before(from) || o.firstTime().After(to) {
 		return nil
@@ -162,7 +163,7 @@ func (o *observation) between(from, to time.Time) *observation {
 	return &part
 }
 
-// appendTimes appends the times of the dials of o, given that of the first.
+// appendTimes appends the time of each dial of o to times, given the time of the first.
 func (o *observation) appendTimes(times []time.Time, first time.Time) []time.Time {
 	times = append(times, first)
 	for _, after := range o.repeats {

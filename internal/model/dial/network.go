@@ -15,8 +15,7 @@ import (
 	"zlog/internal/model/health"
 )
 
-// A Network holds what a set of logs says about dials. It is built in two steps, both by package history: Trace reads
-// the lines, which help to name the nodes and compare their clocks, and Attach then supplies those names and clocks.
+// A Network holds what a set of logs says about dials. Trace creates it, and Attach completes it.
 type Network struct {
 	nodes Nodes
 
@@ -34,11 +33,11 @@ type Network struct {
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
-	registered  []*event.Match             // the creations of terminators
-	hostedAt    map[string][]time.Time     // their times, in order, by service; set by correlate
+	registered  []*event.Match             // the lines that report a new terminator
+	hostedAt    map[string][]time.Time     // the times of registered, in order, by service; set by correlate
 	successes   map[route][]time.Time      // cache for successesOn
 	byService   map[string][]*observation  // by service, in time order; set by correlate
-	lastLine    time.Time                  // of any log, on the common clock; set by correlate
+	lastLine    time.Time                  // the time of the last line of any log; set by correlate
 	routerNode  map[string]string          // the node of each router that has a log, by its name
 	outcomesOf  map[string][]*observation  // cache for outcomes
 
@@ -59,12 +58,13 @@ func Trace(store *record.Store, listed []Listed, rotated ...[]streams.Key) *Netw
 	return trace(piecesByProcess(store, rotated), listed)
 }
 
-// Only returns a new Network for the logs that are selected, as if there were no others.
+// Only returns a new Network for the selected logs, as if there were no others.
 func (n *Network) Only(selected func(source, stream string) bool) *Network {
 	return trace(slices.DeleteFunc(slices.Clone(n.processes),
 		func(pieces []*record.Log) bool { return !selected(pieces[0].Source, pieces[0].Stream) }), n.listed)
 }
 
+// trace reads the logs of some processes in parallel, and correlates them.
 func trace(processes [][]*record.Log, listed []Listed) *Network {
 	parts := make([]*Network, len(processes))
 	panics.Each(len(parts), len(parts), func() func(int) {
@@ -127,6 +127,7 @@ func emptyNetwork() *Network {
 	}
 }
 
+// add adds the matches of one line. canFold says that its observations need not stay separate.
 func (n *Network) add(line *record.Line, f *folder, canFold bool) {
 	for i, k := range n.kindsOf(line) {
 		if k != nil {
@@ -149,7 +150,7 @@ func (n *Network) add(line *record.Line, f *folder, canFold bool) {
 	}
 }
 
-// merge adds the logs of another Network, which must not be used afterward.
+// merge adds the logs of later to n. later must not be used afterward.
 func (n *Network) merge(later *Network) {
 	for _, l := range later.orderedLogs {
 		l.order = len(n.orderedLogs)
@@ -167,6 +168,7 @@ func (n *Network) merge(later *Network) {
 	n.failed = n.failed || later.failed
 }
 
+// addListed adds the names and the terminator in one row of a list.
 func (n *Network) addListed(row Listed) {
 	if row.RouterName != row.RouterID {
 		n.names.Routers.Add(row.RouterName, row.RouterID)

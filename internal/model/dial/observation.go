@@ -10,32 +10,32 @@ import (
 	"zlog/internal/input/record"
 )
 
-// observation is one line about one dial. Once folded, it may stand for many similar dials.
+// An observation is one line about one dial. Once folded, it stands for a run of similar dials.
 type observation struct {
 	*kind
 	line      int
-	seq       int          // its position among those of its process
-	time      time.Time    // on the clock of its log
+	seq       int          // the position among the observations of its process
+	time      time.Time    // of the first dial, on the clock of the log
 	service   string       // the name, or else the ID; it may come from another line
 	circuit   uint64       // see record.CircuitKey
 	match     *event.Match // nil for a success
 	clientKey string       // the client's canonical name across all logs; see Network.identifyClients
 
-	folded  bool            // it summarizes several lines; see folder
+	folded  bool            // the observation stands for several lines; see folder
 	refuted bool            // a host's next line, which may since have been folded, shows that the dial failed
-	canFold bool            // it is neither recent nor quotable, so it may be folded into a run
+	canFold bool            // the line is neither recent nor quotable
 	repeats []time.Duration // from the first dial to each later one
-	dials   int             // number of dials that it stands for
-	span    time.Duration   // from the first of them to the last
+	dials   int             // how many dials the observation stands for
+	span    time.Duration   // from the first dial to the last
 }
 
-// A kind is what the observations share whose lines differ only in time and circuit.
+// A kind holds what the observations share whose lines differ only in their time and their circuit.
 type kind struct {
 	log      *processLog
-	source   string // the file that has its lines
-	loggedBy string // the step that logged it
+	source   string // the file that has the lines
+	loggedBy string // the step whose node logged the lines
 	ok       bool
-	isEvent  bool   // it is a circuit event, not a log line
+	isEvent  bool   // the lines are circuit events, not log messages
 	step     string // the step that failed; stepUnsure if this line cannot tell
 	reason   string
 
@@ -43,10 +43,10 @@ type kind struct {
 	peer, clientID, client   string // the client's hostname or ID as its router logs it, its identity ID, and its name
 	server                   string
 
-	run *observation // see folder.fold
+	run *observation // the latest run of this kind; see folder.fold
 }
 
-// observe fills in the observation k for a match of a line. Only failures keep their text.
+// observe fills in an observation from the ith match of a line. Only a failure keeps the text of its line.
 func (n *Network) observe(o *observation, line *record.Line, i int) {
 	l := o.log
 	l.latest = line.Time
@@ -80,6 +80,7 @@ func (n *Network) kindsOf(line *record.Line) []*kind {
 	return n.kinds[line.Series]
 }
 
+// newKind returns the kind of the lines that resemble model, or nil if they are about no dial.
 func (n *Network) newKind(model *event.Match) *kind {
 	if model.Effect != effect.Dial {
 		return nil

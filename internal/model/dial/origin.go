@@ -10,8 +10,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// An origin is what lies behind the error with which dials fail. "No terminators", for example, is what the controller
-// reports whether the hosting tunneler stopped, lost its router or lost its Bind policy.
+// An origin is what lies behind the error with which dials fail. For example, the controller reports "no terminators"
+// whether the hosting tunneler stopped, lost its router or lost its Bind policy.
 type origin struct {
 	step, why string
 	proof     []*event.Match    // may contain nil
@@ -31,8 +31,8 @@ var (
 	hostIsGone   = []string{"nobody-hosts", "host-left", "host-silent"}
 )
 
-// origins follows the error of some dials back to its cause. A host loses its router connection whether it stops or its
-// router does, so that row comes after both.
+// origins follows the error of some dials back to its cause. A hosting tunneler loses its router connection if either
+// it or its router stops, so the row about that connection comes after both of those.
 var origins = table.New([]table.Row[inquiry, *origin]{
 	// The hosting tunneler logs its shutdown at 09:00, and dials find no terminator from 09:01.
 	{Name: "host-stopped", Says: "The hosting tunneler had stopped.",
@@ -138,17 +138,19 @@ func forReasons(reasons []string, find func(inquiry) *origin) func(inquiry) (*or
 	}
 }
 
-// inHostLogs is forReasons for an origin in the log of a process that hosts the service.
+// inHostLogs is forReasons for a row that looks at the log of each process that hosts the service.
 func inHostLogs(reasons []string, find func(inquiry, *processLog) *origin) func(inquiry) (*origin, bool) {
 	return forReasons(reasons, func(q inquiry) *origin { return q.firstOrigin(q.hostLogs(q.Service), find) })
 }
 
-// inAnyLog is forReasons for an origin in the log of a process that should host the service.
+// inAnyLog is forReasons for a row that looks at every log, because a process that should host the service may never
+// have done so.
 func inAnyLog(reasons []string, find func(inquiry, *processLog) *origin) func(inquiry) (*origin, bool) {
 	return forReasons(reasons, func(q inquiry) *origin { return q.firstOrigin(q.orderedLogs, find) })
 }
 
-// firstOrigin returns the origin in the first of some logs that has one, and names its process as the host.
+// firstOrigin returns the first origin that find returns for one of logs, and records the writer of that log as the
+// host.
 func (q inquiry) firstOrigin(logs []*processLog, find func(inquiry, *processLog) *origin) *origin {
 	for _, l := range logs {
 		if o := find(q, l); o != nil {
@@ -159,7 +161,7 @@ func (q inquiry) firstOrigin(logs []*processLog, find func(inquiry, *processLog)
 	return nil
 }
 
-// atHost returns an origin at the hosting tunneler if a line exists and a condition holds.
+// atHost returns an origin at the hosting tunneler, or nil if proof is nil or holds is false.
 func atHost(why string, proof *event.Match, holds bool) *origin {
 	if proof == nil || !holds {
 		return nil
@@ -173,6 +175,7 @@ func (q inquiry) lacksHost() bool { return q.firstHostLog(q.Service) == nil }
 // isHost reports whether l is the log of a process that hosts any service.
 func (l *processLog) isHost() bool { return len(l.hosts) > 0 || l.steps["host"] }
 
+// lostEdgeRouters returns an origin if all edge router connections of a hosting tunneler were down, and otherwise nil.
 func (q inquiry) lostEdgeRouters(host *processLog) *origin {
 	all := q.connectionsDuring(q.Dial, host, diagnosis.EdgeRouter)
 	c := q.lastLost(q.Dial, all)
@@ -186,8 +189,8 @@ func (q inquiry) lostEdgeRouters(host *processLog) *origin {
 	}
 }
 
-// offlineTerminatingRouter finds the first terminating router that is offline. All of them must be, unless the
-// controller has said that one is.
+// offlineTerminatingRouter returns an origin at the first terminating router that was offline, or nil. All terminating
+// routers must have been offline, unless the controller's error says that one was.
 func (q inquiry) offlineTerminatingRouter() *origin {
 	var outages []routerOutage
 	for _, name := range q.terminatingRouters(q.Dial) {
@@ -219,8 +222,8 @@ func (q inquiry) offlineTerminatingRouter() *origin {
 	return found
 }
 
-// offlineInitiatingRouter needs the log of the client's router. A controller's cannot tell a stopped router from one
-// that lost its control channel.
+// offlineInitiatingRouter returns an origin at the client's router if that router's own log shows that it stopped or
+// lost its controllers. A controller's log cannot tell those two apart.
 func (q inquiry) offlineInitiatingRouter() *origin {
 	name := q.decisive[len(q.decisive)-1].log.ingress
 	switch o := q.outageOf(q.Dial, name, q.logsOfRouter(name)); {

@@ -12,9 +12,11 @@ import (
 )
 
 const (
-	// maxOutagePause is the longest pause between the failures of one outage, as in an incident.
+	// maxOutagePause is the longest pause between the failed dials of one outage. Package link splits failures at the
+	// same pause.
 	maxOutagePause = 4 * event.Related
-	// staggered is how much later than one service another must still work to show that its failure has another cause.
+	// staggered is how long into the outage of one service another must still work, to show that the two outages have
+	// different causes.
 	staggered = 3 * event.Nearby
 )
 
@@ -23,7 +25,7 @@ type Outage struct {
 	Services   []string
 	From, Last time.Time
 	Failures   []time.Time // in order
-	AtBackend  bool        // the overlay delivers the dials
+	AtBackend  bool        // the dials reach the hosting tunneler, and fail at the backend server
 }
 
 // serviceOutage is the part of an Outage that concerns one service.
@@ -34,14 +36,14 @@ type serviceOutage struct {
 	total   bool // hardly any dial succeeds
 }
 
-// A server is a backend as one hosting process sees it.
+// A server is a backend address as one hosting process sees it.
 type server struct {
 	from    *processLog
 	address string
 }
 
-// SeparateOutages returns the outages that overlap a period, in order of their first service. Services share one unless
-// the logs show that they fail for different causes. Those whose failures are too brief to report are left out.
+// SeparateOutages returns the outages that overlap a period. Services share an outage unless the logs show that they
+// fail for different causes. Services whose failures are too brief to report are left out.
 func (n *Network) SeparateOutages(from, to time.Time) []Outage {
 	var groups [][]*serviceOutage
 	for _, service := range textutil.SortedKeys(n.byService) {
@@ -132,7 +134,8 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 	return a.total && b.total && (n.workedDuring(a, b) || n.workedDuring(b, a))
 }
 
-// workedDuring reports whether the service of o was dialed while other was well under way, before or after o itself.
+// workedDuring reports whether the service of o had a successful dial in the middle of the outage other, before or
+// after o.
 func (n *Network) workedDuring(o, other *serviceOutage) bool {
 	from, to := other.From.Add(staggered), other.Last.Add(-staggered)
 	return slices.ContainsFunc(n.Successes(o.Services[0], from, to), func(at time.Time) bool {
@@ -140,10 +143,10 @@ func (n *Network) workedDuring(o, other *serviceOutage) bool {
 	})
 }
 
-// is reports whether two servers are the same.
+// is reports whether two servers have the same address on the same host.
 func (s server) is(other server) bool { return s.address == other.address && s.isAt(other) }
 
-// isAt reports whether two servers are on one host.
+// isAt reports whether two servers are on one host. A loopback address is a different host for each hosting process.
 func (s server) isAt(other server) bool {
 	host := func(address string) string {
 		if port := strings.LastIndexByte(address, ':'); port >= 0 {

@@ -10,25 +10,25 @@ import (
 
 type logKey struct{ source, stream string }
 
-// processLog is the output of one process.
+// A processLog holds what the log of one process says about dials, and the state of that process at the end of its log.
 type processLog struct {
 	source, stream string
 	order          int
 	observations   []*observation
 	observed       int             // how many observations there were before folding
 	failures       []*observation  // cache for failuresBefore
-	latest         time.Time       // time of its last match
-	hasDates       bool            // its timestamps include the day
-	clockOffset    time.Duration   // its clock minus the common clock
-	nodeOffset     time.Duration   // the same, as far as it is known without comparing dials
+	latest         time.Time       // the time of the last match
+	hasDates       bool            // the timestamps do not just count seconds since startup
+	clockOffset    time.Duration   // the clock of the log minus the common clock
+	nodeOffset     time.Duration   // clockOffset before undated logs are placed
 	isPlaced       bool            // clockOffset is known
-	steps          map[string]bool // the steps at which it saw dials
+	steps          map[string]bool // the steps for which the log has observations
 	client         string          // a tunneler's identity
 	router         string          // a router's ID, or its name if only that is known
 	ingress        string          // the edge router that a tunneler last connected to
 	hasStartup     bool            // the log includes the startup, at which a tunneler lists all its services
 	intercepts     bool
-	logsRecoveries bool   // it has lines below the warning level, as recoveries are
+	logsRecoveries bool   // the log has lines below the warning level
 	version        string // the version at the last startup
 
 	// These maps are keyed by service name.
@@ -40,7 +40,7 @@ type processLog struct {
 	removed      map[string]*event.Match // the service was removed from the identity
 
 	authFailure *event.Match // authentication failed and has not succeeded since
-	authRetry   *event.Match // its last failure
+	authRetry   *event.Match // the last failed attempt since authFailure
 	exit        *event.Match // the process exited and has not restarted
 
 	connections connection.Log
@@ -75,7 +75,7 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 	return l
 }
 
-// recordNamesAndState records what a line says about names and about the state of its process.
+// recordNamesAndState records the names and the IDs in the line m, and what m says about the state of its process.
 func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 	get := m.Capture
 	service := get("service")

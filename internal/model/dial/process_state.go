@@ -11,8 +11,8 @@ import (
 	"zlog/internal/model/health"
 )
 
-// isLoggedOut reports whether a tunneler's failure to authenticate can explain d. A log of warnings has no line for the
-// next login, so there the failure must have lasted, or be recent.
+// isLoggedOut reports whether the tunneler that wrote l was not authenticated when the dials of d failed. A log with
+// only warnings would not show the next successful authentication, so there the failures must have lasted or be recent.
 func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 	if l.authFailure == nil {
 		return false
@@ -26,8 +26,9 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 	return (lasted || beganTogether) && n.stillApplies(d, l.authFailure)
 }
 
-// stillApplies reports whether a line that no recovery follows can explain the last failure. It assumes so if the two
-// clocks cannot be compared. In a log that would not show the recovery, the line must be recent.
+// stillApplies reports whether the state that the line m reports, and that no logged recovery ended, can explain the
+// last failure of d. It assumes so if the two clocks cannot be compared. In a log that would not show a recovery, m
+// must be recent.
 func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	last := d.lastFailure()
 	l := n.logOf(m)
@@ -40,8 +41,8 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
 }
 
-// connectionsDuring returns the connections of a kind that the process of l had at the time of the last failure, or at
-// the end of its log if the two clocks cannot be compared.
+// connectionsDuring returns the connections of one kind that the process of l had at the last failure of d, or at the
+// end of its log if the two clocks cannot be compared.
 func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
 	at := l.latest
 	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.isPlaced) {
@@ -50,7 +51,7 @@ func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkK
 	return n.spans[n.nodeOf(l)].At(at.Add(-l.nodeOffset)).OfKind(kind)
 }
 
-// lastLost returns the connection that was lost last if all of some are down, and nil otherwise.
+// lastLost returns the connection that was lost last, if every connection in all is down. Otherwise it returns nil.
 func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
 	for _, last = range all {
 		if last.State != connection.Down || last.Until.IsZero() && !n.stillApplies(d, last.Match) {
@@ -110,19 +111,19 @@ func (n *Network) logsOfRouter(name string) []*processLog {
 	})
 }
 
-// routerOutage is the evidence that a router was stopped or had no controller.
+// A routerOutage is the evidence that a router was stopped or had no controller. Each line may be nil.
 type routerOutage struct {
 	name         string
-	stopped      *event.Match // from its own log
-	lost, retry  *event.Match // from its own log
-	disconnected *event.Match // from a controller's log
-	logged       bool         // its own log is available
+	stopped      *event.Match // the router's line about its shutdown
+	lost, retry  *event.Match // the router's lines about the lost control channel, and a failed reconnect
+	disconnected *event.Match // a controller's line about the lost control channel
+	logged       bool         // the router's log was provided
 }
 
 func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.disconnected) != nil }
 
-// outageOf returns the state of a router at the time of the last failure. A router that any controller still has a
-// connection to is not disconnected.
+// outageOf returns the state of a router at the last failure of d. logs are the router's own logs. A router that any
+// controller is still connected to does not count as disconnected.
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o := routerOutage{name: name, logged: len(logs) > 0}
 	connected := false

@@ -11,11 +11,11 @@ import (
 	"zlog/internal/model/health"
 )
 
-// A route is the dials of one client to one service. An empty field stands for all.
+// A route returns the route on which a success shows that the failure o is over.
 type route struct{ service, client string }
 
-// Recovery returns when any log first shows that the dials which failed at the end of an outage work again, or the zero
-// time.
+// Recovery returns when any log first shows that the dials which failed at the end of the episode e work again, or the
+// zero time.
 func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	failures := n.failuresBefore(e.Lines[len(e.Lines)-1], min(e.Last.Sub(e.From), health.RetryGap))
 	routes := map[route]string{}
@@ -26,7 +26,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 			}
 			routes[o.route()] = o.reason
 		}
-		if o.service != "" { // other clients may not dial again
+		if o.service != "" { // any client's success counts, because the others may not dial again
 			routes[route{service: o.service}] = o.reason
 		}
 	}
@@ -43,8 +43,9 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	return at
 }
 
-// ServiceRecovery is Recovery for the dials of one service in a period. awaited is set if there is none, although the
-// logs showed successful dials before, or the creation of the terminator that it lacks.
+// ServiceRecovery returns when a service first worked again after e, or the zero time. awaited is set if it did not,
+// although the logs would show it: they have earlier successful dials, or the creation of the terminator that the
+// service lacks.
 func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
 	reason := ""
 	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {
@@ -59,7 +60,8 @@ func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Tim
 	return at, at.IsZero() && len(successes) > 0 && successes[len(successes)-1].Sub(e.Last) < event.Simultaneous
 }
 
-// recoveryOn returns the first sign that the dials on a route, which last failed for a reason, work again after e.
+// recoveryOn returns the first sign after e that the dials on a route work again. Depending on the reason of the last
+// failure, a new terminator or a router's reconnect counts as well as a successful dial.
 func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time {
 	next := e.NextSuccess(n.successesOn(r))
 	if isServiceWide(reason) {
@@ -71,9 +73,9 @@ func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time
 	return next
 }
 
-// RouteSuccesses returns the times, in order, at which the dials that failed with some lines of one node worked or got
-// the terminator that they lacked. It returns none if they were on several routes. logged reports whether that node
-// logs its own successful dials of the service.
+// RouteSuccesses returns the times, in order, at which the route of some failed dials worked or got the terminator that
+// it lacked. lines are the lines of one node about those dials, and the result is empty if they are on several routes.
+// logged reports whether that node logs its own successful dials of the service.
 func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool) {
 	var first *observation
 	for _, m := range lines {
@@ -104,7 +106,7 @@ func (n *Network) RouterReturned(failures health.Outage) bool {
 	return !at.IsZero() && at.Sub(failures.Last) < propagationDelay
 }
 
-// lastHostedBefore returns the last time that a service got a terminator before one of its dials found none.
+// lastHostedBefore returns the last time at which the service got a terminator before one of the failures found none.
 func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
 	for _, o := range failures {
 		hosted := n.hostedAt[o.service]
@@ -115,7 +117,8 @@ func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
 	return last
 }
 
-// routerReturn returns the first time after another at which a router reconnected that had disconnected at about onset.
+// routerReturn returns when a router that lost its control channel at about onset first reconnected, later than after.
+// It returns the zero time if none did.
 func (n *Network) routerReturn(onset, after time.Time) (at time.Time) {
 	for _, all := range n.spans {
 		for _, s := range all.After(onset.Add(-propagationDelay)) {
@@ -133,8 +136,8 @@ func (n *Network) routerReturn(onset, after time.Time) (at time.Time) {
 // firstKnown returns the earlier of two times, either of which may be zero.
 func firstKnown(a, b time.Time) time.Time { return event.Earlier(cmp.Or(a, b), cmp.Or(b, a)) }
 
-// failuresBefore returns the failed dials, in order, that the log of a line shows in a period that ends with it. It
-// returns nil if the line is about none of them.
+// failuresBefore returns the failed dials, in order, that the log of m shows in the period that ends with m. It returns
+// nil if m is about none of them.
 func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observation {
 	l := n.logOf(m)
 	if l == nil || !l.hasDates {
@@ -154,7 +157,7 @@ func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observ
 	return l.failures[after(at.Add(-period)):after(m.LastAt)]
 }
 
-// isServiceWide reports whether a failure reason affects every client alike, so that the success of any ends it.
+// isServiceWide reports whether a reason affects every client alike, so that the success of any client ends the outage.
 func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
 
 // route returns the dials whose success shows that a failure is over.

@@ -9,7 +9,8 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// recordAffectedScope records who is affected if some dials still succeed, because that narrows down the cause.
+// recordAffectedScope sets d.scope to a sentence on who is affected, if some dials still succeed. That narrows down the
+// cause.
 func (n *Network) recordAffectedScope(d *Dial) {
 	since := d.Since()
 	successes := slices.DeleteFunc(slices.Clone(d.successes), func(o *observation) bool {
@@ -29,7 +30,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	}
 	working := slices.DeleteFunc(successes, func(o *observation) bool { return !unaffected[o.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
-	if d.Step == "controller" || d.Step == "path" { // these affect a whole router, whose other clients may not be known
+	if d.Step == "controller" || d.Step == "path" { // these affect all clients of a router
 		d.scope = others + " can still dial the service."
 		return
 	}
@@ -68,7 +69,8 @@ func clientsOf(observations []*observation) map[string]bool {
 	return clients
 }
 
-// onlyFailingServer returns the backend address that all failures share, provided that another one works.
+// onlyFailingServer returns the backend address that all failures share, provided that dials to another address
+// succeed. Otherwise it returns "".
 func onlyFailingServer(failures, successes []*observation) string {
 	server := ""
 	for _, o := range failures {
@@ -95,8 +97,8 @@ func (n *Network) failingClient(d *Dial) string {
 	return name
 }
 
-// CommonFactor returns a sentence on what the failed dials of some services have in common during a period in which
-// others succeeded, or "".
+// CommonFactor returns a sentence that names the router, the controller or the client behind nine in ten failed dials
+// of some services, in a period in which other dials succeeded. It returns "" if there is no such node.
 func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 	const minDials = 5
 	var failures []*observation

@@ -1,6 +1,7 @@
 package dial
 
-// nameServices learns the names of services from the dials that one line logs by ID and the same or another by name.
+// nameServices learns the name of each service ID, from lines that have both, and from circuits that one line logs with
+// the ID and another with the name.
 func (n *Network) nameServices() {
 	byCircuit := map[uint64]string{}
 	for _, l := range n.orderedLogs {

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/model/health"
 )
 
-// SustainedOutages returns the periods in which dials kept failing for minutes: those of a service, a terminating
-// router, a client or the whole network. observed is how long the logs are.
+// SustainedOutages returns the periods in which dials kept failing for minutes, for one service, one terminating
+// router, one client or the whole network. observed is the time that the logs cover.
 func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage) {
 	if !n.failed {
 		return nil
@@ -23,8 +23,8 @@ func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage)
 	return all
 }
 
-// subjectPools returns a pool for each service, and for each client of the dials that it could not get to a router.
-// The terminating router stands in for a service that no log names.
+// subjectPools returns a pool of failed dials for each service, and for each client that could not reach a router.
+// Dials whose service no log names are pooled by their terminating router.
 func (n *Network) subjectPools() (pools []health.Pool) {
 	add := func(failures []*observation, successes func(from, to time.Time) []time.Time) {
 		p := poolOf(failures)
@@ -65,8 +65,8 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 	return pools
 }
 
-// networkPool returns all dials that failed for good. No one service may account for enough of them, and many lines
-// name none.
+// networkPool returns one pool of all dials that finally failed. No single service may have enough failed dials, and
+// many lines name no service.
 func (n *Network) networkPool() health.Pool {
 	var failures []*observation
 	for _, l := range n.orderedLogs {

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// outcomes returns the observations of a service that show how a dial ended, in order. An empty service stands for all,
-// including those that no line names.
+// outcomes returns the observations of a service that show how a dial ended. The empty service stands for all,
+// including the dials whose service no line names.
 func (n *Network) outcomes(service string) []*observation {
 	service = n.names.Services.Name(service)
 	if known, ok := n.outcomesOf[service]; ok {
@@ -51,7 +51,7 @@ func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally 
 	return tally
 }
 
-// currentTally counts the dials during the failures with which the logs of a service end.
+// currentTally counts the dials during the current outage of d.
 func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
 	if d.Since().IsZero() {
 		return diagnosis.DialTally{Service: d.Service, Failed: countDials(d.failing)}
@@ -59,7 +59,8 @@ func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
 	return n.Tally(d.Service, d.Since(), d.lastFailure().lastTime())
 }
 
-// stateOf says how some dials, which must be in order, last went. It returns nil if there are none.
+// stateOf returns whether the last of some dials failed, and since when. dials must be in order. It returns nil if
+// there are none.
 func stateOf(dials []*observation) (state *diagnosis.DialState) {
 	for _, o := range dials {
 		if o.ok {
@@ -86,6 +87,8 @@ func (n *Network) CountFailed(services []string, nodes map[string]bool, from, to
 	return countDials(failures)
 }
 
+// selectDials returns the parts of the observations in all that are in [from, to] and succeeded or, if ok is false,
+// failed.
 func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*observation) {
 	for _, o := range all {
 		if o.ok == ok {
@@ -97,8 +100,8 @@ func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*o
 	return selected
 }
 
-// Successes returns the times, in order, at which dials of a service succeeded within a period. They include at least
-// the last success before it and the first one after it.
+// Successes returns the times, in order, at which dials of a service succeeded within a period. The result may have
+// more, and includes at least the last success before the period and the first after it.
 func (n *Network) Successes(service string, from, to time.Time) (times []time.Time) {
 	for _, o := range n.outcomes(service) {
 		if !o.ok {
@@ -144,9 +147,9 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 	return made
 }
 
-// HostSuccesses returns the sorted times at which a hosting node, whose log ends at end, connected a dial to the
-// backend of a service. A host logs that a dial arrived, and nothing more unless it fails, so an arrival that no
-// failure follows is a success. logged is false if its log has no arrivals.
+// HostSuccesses returns the sorted times at which a hosting node connected a dial to the backend of a service. A
+// hosting tunneler logs that a dial arrived, and nothing more unless the dial fails, so an arrival that no failure
+// follows is a success. end is the end of the node's log. logged is false if that log has no arrivals.
 func (n *Network) HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool) {
 	var all []*observation
 	for _, l := range n.orderedLogs {
@@ -162,16 +165,17 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 	}
 	superseded := supersededObservations(all)
 	all = slices.DeleteFunc(all, func(o *observation) bool {
-		return superseded[o] || end.Sub(o.nodeTime()) < routerWait // it may still fail
+		return superseded[o] || end.Sub(o.nodeTime()) < routerWait // the dial may still have failed after the log ended
 	})
 	return timesOf(all, true, (*observation).nodeTime), logged
 }
 
-// nodeTime returns the time of o on the clock of the findings, on which a log without dates is not placed.
+// nodeTime returns the time of o on the clock that findings use. Unlike firstTime, it does not shift a log without
+// dates.
 func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.nodeOffset) }
 
-// Unrecovered returns the services of which the last dials failed, within an hour of the end of the logs or for
-// minutes.
+// Unrecovered returns a tally for each service whose last dials failed. Those failures must be within an hour of end,
+// the end of the logs, or must have lasted for minutes.
 func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 	const minLastingDials = 5
 	if !n.failed {
@@ -195,9 +199,9 @@ func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 	return all
 }
 
-// ServicesCutOff returns the services of which some nodes logged several dials, within a period, that failed for want
-// of a connection. Such a line often leaves the service to another log. If links are down, a missing path counts on
-// any node.
+// ServicesCutOff returns the services with at least three dials, within a period, that failed on one of some nodes
+// because a connection was down. The line about such a dial often leaves the service to another log. If linksDown is
+// set, a dial that found no path counts on any node.
 func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.Time) (services []string) {
 	const minDials = 3
 	for _, service := range textutil.SortedKeys(n.byService) {

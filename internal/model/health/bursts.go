@@ -13,7 +13,7 @@ type burst struct {
 	*run
 	outage    *run
 	alike     []*run // the other runs near the outage that have the error and the service of the burst
-	follows   bool   // it comes after the outage
+	follows   bool   // the burst comes after the outage
 	recovered bool   // the service worked between the burst and the outage
 	awaited   bool   // the logs have successes of the service, so they would show a recovery
 }

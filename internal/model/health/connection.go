@@ -19,7 +19,7 @@ type Span struct {
 	Until    time.Time        // when the next span began or the process exited; zero if neither is logged
 	Recovery *Span            // the next span, if the connection came up
 	Attempts []*event.Match   // the failed attempts to connect
-	Witness  string           // the node that logged it, if that is not the node whose connection it is
+	Witness  string           // the node that logged the change, if the connection is another node's
 }
 
 // Spans are those of one node, in order of their start.

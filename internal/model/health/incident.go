@@ -11,7 +11,7 @@ import (
 // An Incident is what the logs show about some failures with one cause.
 type Incident struct {
 	Lead       Symptom   // the failure that is closest to the cause
-	Symptoms   []Symptom // those whose times can be trusted
+	Symptoms   []Symptom // the failures whose times can be trusted
 	From, Last time.Time // the first and the last failure
 	// ObservedUntil is the end of the logs that would show another failure.
 	ObservedUntil time.Time

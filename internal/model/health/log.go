@@ -11,11 +11,11 @@ import (
 type Log struct {
 	Begin, End time.Time
 	NetworkEnd time.Time   // when most logs end; zero if there are too few
-	Starts     []time.Time // of its program, in order
-	Wakings    Periods     // of its host
+	Starts     []time.Time // when the program started, in order
+	Wakings    Periods     // when the host woke from sleep
 
-	HidesSuccesses bool // it has only warnings and errors
-	SilentWhenWell bool // its program logs nothing while all is well
+	HidesSuccesses bool // the log has only warnings and errors
+	SilentWhenWell bool // the program logs nothing while all is well
 
 	idle Periods
 }

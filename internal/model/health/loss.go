@@ -11,7 +11,7 @@ import (
 type LossContext struct {
 	PeerBack       time.Time             // when a Raft peer that had exited was running again
 	PeerStayedDown bool                  // the peer logged its exit, and no start after that
-	Incident       *diagnosis.Occurrence // the one that accounts for the loss, or nil
+	Incident       *diagnosis.Occurrence // the incident that accounts for the loss, or nil
 }
 
 // A LossEnd is how a span ended in which a connection was down.

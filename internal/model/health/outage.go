@@ -13,7 +13,7 @@ import (
 // occurrences are all derived from such periods.
 type Outage struct {
 	From, Last time.Time // of the first and last failure
-	Until      time.Time // when it ended; zero if it is open
+	Until      time.Time // when the outage ended; zero if it is open
 	End        Ending
 	Lines      []*event.Match
 }
@@ -54,7 +54,7 @@ type Track struct {
 	Gap       time.Duration                          // the silence that separates outages; 0 if silence means nothing
 	Limit     time.Duration                          // how long a retried failure may last; 0 for other failures
 
-	OnDemand      bool // it fails only when a client makes a request
+	OnDemand      bool // the operation happens only at a client's request
 	NeverSucceeds bool // the log has no success line about any subject
 }
 
@@ -103,7 +103,7 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 		floor = DemandPatience
 	}
 	switch {
-	case e.End == PeerSuccess && quiet < min(event.Nearby, e.requiredSilence(0)): // it has paused for longer before
+	case e.End == PeerSuccess && quiet < min(event.Nearby, e.requiredSilence(0)): // the failures paused longer before
 		e.End = Open
 	case pattern == "" && (e.End != Open || loggedOnce), pattern == diagnosis.Persistent && e.End == Success:
 	case quiet <= e.requiredSilence(floor):

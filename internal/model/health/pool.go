@@ -12,7 +12,7 @@ const minDials = 6
 
 // A Pool is the failed dials that can add up to one outage. Each node may have seen too few of them to tell.
 type Pool struct {
-	Failures []time.Time // of their lines, in order
+	Failures []time.Time // the times of the failed dials' lines, in order
 	// Dials returns how many dials failed in a period. Several hops may have logged each of them.
 	Dials func(from, to time.Time) int
 	// Successes returns the times, in order, that end an outage. It may be nil.

@@ -28,7 +28,7 @@ type Retries struct {
 	NeverSucceeds bool           // the log has no success line about any subject
 
 	Dials     Dials
-	Sustained []Outage                // those of the whole network in which these failures keep dials from working
+	Sustained []Outage                // the periods in which dials kept failing, perhaps due to Lines
 	Isolated  func(*event.Match) bool // see Series.Isolated
 	Stray     func() Periods          // see Series.Stray; rarely needed
 	Expected  func(*Outage) bool      // reports whether a planned event excuses an episode
@@ -82,9 +82,9 @@ type Problem struct {
 	Provisional bool
 	// NextSuccess is set if it came so long after Last that the time of the recovery is unknown.
 	NextSuccess time.Time
-	DecidedBy   table.Rule // the row of alarms that reported it
+	DecidedBy   table.Rule // the row of alarms that reported the problem
 
-	list int // its index in the result of Judge
+	list int // the index of the problem's list in the result of Judge
 }
 
 // Judge splits the failures into episodes, and applies the table alarms. It returns the problems of each subject, in
@@ -104,7 +104,7 @@ func (r Retries) Judge() (problems [][]Problem, interruptions []Outage) {
 	}
 	for _, b := range r.backlogs {
 		for i := range b.episodes {
-			if e := &b.episodes[i]; r.exceedsNoise(e) && r.isOpenAtEnd(e) { // it is stray, but the answer mentions it
+			if e := &b.episodes[i]; r.exceedsNoise(e) && r.isOpenAtEnd(e) { // stray, but the answer mentions it
 				e.End = Unobserved
 			}
 		}

@@ -39,9 +39,9 @@ type Candidate struct {
 	Stack     *event.Match        // the stack trace that follows the last line, if any
 	Unknown   *rules.UnknownGroup // for an Unknown
 	Outcome   *evidence.Outcome   // for a Check
-	Others    []*Candidate        // for a Check, its failures for other subjects
-	Symptom   bool                // its rule says that something failed, but not why
-	DependsOn []string            // the operations whose failure can cause it
+	Others    []*Candidate        // for a Check, the failures of the same check for other subjects
+	Symptom   bool                // the rule says that something failed, but not why
+	DependsOn []string            // the operations whose failure can cause the symptom
 	// Lines are the log lines that show it, in order.
 	Lines []*event.Match
 

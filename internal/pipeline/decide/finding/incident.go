@@ -22,7 +22,8 @@ type Edge struct {
 	Line             *event.Match
 }
 
-// A Failure is one run of a candidate: its observers fail at one layer toward its targets, for one reason.
+// A Failure is the outages of a candidate up to a long pause. Its observers fail at one layer toward its targets, for
+// one reason.
 type Failure struct {
 	Of          *Linked
 	Lines       []*event.Match
@@ -36,11 +37,11 @@ type Failure struct {
 	Edges              []Edge
 
 	Own       bool // the observers report something about themselves
-	Vague     bool // it names neither an error nor a target
-	OnDemand  bool // it shows only when a client makes a request, so it may start late and pause
-	Displaced bool // its timestamps are far outside the period of the other logs
+	Vague     bool // the lines name neither an error nor a target
+	OnDemand  bool // only requests show the failure, so its lines may start late and pause
+	Displaced bool // the timestamps are far outside the period of the other logs
 
-	JoinedBy table.Rule // why it is part of its incident; zero for the failure that the others joined
+	JoinedBy table.Rule // the row that added the failure to its incident; zero for the first failure
 }
 
 // An Incident is a set of failures with one cause.
@@ -49,21 +50,21 @@ type Incident struct {
 	health.Outcome
 
 	Fault     *Fault        // set if the cause follows from the failing connections
-	Changes   []Change      // shortly before it, in order
-	Cause     *event.Match  // a line just before it whose signature produces such failures; may be nil
+	Changes   []Change      // the changes shortly before the incident, in order
+	Cause     *event.Match  // an earlier line whose signature produces such failures; may be nil
 	CauseOn   inventory.Set // the entities that Cause names
-	Clues     []Clue        // other lines that may explain it, the best first
-	Schedule  *Schedule     // set if it is one of several at a steady interval
+	Clues     []Clue        // other lines that may explain the incident, the best first
+	Schedule  *Schedule     // set if the incident returns at a steady interval
 	Arguments []Argument    // the explanations that were tested
 	Services  inventory.Set // the services whose dials or binds fail
-	Dialers   inventory.Set // the clients that are known to fail to dial them
+	Dialers   inventory.Set // the clients that are known to fail to dial Services
 	// NewMessages has the first line of each type of message that was new as it began.
 	NewMessages []*event.Match
 	// Working means that dials succeeded during the incident, and none failed.
 	Working bool
 	// Of the tunnelers that logged failures, those that had no edge router at all, and those that kept one.
 	Stranded, Connected inventory.Set
-	Routers             []string // those that Connected kept, if all had the same ones and no others
+	Routers             []string // the routers that Connected kept, if all had exactly the same
 }
 
 // Lead returns the failure that is closest to the cause.
@@ -71,22 +72,22 @@ func (inc *Incident) Lead() *Failure { return inc.Members[0] }
 
 // A Fault is the cause of an incident and its place, where they are more than its lead says.
 type Fault struct {
-	ID            string        // names its text in the pack
-	Reason        *rules.Reason // the error that states it; nil if it follows from the edges
+	ID            string        // the ID of the fault's text in the pack
+	Reason        *rules.Reason // the error that states the fault; nil if the fault was inferred
 	Place, Others inventory.Set // the nodes at fault, and their peers
-	Edges         []Edge        // the connections that show it, the most telling first
-	Trigger       *event.Match  // the node's own line about it, if any
-	IsShared      bool          // all its peers fail at once, so Place is at fault although it reports them
+	Edges         []Edge        // the connections that show the fault, the most telling first
+	Trigger       *event.Match  // the line of Place about the fault, such as a shutdown; may be nil
+	IsShared      bool          // Place reports that all peers fail at once, and so is itself at fault
 	Outbound      bool          // the failing connections start at Place
-	Observation   bool          // it says only what failed, and Place is not known to be at fault
+	Observation   bool          // only the failure is known, and Place may not be at fault
 }
 
 // An Argument is the result of testing one explanation against the logs.
 type Argument struct {
 	Fault     *Fault
 	Result    diagnosis.ArgumentKind
-	Facts     []Fact // that decide it
-	Unchecked []Fact // what could have ruled it out
+	Facts     []Fact // the facts that decide the result
+	Unchecked []Fact // the missing facts that could have ruled the explanation out
 }
 
 // A Fact is a clause about the logs, and the line that shows it, if one does.
@@ -118,14 +119,14 @@ func (inc *Incident) Observers(layer rules.Layer) inventory.Set {
 type Change struct {
 	Line        *event.Match
 	Description string // a sentence without its period
-	Related     bool   // it is on the node at fault, or of a kind that can cause the failure
+	Related     bool   // the change is on the node at fault, or can cause such a failure
 }
 
 // A Clue is a line that stands out at the onset of an incident, whether or not a rule knows it.
 type Clue struct {
 	Kind   ClueKind
 	Line   *event.Match
-	Type   string       // of its message
+	Type   string       // the type of the message
 	Former *event.Match // the same message at the previous start, if it had other values
 }
 
@@ -136,7 +137,7 @@ type ClueKind int
 const (
 	LastWords      ClueKind = iota // of a process that ended
 	DifferentStart                 // a startup line that is new, or has other values than before
-	FirstTime                      // its node has not logged this message before
+	FirstTime                      // the node has not logged this message before
 	MissingAtStart                 // a line of the previous start that the latest lacks
 )
 

@@ -23,25 +23,25 @@ type Judged struct {
 	Severity      diagnosis.Severity
 	Confidence    diagnosis.Confidence
 	Nodes         []string
-	First, Last   diagnosis.Time // of its lines
+	First, Last   diagnosis.Time // the times of the first and the last line
 	Count         int
 	Lasting       bool       // see diagnosis.Diagnosis
 	ProvisionalAt time.Time  // likewise
 	LineIDs       [][]string // likewise
 
 	Best         *solve.Solution // the solution that the finding describes
-	Recoveries   []*event.Match  // the lines that ended its occurrences
-	Supporting   []*event.Match  // the lines that its rule lists as evidence
-	Reason       *rules.Reason   // the known error, such as "connection refused", in its last line
-	Transient    bool            // it is a routine event, not a problem
-	Retried      bool            // its lines were judged by episode
-	Recurrence   *Recurrence     // set if it consists of many brief failures
-	Periodic     bool            // on some node, it is a chain of brief failures on a schedule
+	Recoveries   []*event.Match  // the lines that ended the occurrences
+	Supporting   []*event.Match  // the lines that the rule lists as evidence
+	Reason       *rules.Reason   // the known error, such as "connection refused", in the last line
+	Transient    bool            // the finding is a routine event, not a problem
+	Retried      bool            // the lines are failed attempts that are retried
+	Recurrence   *Recurrence     // set if the outage consists of many brief episodes
+	Periodic     bool            // on some node, brief episodes return on a schedule
 	Exits        bool            // for an Unknown: the process exited with this error
-	Conditional  bool            // it is a finding only if it explains another one
-	Unconfirmed  bool            // the input is too short to tell it from a brief disruption
-	Stray        bool            // it is one failure that was not retried, and no problem unless others join it
-	DecidedBy    []table.Rule    // the rows that decided which of its failures are an outage
+	Conditional  bool            // the finding is reported only if it explains another
+	Unconfirmed  bool            // the input is too short to rule out a brief disruption
+	Stray        bool            // one attempt failed, which is no problem unless other failures join it
+	DecidedBy    []table.Rule    // the rows that decided which failures are an outage
 	Bugs         Bugs
 	JudgedOthers []*Judged // Others, judged
 }
@@ -73,7 +73,7 @@ type Recurrence struct {
 type Bugs struct {
 	Confirmed *rules.Signature   // the logged version has this bug
 	Possible  []*rules.Signature // the version is unknown
-	Likely    *rules.Signature   // the one of Possible whose text is the innermost error; may be nil
+	Likely    *rules.Signature   // the bug in Possible whose text is the innermost error; may be nil
 	RuledOut  bool               // only a bug's rule matches the lines, and the version does not have that bug
 }
 

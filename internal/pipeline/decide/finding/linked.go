@@ -13,13 +13,13 @@ type Linked struct {
 	Judged
 
 	Role     diagnosis.Role
-	Explains []string    // the IDs of its consequences
-	Origin   *Linked     // the finding that explains it
-	Incident *Incident   // the incident that it leads and is reported with; nil if it leads none
-	Led      []*Incident // all that it leads, in order
+	Explains []string    // the IDs of the finding's consequences
+	Origin   *Linked     // the finding of which this is a consequence, or nil
+	Incident *Incident   // the incident in Led that the answer describes; nil if Led is empty
+	Led      []*Incident // the incidents that the finding leads, in order
 	// AlsoFollows is set if it leads some incidents and is a consequence in others, which its occurrences leave out.
 	AlsoFollows bool
-	Preceding   *event.Match // an unknown line with a known error, directly before its first line; may be nil
+	Preceding   *event.Match // a line with a known error, directly before the first line; may be nil
 	Impact      *diagnosis.Impact
 	Map         *diagnosis.IncidentMap
 }

@@ -10,10 +10,11 @@ import (
 	"zlog/rules/solve"
 )
 
-// absenceFact says only that a member of the cluster is missing.
+// absenceFact is the fact that a member of the Raft cluster is unreachable. The fact does not say why.
 const absenceFact = "fact:member-away"
 
-// dropExplainedAbsences removes the solutions that say that a member is missing, if another rule says why.
+// dropExplainedAbsences removes each solution that only reports an unreachable member, if another rule reports the
+// cause. A controller that panicked is then reported once, as a panic.
 func (j *judge) dropExplainedAbsences(all []*finding.Judged) {
 	for i := 0; i < len(all) && len(j.Of(absenceFact)) > 0; i++ {
 		c := all[i]
@@ -26,8 +27,8 @@ func (j *judge) dropExplainedAbsences(all []*finding.Judged) {
 	}
 }
 
-// explainsAbsence reports whether c is a fault of the missing member during its absence, which either ends a process or
-// lists the rule about the absence under explains.
+// explainsAbsence reports whether the rule of c found a fault of the absent member during the absence. That rule must
+// be about the end of a process, or must list id, the rule about the absence, under explains.
 func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Match) bool {
 	endsProcess := c.Rule.EffectiveLayer().Depth() <= rules.ProcessLayer.Depth()
 	if !endsProcess && !slices.Contains(c.Rule.Explains, id) {

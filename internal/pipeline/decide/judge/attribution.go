@@ -9,18 +9,20 @@ import (
 	"zlog/rules"
 )
 
-// An attribution records which lines the judged rules already account for: their own, and similar lines from the same
-// time. A rule that is only a symptom leaves its lines to signatures that name a cause.
+// An attribution records which lines the diagnosis rules already account for: the lines in their solutions, and lines
+// of the same signatures from the same time. A rule that only describes a symptom accounts for no lines, so that a
+// signature can still name the cause.
 type attribution struct {
 	lines   map[event.Position]*finding.Judged
 	similar map[similarityKey][]*finding.Judged
 }
 
-// similarityKey groups similar lines.
+// A similarityKey identifies the lines of one signature on one node, or on any node.
 type similarityKey struct{ signature, node string }
 
 const anyNode = ""
 
+// newAttribution returns the attribution for the diagnosis rules in found.
 func newAttribution(found []*finding.Judged) attribution {
 	a := attribution{map[event.Position]*finding.Judged{}, map[similarityKey][]*finding.Judged{}}
 	for _, c := range found {
@@ -46,8 +48,9 @@ func (a attribution) add(k similarityKey, c *finding.Judged) {
 	}
 }
 
-// explains reports whether a rule accounts for a line whose error names the layer at the given depth. A rule about a
-// later layer does not: it only describes the effect, as a link that is down does for an expired certificate.
+// explains reports whether a diagnosis rule accounts for m, whose error is about the layer at the given depth. A rule
+// about a later layer cannot account for m, because that rule describes only the effect. For example, "the link is
+// down" does not account for a line about an expired certificate.
 func (a attribution) explains(m *event.Match, depth int) bool {
 	covers := func(c *finding.Judged) bool {
 		layer := c.Rule.EffectiveLayer()

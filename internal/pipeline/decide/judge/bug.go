@@ -33,8 +33,8 @@ func (j *judge) bugMatches() map[event.Position][]bugMatch {
 	return j.bugs
 }
 
-// judgeBugs compares the logged version with the known bugs that can cause the lines of c. An inconclusive bug is only
-// a possible explanation unless the version is known to have it.
+// judgeBugs compares the logged version with the known bugs that can cause the lines of c, and lowers the confidence of
+// c unless the version is known to have the bug or the lines alone prove it.
 func (j *judge) judgeBugs(c *finding.Judged) {
 	version := j.Node(c.LastLine().Node).Version
 	bug := c.Signature.Bug
@@ -52,8 +52,8 @@ func (j *judge) judgeBugs(c *finding.Judged) {
 	}
 }
 
-// findBugs finds the known bugs that log the same lines as an ordinary signature. The version alone never proves a
-// bug: it must be conclusive, or its text must be the innermost recognized error.
+// findBugs records in c the known bugs that log the same lines as its ordinary signature. An affected version alone
+// never proves a bug. The bug's lines must also be conclusive, or its text must be the innermost recognized error.
 func (j *judge) findBugs(c *finding.Judged) {
 	var all []bugMatch
 	for _, m := range c.Lines {
@@ -62,7 +62,8 @@ func (j *judge) findBugs(c *finding.Judged) {
 	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
 	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
 		if len(x.sig.Frames) == 0 && !strings.Contains(x.Text, x.sig.Panic) {
-			continue // text outside a record matches without the words that tell the bug from the ordinary error
+			// Text outside a log record can match without the words that distinguish the bug from the ordinary error.
+			continue
 		}
 		if j.RulesOutBug(x.sig, x.Match) {
 			continue
@@ -70,7 +71,7 @@ func (j *judge) findBugs(c *finding.Judged) {
 		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
 		r := j.Rules.InnermostReason(x.Text)
 		innermost := x.Capture(rules.InnermostCapture) != ""
-		sufficient := r != nil && r.Class.Layer() != "" // an expired certificate or an exhausted resource
+		sufficient := r != nil && r.Class.Layer() != "" // such as an expired certificate, which needs no bug
 		hasNoOtherCause := x.sig.Bug.IsConclusive() || innermost && !sufficient
 		if has && known && hasNoOtherCause {
 			c.Bugs.Confirmed = x.sig

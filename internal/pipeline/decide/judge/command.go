@@ -26,8 +26,8 @@ func IsCommandOutput(s *finding.Scope, m *event.Match) bool {
 	return slices.ContainsFunc(s.Of(CommandFact), func(run *event.Match) bool { return printed(run, m) })
 }
 
-// resolveByLaterRun marks c as resolved if all its lines are output of commands that later ran without them. If
-// the commands that printed them succeeded nevertheless, c is no problem at all.
+// resolveByLaterRun applies to a pasted terminal session. It marks c as resolved if all lines of c are the output of
+// commands that were later run again without those lines. If the commands succeeded despite the lines, c is no problem.
 func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	runs := j.Of(CommandFact)
 	if len(c.Lines) == 0 {
@@ -54,7 +54,7 @@ func precedesSuccess(m *event.Match, runs []*event.Match) bool {
 	})
 }
 
-// isSuperseded reports whether the command that printed m, a line of c, last ran without a line of c.
+// isSuperseded reports whether the command that printed m was run again, and its last run printed no line of c.
 func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 	i := slices.IndexFunc(runs, func(run *event.Match) bool { return printed(run, m) })
 	if i < 0 {
@@ -70,7 +70,7 @@ func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 	})
 }
 
-// lastRun returns the last run of the same command that has an outcome.
+// lastRun returns the last completed run of the same command as run, which may be run itself.
 func lastRun(run *event.Match, runs []*event.Match) *event.Match {
 	for _, r := range runs {
 		isRerun := r.Source == run.Source && r.Text == run.Text && r.Line > run.Line
@@ -81,7 +81,7 @@ func lastRun(run *event.Match, runs []*event.Match) *event.Match {
 	return run
 }
 
-// printed reports whether m is output of a run.
+// printed reports whether m is in the output of the given run of a command.
 func printed(run, m *event.Match) bool {
 	end, _ := strconv.Atoi(run.Capture(CommandEnd))
 	return run.Source == m.Source && run.Line < m.Line && m.Line <= end

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// A Ledger says, by signature, why its warnings and errors are no finding.
+// A Ledger records, by signature ID, why the warnings and errors of that signature are not reported as a finding.
 type Ledger map[string]diagnosis.Disposition
 
 // seriousness orders the dispositions. A signature gets the most serious one that any of its lines has.
@@ -24,7 +24,8 @@ func (l Ledger) Note(id string, d diagnosis.Disposition) {
 	}
 }
 
-// NoteBrief records how some failures ended that were too brief to be a problem.
+// NoteBrief records the disposition of the lines in some interruptions: recovered if a recovery was logged, and
+// otherwise isolated.
 func (l Ledger) NoteBrief(brief []health.Outage) {
 	for _, e := range brief {
 		d := diagnosis.Isolated
@@ -37,9 +38,9 @@ func (l Ledger) NoteBrief(brief []health.Outage) {
 	}
 }
 
-// noteDismissed records a signature that is no finding. lines are those that no rule accounts for. The note with which
-// a signature calls its lines harmless is about a few of them, so it does not cover a run that began and lasted,
-// unless the rest of the log has as many.
+// noteDismissed records the disposition of a signature that is not reported. lines are its lines that no diagnosis rule
+// accounts for. A rule that calls an error harmless means a few occurrences, so the error is unexplained instead if
+// most of its lines belong to one run that began during the log and lasted for minutes.
 func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 	j.Ledger.Note(c.ID, diagnosis.Harmless)
 	if c.Signature.IsFinding() || c.Signature.Severity.Rank() < diagnosis.Error.Rank() {

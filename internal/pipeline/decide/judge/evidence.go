@@ -13,8 +13,9 @@ import (
 	"zlog/rules/solve"
 )
 
-// findEvidence returns the lines of the signatures that a rule lists as evidence. For a rule about connections or
-// dials, it leaves out isolated failures, and removes the solutions that end in one.
+// findEvidence returns the lines of the signatures that the rule of c lists under evidence. For a rule about
+// connections or dials, findEvidence leaves out isolated failures, and removes from c the solutions that end in such a
+// failure.
 func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	for _, id := range c.Rule.Evidence {
 		lines = append(lines, j.Of(id)...)
@@ -48,8 +49,8 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	return slices.DeleteFunc(lines, func(m *event.Match) bool { return isLate(m) && stray.Contain(m.At, m.LastAt) })
 }
 
-// withoutProbes drops the failed handshakes that follow the last line of a rule and name no peer, unless they show a
-// certificate error on a node that it involves. Health checks and scanners cause them all day.
+// withoutProbes returns lines without the failed handshakes that are probably from health checks and scanners: those
+// after the time last that name no peer. A certificate error on one of the involved nodes is always kept.
 func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map[string]bool) []*event.Match {
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		sig := j.Rules.Signature(m.Signature)
@@ -62,8 +63,8 @@ func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map
 	})
 }
 
-// collectSupport finds the lines that ended the occurrences of c, and those during them that its rule lists as
-// evidence. Lines that another node logged about an unaffected peer are left out.
+// collectSupport sets c.Recoveries to the lines that ended the occurrences of c, and c.Supporting to the evidence that
+// was logged during them. A line that an unaffected node logged about an unaffected peer is left out.
 func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 	for _, o := range c.Occurrences {
 		for _, p := range c.Subjects {
@@ -86,8 +87,9 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 	c.Supporting = event.Logged(c.Supporting...)
 }
 
-// dateLastFailures lets the evidence of a rule show how long it failed, unless the history of the cluster has decided
-// that. A link returns long after its fault has ended.
+// dateLastFailures moves the last failure of each occurrence of c to the last supporting line. It does not apply to
+// rules about the Raft cluster, whose times come from the history. An occurrence can become shorter only for a link,
+// because a router may redial a link long after the fault has ended.
 func (j *judge) dateLastFailures(c *finding.Judged) {
 	if c.Rule.Program != "any" {
 		return
@@ -99,7 +101,7 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 				return o.From.Sub(e.From) <= event.Nearby && e.From.Sub(o.Last.Time) <= event.Nearby
 			})
 			for _, m := range e.Lines {
-				unrelated[m] = !beganDuring // it was down before, or was restored and lost again
+				unrelated[m] = !beganDuring // a separate outage of the same connection
 			}
 		}
 	}
@@ -107,8 +109,8 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, related)...), c.Rule.Layer == rules.LinkLayer)
 }
 
-// connectionOutages returns the outages of a signature that only a success ends, on all nodes. It returns none for
-// other signatures.
+// connectionOutages returns the episodes, on all nodes, of a signature that is logged once for each lost connection.
+// For any other signature it returns nil.
 func (j *judge) connectionOutages(sig *rules.Signature) (all []health.Outage) {
 	if sig == nil || sig.Retried == nil || !sig.Retried.Once {
 		return nil

@@ -15,16 +15,18 @@ import (
 // interval is a closed span of time.
 type interval struct{ from, to time.Time }
 
-// expectedEventWindows are the times at which failures are side effects of an expected event.
+// expectedEventWindows holds the periods in which failures are side effects of a planned event, such as a failover
+// or a controller restart, and are therefore no outage.
 type expectedEventWindows struct {
 	judge    *judge
-	events   []interval            // short transient events, which explain any retried failure
-	restarts map[string][]interval // by node; they explain failures to reach that node
+	events   []interval            // in order; each excuses any retried failure
+	restarts map[string][]interval // by node; each excuses the failures to reach that node
 }
 
-// maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
+// maxSideEffect is how long a transient event may last and still excuse failures that do not name the restarted node.
 const maxSideEffect = 30 * time.Minute
 
+// newExpectedEventWindows returns the windows of the transient findings in found, and of the controller restarts.
 func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWindows {
 	x := &expectedEventWindows{judge: j, restarts: map[string][]interval{}}
 	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
@@ -32,7 +34,8 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 		for _, o := range d.Occurrences {
 			switch {
 			case !d.Transient:
-			case d.Rule.Layer == rules.LinkLayer: // the failures while a link stays down may be what keeps it down
+			// Only the drop of a link is expected. Later failures may be what keeps the link down.
+			case d.Rule.Layer == rules.LinkLayer:
 				x.events = append(x.events, around(o.From.Time, o.From.Time))
 			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
 				x.events = append(x.events, around(o.From.Time, o.End()))
@@ -55,7 +58,8 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 	return x
 }
 
-// isTolerable reports whether a planned event excuses the failures during it: it is brief, or dials keep working.
+// isTolerable reports whether a planned event in a period excuses the failures during it. The event must be brief, or
+// dials must have kept working.
 func (j *judge) isTolerable(from, to time.Time) bool {
 	const minFailedDials = 3
 	if to.Sub(from) <= health.DefaultLimit {
@@ -65,7 +69,8 @@ func (j *judge) isTolerable(from, to time.Time) bool {
 	return dials.Failed < minFailedDials || dials.Last.Sub(dials.First.Time) <= health.RetryGap
 }
 
-// explains reports whether e lies entirely within an expected event.
+// explains reports whether the episode e lies entirely within a transient event, or within a restart of the peer that e
+// could not reach.
 func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	contains := func(v interval) bool { return !e.From.Before(v.from) && !event.Later(e.Last, e.Until).After(v.to) }
 	after := func(t time.Time) int {

@@ -12,9 +12,9 @@ import (
 	"zlog/rules/solve"
 )
 
-// splitRetriedAndFatal drops the matches of one signature on one node that are harmless in their circumstances. It
-// splits the rest into failures that are judged by episode and failures that are a problem on their own. Both are in
-// order.
+// splitRetriedAndFatal divides the matches of one signature on one node, and drops those that the signature calls
+// harmless in their context. retried are failed attempts, which are a problem only as part of an outage. fatal are each
+// a problem on their own. Both keep the order of ms.
 func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (retried, fatal []*event.Match) {
 	all := j.Rules.HarmlessConditions(sig)
 	holds := make([]func(*event.Match) bool, len(all))
@@ -25,7 +25,8 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
 	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == rules.RaftLayer
 	for _, m := range ms {
-		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture("address")) // the history tells how that ended
+		// Failures to reach an address that the cluster no longer uses are reported by the rules about its history.
+		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture("address"))
 		timed := allRetried
 		for i := range all {
 			if holds[i](m) {
@@ -50,8 +51,8 @@ var (
 	stopEffects  = []string{"effect:stopping", "effect:stopped"}
 )
 
-// harmlessPredicate returns a function that reports whether c, the nth harmless condition of its signature, holds for a
-// match. It ignores the fields of c that depend on episodes.
+// harmlessPredicate returns a function that reports whether a match meets c, the nth harmless condition of its
+// signature. The limits on duration and rate in c are not tested here; see newRetryPolicy.
 func (j *judge) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event.Match) bool {
 	var all []func(*event.Match) bool
 	near := func(want bool, ids, same []string, from, to time.Duration) {

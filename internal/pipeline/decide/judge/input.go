@@ -9,8 +9,8 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// limitToInput lowers the confidence and the status of a candidate to what the quality of the input supports. In an
-// excerpt, neither a single line nor messages that healthy systems log too can show that a problem is ongoing.
+// limitToInput lowers the confidence and the status of c to what the quality of the input supports. In an excerpt, a
+// single line cannot show that a problem is ongoing, and neither can messages that healthy systems log too.
 func (j *judge) limitToInput(c *finding.Judged) {
 	if slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return j.Pasted[m.Position()] }) {
 		c.Confidence = diagnosis.Possible
@@ -33,7 +33,8 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	}
 }
 
-// judgeDoubt keeps the lines of c that the excerpt does not show to be harmless, and reports whether there are any.
+// judgeDoubt removes from the doubt c the lines that the excerpt shows to be over, or that belong to a resolved finding
+// in found. It reports whether any line remains.
 func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 	c.Lines = slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
@@ -47,7 +48,8 @@ func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 	return len(c.Lines) > 0
 }
 
-// isResolvedWith reports whether m belongs to a resolved finding, such as a completed restart.
+// isResolvedWith reports whether c is resolved and includes the signature of m on the same node, no earlier than m. A
+// completed restart thus accounts for the errors that it caused.
 func isResolvedWith(m *event.Match, c *finding.Judged) bool {
 	return c.Status == diagnosis.Resolved && !m.LastAt.After(c.Until.Time) &&
 		slices.ContainsFunc(c.AllLines(), func(l *event.Match) bool {

@@ -14,13 +14,15 @@ import (
 	"zlog/rules"
 )
 
-// An isolation says which failures are isolated: those of a waking client, and the bursts apart from an outage.
+// An isolation identifies the failures that are isolated, and so are no part of an outage: the failures of a laptop as
+// it wakes, and the bursts that the table health.bursts sets aside.
 type isolation struct {
 	contains  func(*event.Match) bool
 	decidedBy []table.Rule
 }
 
-// findIsolated finds the isolated failures among some lines, which must be in order.
+// findIsolated returns the isolation of some lines, which must be in order. source says what sets the pace of their
+// attempts.
 func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolation {
 	s := health.Series{
 		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
@@ -36,7 +38,8 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolati
 			s.OneUser = len(nodes) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
 		}
 	}
-	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool { // other lines show that dials kept failing
+	// A burst is not isolated if other logs show that dials kept failing at that time.
+	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool {
 		return slices.ContainsFunc(j.sustained,
 			func(o health.Outage) bool { return e.From.After(o.From) && e.From.Before(o.Last) })
 	})
@@ -45,8 +48,8 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolati
 	}}
 }
 
-// findIsolatedDials is findIsolated for all failed dials together. One dial leaves several messages, of which some say
-// too little to tell it from another.
+// findIsolatedDials returns one isolation for the lines of all signatures about failed dials. One dial leaves several
+// messages, and some of them say too little to tell that dial from another.
 func (j *judge) findIsolatedDials(all []*finding.Judged) isolation {
 	var lines []*event.Match
 	for _, c := range all {
@@ -58,12 +61,14 @@ func (j *judge) findIsolatedDials(all []*finding.Judged) isolation {
 	return j.findIsolated(lines, health.Requests)
 }
 
+// isDial reports whether the lines of sig are about failed dials, including a host's failure to reach a backend.
 func (j *judge) isDial(sig *rules.Signature) bool {
 	layer := cmp.Or(j.Rules.LayerOf(sig), rules.DialLayer)
 	return (sig.Symptom || j.Rules.IsOnDemand(sig.Operation)) && layer.Depth() >= rules.BackendLayer.Depth()
 }
 
-// sourceOf returns what sets the pace of the failures of a signature.
+// sourceOf returns what sets the pace of the failed attempts of a signature: its own retries, those of its peers, or
+// the requests of users.
 func (j *judge) sourceOf(sig *rules.Signature) health.Source {
 	layer, onDemand := j.Rules.LayerOf(sig), j.Rules.IsOnDemand(sig.Operation)
 	switch {
@@ -77,7 +82,7 @@ func (j *judge) sourceOf(sig *rules.Signature) health.Source {
 	return health.OwnRetries
 }
 
-// findIsolatedOf is findIsolated for the lines of a signature.
+// findIsolatedOf returns the isolation that applies to some lines of sig.
 func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) isolation {
 	if j.isDial(sig) {
 		return j.isolatedDials
@@ -85,7 +90,8 @@ func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) isola
 	return j.findIsolated(lines, j.sourceOf(sig))
 }
 
-// findStray returns when some lines of c are stray requests.
+// findStray returns the periods in which some lines of c are so few failed requests that they are no outage. An error
+// about the host or the process, such as a full disk, is never stray.
 func (j *judge) findStray(c *finding.Judged, lines []*event.Match) health.Periods {
 	source := j.sourceOf(c.Signature)
 	isRequest := source != health.OwnRetries || c.Symptom
@@ -95,14 +101,15 @@ func (j *judge) findStray(c *finding.Judged, lines []*event.Match) health.Period
 	return (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
 }
 
-// isStrayRetry reports whether c is one failure in full logs that would have been retried if it had lasted.
+// isStrayRetry reports whether c is a single failed attempt that would have been retried, and logged again, if the
+// fault had lasted. once is set if the program does not log its retries.
 func (j *judge) isStrayRetry(c *finding.Judged, once bool) bool {
 	s := health.Series{Attempts: health.Attempts(c.Lines), End: event.Later(j.networkEnd, c.ProvisionalAt)}
 	return j.isFull && !once && j.depthOfOwnError(c) > rules.ProcessLayer.Depth() && s.IsUnrepeated()
 }
 
-// hasFullLogs reports whether the logs are long or show an outage, given the rules that hold. Otherwise the user has
-// probably chosen them for their few failures.
+// hasFullLogs reports whether the logs cover more than an hour or show an outage. found are the diagnosis rules that
+// stand. Short logs without an outage were probably chosen for their few failures, so those are not dismissed as stray.
 func (j *judge) hasFullLogs(found []*finding.Judged) bool {
 	covered := j.longestLog()
 	if j.Excerpt != nil {
@@ -112,6 +119,7 @@ func (j *judge) hasFullLogs(found []*finding.Judged) bool {
 	return covered > time.Hour || len(j.sustained) > 0 || slices.ContainsFunc(found, isOutage)
 }
 
+// isOutage reports whether c is a confirmed problem that lasted for more than five minutes.
 func isOutage(c *finding.Judged) bool {
 	return c.IsProblem() && c.ProvisionalAt.IsZero() && c.Duration() > health.DefaultLimit
 }
@@ -125,7 +133,7 @@ func linesBetween(lines []*event.Match, from, to time.Time) []*event.Match {
 	return lines[index(from):index(to)]
 }
 
-// sample returns the service and the error of evenly spaced lines.
+// sample returns the service and the error of up to 200 evenly spaced lines.
 func (j *judge) sample(lines []*event.Match) (failures []health.Failure) {
 	const maxLines = 200
 	for i := 0; i < len(lines); i += 1 + len(lines)/maxLines {

@@ -1,6 +1,3 @@
-// Package judge is the second stage of a decision. It decides which lines of each candidate are a problem, and sets the
-// status, times, severity and confidence that follow from them. A line counts for one candidate: rules are judged
-// first, and the lines that they account for are not judged again. docs/outages.md describes the model.
 package judge
 
 import (
@@ -32,9 +29,9 @@ type judge struct {
 
 // A Result is the judgment of the logs of one cluster.
 type Result struct {
-	Found  []*finding.Judged // the candidates that stand, in their order
-	Brief  []health.Outage   // failures that are too brief to be a problem
-	Ledger Ledger            // the signatures that are no finding
+	Found  []*finding.Judged // the candidates that stand
+	Brief  []health.Outage   // the episodes that are no outage
+	Ledger Ledger            // why each dismissed signature is no finding
 }
 
 // Run judges the candidates in the logs of one cluster.
@@ -72,7 +69,8 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	return j.Result
 }
 
-// Checks judges failed evidence checks. They describe the present state, so they have no times of their own.
+// Checks judges the failed checks of evidence files, such as configurations and certificates. A check describes the
+// present state, so its finding has no times of its own.
 func Checks(candidates []*finding.Candidate) []*finding.Judged {
 	all := finding.NewJudged(candidates)
 	for _, c := range all {

@@ -13,11 +13,11 @@ import (
 	"zlog/rules/solve"
 )
 
-// retryPolicy is the complete retry behavior of one signature.
+// A retryPolicy says how the failed attempts of one signature are retried, and which lines show that they succeeded.
 type retryPolicy struct {
 	health.Policy
-	subject []string // the captures that name it
-	success []string // the IDs of signatures
+	subject []string // the captures that name the peer or the service of an attempt
+	success []string // the IDs of the signatures that show a success
 
 	// See health.Retries.
 	sustained []health.Outage
@@ -55,7 +55,8 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	return p
 }
 
-// applyHarmless configures p from the conditions in cs that depend on episodes, and reports whether there are any.
+// applyHarmless configures p from the conditions in cs that limit a duration or a rate, and reports whether there are
+// any.
 func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
 	found := false
 	p.Once = true
@@ -82,14 +83,15 @@ func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
 	return found
 }
 
-// newNoise returns a harmless rate for the lines that have the same values of some captures.
+// newNoise returns the harmless rate of so many times in a period. Lines are counted separately for each value of the
+// captures in same.
 func newNoise(times int, in time.Duration, same []string) *health.Noise {
 	groups := func(ms []*event.Match) map[string][]*event.Match { return groupBy(ms, same) }
 	return &health.Noise{Times: times, In: in, Groups: groups}
 }
 
-// harmlessUntimed reports whether m, one of n matches without a time, is harmless. Its duration is unknown, so only a
-// later success line or a limit on the total count can show that.
+// harmlessUntimed reports whether m, one of n failed attempts without a timestamp, is harmless. Their duration is
+// unknown, so only a later success line or a limit on the total count can show that.
 func (p *retryPolicy) harmlessUntimed(j *judge, m *event.Match, n int) bool {
 	if p.RateOnly && p.Noise.In == 0 {
 		return n <= p.Noise.Times
@@ -101,7 +103,8 @@ func (p *retryPolicy) harmlessUntimed(j *judge, m *event.Match, n int) bool {
 	})
 }
 
-// retries returns the failures of one signature on one node, which must be in order, and their context.
+// retries returns the input of package health for the failed attempts of one signature on one node. ms must be in
+// order.
 func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	node := ms[0].Node
 	r := health.Retries{
@@ -117,8 +120,9 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	return r
 }
 
-// sustainedOutagesOf returns the sustained outages in which dials keep failing with sig, on any nodes. A single failure
-// may only coincide with the outage of another service.
+// sustainedOutagesOf returns the periods in which dials kept failing and sig may show why. A failed connection can be
+// behind any such period. A failed request must recur throughout the period, because a single failure may only coincide
+// with the outage of another service.
 func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if !j.Rules.IsOnDemand(sig.Operation) && j.Rules.LayerOf(sig).IsConnection() {
 		return j.sustained
@@ -145,9 +149,11 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 	return out
 }
 
-// successTimes returns the times, in order, of the success lines that are on m's node and about m's subject. A line
-// that names no subject is about all of them, unless it accompanies one that does and the failure is logged only once:
-// a router that reconnects to one of its controllers names it in only one of three lines.
+// successTimes returns the times, in order, of the success lines on the node of m that are about the subject of m.
+//
+// A success line that names no subject counts for all subjects. The exception is a failure that is logged once, if the
+// line accompanies another that names a subject: a router that reconnects to one of its controllers logs three lines,
+// and names that controller in only one.
 func (j *judge) successTimes(p *retryPolicy, m *event.Match) []time.Time {
 	own := solve.SubjectKey(m, p.subject)
 	anonymous := solve.SubjectKey(&event.Match{Node: m.Node}, p.subject)

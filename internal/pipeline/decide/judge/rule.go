@@ -14,7 +14,7 @@ import (
 	"zlog/rules/solve"
 )
 
-// judgeRules judges the diagnosis rules that hold, and returns those that stand.
+// judgeRules judges the candidates of diagnosis rules, and returns those that stand.
 func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
 	j.suppress(all)
 	j.dropExplainedAbsences(all)
@@ -27,6 +27,8 @@ func (j *judge) judgeRules(all []*finding.Judged) []*finding.Judged {
 	})
 }
 
+// judgeRule sets the occurrences, the severity, the nodes and the lines of c. A fault that always recovered quickly
+// becomes transient, and a planned event that kept disrupting traffic becomes an error.
 func (j *judge) judgeRule(c *finding.Judged) {
 	evidence := j.findEvidence(c)
 	c.SetOccurrences(ruleOccurrences(c)...)
@@ -63,8 +65,8 @@ func (j *judge) judgeRule(c *finding.Judged) {
 	}
 }
 
-// withoutPrefix returns the lines of a solution that follow those it shares with the previous one. Thousands of
-// solutions may differ only in their last step.
+// withoutPrefix returns lines without the prefix that it shares with previous. Thousands of solutions of a rule may
+// differ only in their last line.
 func withoutPrefix(lines, previous []*event.Match) []*event.Match {
 	n := 0
 	for n < min(len(lines), len(previous)) && lines[n] == previous[n] {
@@ -73,8 +75,8 @@ func withoutPrefix(lines, previous []*event.Match) []*event.Match {
 	return lines[n:]
 }
 
-// keptFailing reports whether the lines during a planned event show errors for longer than a retry takes, as when a
-// slow upgrade keeps hosts from registering their services.
+// keptFailing reports whether the lines during a planned event show errors for more than 20 minutes, as when a slow
+// upgrade keeps hosts from registering their services.
 func (j *judge) keptFailing(lines []*event.Match) bool {
 	const minErrors = 10
 	var first, last time.Time
@@ -89,14 +91,14 @@ func (j *judge) keptFailing(lines []*event.Match) bool {
 	return errors >= minErrors && last.Sub(first) > 2*event.Related
 }
 
-// leftNoPath reports whether dials kept failing for want of a path while the links of c were down.
+// leftNoPath reports whether c is about links, and dials kept failing with "no path" while those links were down.
 func (j *judge) leftNoPath(c *finding.Judged) bool {
 	return c.Rule.Layer == rules.LinkLayer && slices.ContainsFunc(c.Occurrences, func(o diagnosis.Occurrence) bool {
 		return !j.isTolerable(o.From.Time, o.End()) && j.Dials.FailureReasons(o.From.Time, o.End())["no-path"]
 	})
 }
 
-// solutions returns the solutions of all subjects, ordered by variant.
+// solutions returns the solutions of all subjects of c, in the order of the rule's variants.
 func solutions(c *finding.Judged) []*solve.Solution {
 	var out []*solve.Solution
 	for i := range c.Rule.When {
@@ -111,7 +113,7 @@ func solutions(c *finding.Judged) []*solve.Solution {
 	return out
 }
 
-// ruleOccurrences returns the occurrences of each subject of a rule.
+// ruleOccurrences returns a list of occurrences for each subject of c.
 func ruleOccurrences(c *finding.Judged) [][]diagnosis.Occurrence {
 	var out [][]diagnosis.Occurrence
 	for _, p := range c.Subjects {
@@ -145,14 +147,15 @@ func ruleOccurrences(c *finding.Judged) [][]diagnosis.Occurrence {
 	return out
 }
 
-// isCompleteEvent reports whether each solution of a rule is a routine event from start to end, such as the restart of
-// a router. The restarts of controllers add up to one rolling restart.
+// isCompleteEvent reports whether each solution of r is a routine event from start to end, such as the restart of a
+// router. Controller restarts are not, because several of them add up to one rolling restart.
 func isCompleteEvent(r *rules.Diagnosis) bool {
 	mayBeFault := slices.ContainsFunc(r.When, func(v rules.Variant) bool { return v.Kind != "" })
 	return r.Kind == "transient" && !mayBeFault && r.Program == "any" && len(r.ResolvedBy) == 0
 }
 
-// suppress removes the solutions that another rule suppresses at the same time on the same nodes.
+// suppress removes the solutions of each rule that another rule lists under suppresses, if both occurred at the same
+// time on the same nodes.
 func (j *judge) suppress(all []*finding.Judged) {
 	when := map[*finding.Judged][]diagnosis.Occurrence{}
 	for _, c := range all {
@@ -171,7 +174,7 @@ func (j *judge) suppress(all []*finding.Judged) {
 	}
 }
 
-// involvedNodes returns the nodes that logged, or are named in, the lines of a rule.
+// involvedNodes returns the names of the nodes that logged the lines of c, or that those lines name.
 func (j *judge) involvedNodes(c *finding.Judged) map[string]bool {
 	out := map[string]bool{}
 	for _, a := range solutions(c) {
@@ -199,7 +202,7 @@ func (j *judge) involvedNodes(c *finding.Judged) map[string]bool {
 	return out
 }
 
-// occursAt returns a test for the solutions at the given times on the given nodes.
+// occursAt returns a function that reports whether a solution is near one of some occurrences, on one of some nodes.
 func occursAt(times []diagnosis.Occurrence, nodes map[string]bool) func(*solve.Solution) bool {
 	return func(a *solve.Solution) bool {
 		from, to := a.Span()
@@ -210,16 +213,17 @@ func occursAt(times []diagnosis.Occurrence, nodes map[string]bool) func(*solve.S
 	}
 }
 
+// removeSolutions removes from c the solutions for which remove is true, and the subjects that have none left.
 func removeSolutions(c *finding.Judged, remove func(*solve.Solution) bool) {
 	for i, subject := range c.Subjects {
-		p := *subject // the candidate keeps its own
+		p := *subject // a copy, because the candidate may be judged again
 		c.Subjects[i] = &p
 		p.Solutions = slices.DeleteFunc(slices.Clone(p.Solutions), remove)
 	}
 	c.Subjects = slices.DeleteFunc(c.Subjects, func(p *solve.Subject) bool { return len(p.Solutions) == 0 })
 }
 
-// isMisapplied reports whether a rule is meant for controllers, but the affected nodes are all routers or clients.
+// isMisapplied reports whether the rule of c is meant for controllers, but all affected nodes are routers or clients.
 func (j *judge) isMisapplied(c *finding.Judged) bool {
 	return c.Rule.Program != "any" && len(c.Nodes) > 0 && !slices.ContainsFunc(c.Nodes, func(n string) bool {
 		kind := j.Node(n).Kind
@@ -227,8 +231,8 @@ func (j *judge) isMisapplied(c *finding.Judged) bool {
 	})
 }
 
-// isBrief reports whether c always recovered within its rule's limit. If the logs end too soon to tell, it marks c as
-// provisional.
+// isBrief reports whether every occurrence of c recovered within the limit of its rule. If the logs end too soon to
+// tell, isBrief marks c as provisional and returns false.
 func (j *judge) isBrief(c *finding.Judged) bool {
 	hasLimit := c.Rule.Retried != nil && c.Rule.Retried.Limit.Duration != 0
 	if !hasLimit || len(c.Occurrences) == 0 {
@@ -241,8 +245,8 @@ func (j *judge) isBrief(c *finding.Judged) bool {
 	return brief
 }
 
-// unrecovered returns the solutions that keep an ongoing finding open, or else all of them. Of two members that were
-// down together, one may be back.
+// unrecovered returns the solutions of the subjects that have not recovered if c is ongoing, and otherwise all of sols.
+// Of two members that went down together, the answer must describe the one that is still down.
 func unrecovered(sols []*solve.Solution, c *finding.Judged) []*solve.Solution {
 	isOver := map[*solve.Solution]bool{}
 	for _, p := range c.Subjects {
@@ -258,7 +262,8 @@ func unrecovered(sols []*solve.Solution, c *finding.Judged) []*solve.Solution {
 	return open
 }
 
-// bestSolution returns the most confident solution, preferring those in the occurrence that c reports.
+// bestSolution returns the solution that the answer describes: the most confident one in the occurrence that c reports
+// or, if that has none, in any occurrence.
 func bestSolution(sols []*solve.Solution, c *finding.Judged) *solve.Solution {
 	best := sols[0]
 	now := false
@@ -296,7 +301,8 @@ func (j *judge) assignNodes(c *finding.Judged, sols []*solve.Solution) {
 	}
 }
 
-// blamedNodes returns the nodes that the solutions' variants blame or, if none is known, all nodes that they involve.
+// blamedNodes returns the nodes that the variants of some solutions blame or, if no blamed node is known, all nodes
+// that the solutions involve.
 func (j *judge) blamedNodes(sols []*solve.Solution) []string {
 	blamed := map[string]bool{}
 	others := map[string]bool{}

@@ -16,12 +16,13 @@ import (
 	"zlog/rules"
 )
 
-// judgeSignatures returns the signatures that have lines which no rule in found accounts for and which are not harmless
-// in their context.
+// judgeSignatures judges the candidates of signatures, and returns those that stand. A signature stands if it has lines
+// that are not harmless in their context, and that no diagnosis rule in found accounts for.
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := newAttribution(found)
 	var out, dismissed []*finding.Judged
-	// Requests come last, because an outage of anything else shows that a few of them are stray.
+	// Failed requests are judged last, because an outage of anything else shows that the logs are full, and a few
+	// failed requests in full logs are stray.
 	bySource := func(a, b *finding.Judged) int { return cmp.Compare(j.sourceOf(a.Signature), j.sourceOf(b.Signature)) }
 	for _, c := range slices.SortedStableFunc(slices.Values(all), bySource) {
 		lines := c.Lines
@@ -51,8 +52,9 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 	return append(out, j.judgeControllerSide(dismissed, out)...)
 }
 
-// depthOfOwnError returns the depth of the layer whose failure the lines of c name, as "too many open files" names the
-// host and an expired certificate names trust. For other lines it returns the depth of the last layer.
+// depthOfOwnError returns the depth of the layer that the error in the lines of c is about. "too many open files" is
+// about the host, and an expired certificate is about trust. If the error is about no layer, the result is the depth of
+// the last layer.
 func (j *judge) depthOfOwnError(c *finding.Judged) int {
 	class := c.Signature.Class
 	if r := c.ReasonIn(c.LastLine()); class == "" && r != nil && !c.Symptom {
@@ -61,20 +63,20 @@ func (j *judge) depthOfOwnError(c *finding.Judged) int {
 	return cmp.Or(class.Layer(), rules.DialLayer).Depth()
 }
 
-// problems collects what is wrong in the lines of one signature, node by node.
+// problems collects the lines and the occurrences of one signature that are a problem, as each node is judged.
 type problems struct {
 	lines         []*event.Match
 	occurrences   [][]diagnosis.Occurrence
-	latest        *health.Problem // the last problem that consists of several episodes
+	latest        *health.Problem // the last outage that is a pattern of several episodes
 	decidedBy     []table.Rule    // the rows that reported the problems
-	retried       bool            // some lines were judged by episode
-	periodic      bool            // some problem is periodic
+	retried       bool            // some lines are failed attempts that are retried
+	periodic      bool            // some outage returns on a schedule
 	confirmed     bool            // some failure is not retried, or some current problem is not provisional
 	provisionalAt time.Time       // the latest end of a log that has a provisional problem
 }
 
-// judgeSignature reports whether some of the lines are a problem and, if so, makes them the lines of c. Unless
-// mayBeHarmless is set, all of them are.
+// judgeSignature reports whether any of lines is a problem. If so, it makes those the lines of c, and sets the times,
+// the status and the severity of c. If mayBeHarmless is false, every line is a problem.
 func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHarmless bool) bool {
 	sig := c.Signature
 	policy := newRetryPolicy(j.Rules, c.Signature)
@@ -136,7 +138,7 @@ func groupByNode(lines []*event.Match) map[string][]*event.Match {
 	return byNode
 }
 
-// addFatal adds failures on one node that are not retried.
+// addFatal adds to p the failures on one node that are not retried. Only a success line can end them.
 func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	if len(ms) == 0 {
 		return
@@ -152,7 +154,7 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 		health.PersistentOccurrences(health.Failures(ms), successes, len(successes) > 0, end))
 }
 
-// addRetried adds the problems among the retried failures on one node.
+// addRetried adds to p the outages among the failed attempts on one node, and adds the interruptions to j.Brief.
 func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) {
 	p.retried = p.retried || len(ms) > 0
 	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
@@ -188,14 +190,15 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	}
 }
 
-// isDamage reports whether the lines of sig show damage, which does not go away with time. A crash does, since the log
-// continues.
+// isDamage reports whether the lines of sig show damage, such as a corrupt database, which does not go away with time.
+// A crash is no damage, because a log that continues shows that the process ran again.
 func isDamage(sig *rules.Signature) bool {
 	return sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
 }
 
-// judgeControllerSide returns, of the dismissed signatures, the controller's lines that coincide with another program's
-// symptom. On its own such a line is routine, since clients send many invalid requests. Here it may be the cause:
+// judgeControllerSide returns the dismissed signatures whose lines on a controller coincide with a symptom that another
+// program logged. On its own such a line is routine, because clients send many invalid requests. Here it may be the
+// cause:
 //
 //	client      09:12:04.611  enrollment failed: not valid      the symptom
 //	controller  09:12:04.598  no CA matches the certificate     the reason

@@ -10,8 +10,10 @@ import (
 	"zlog/rules"
 )
 
-// judgeUnknown judges a message that no rule matches. It stands on its own if it is an error that ends the process, or
-// if it begins during the log and then repeats for minutes. An error may repeat at any pace, if it does so to the end.
+// judgeUnknown judges a message that no rule matches. The message stands on its own if it is an error that ends the
+// process, or if it begins during the log and then repeats for minutes. An error may repeat at any pace, provided that
+// it continues to the end of the log. Any other message is conditional: it is reported only if it explains another
+// finding.
 func (j *judge) judgeUnknown(c *finding.Judged) {
 	g := c.Unknown
 	c.Severity = diagnosis.Warning
@@ -37,7 +39,7 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	}
 }
 
-// endsProcess reports whether the error is fatal, or is the last thing that one of OpenZiti's commands printed.
+// endsProcess reports whether the message of g is fatal, or is the last thing that one of OpenZiti's commands printed.
 func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 	if g.Severity >= event.LevelFatal {
 		return true
@@ -48,9 +50,9 @@ func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 	return ours && rules.HasErrorPrefix(g.Text) && g.End.Line >= last.Lines-last.Blank
 }
 
-// spanAround returns the start and the end of the log that has the error.
+// spanAround returns the start and the end of the log that has the message of g.
 func (j *judge) spanAround(g *rules.UnknownGroup) (begin, end time.Time) {
-	if g.Node != "" { // its log may be in several sources, or share one
+	if g.Node != "" { // a node's log may span several sources, or share one
 		return j.History.LoggedSpan(g.Node)
 	}
 	return j.Source(g.Source).First.Time, j.Source(g.End.Source).Last.Time

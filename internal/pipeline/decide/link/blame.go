@@ -12,8 +12,8 @@ import (
 	"zlog/rules"
 )
 
-// blame finds the fault behind an incident, or returns nil if its lead says all that is known. It records in g the
-// explanations that it has tested.
+// blame returns the fault behind an incident, or nil if the lead already says all that is known. It records in g the
+// explanations that were tested.
 func (n *network) blame(g *group) *finding.Fault {
 	lead := g.Lead()
 	if isClusterRule(lead.Of) || lead.Of.IsConclusiveBug() {
@@ -23,7 +23,8 @@ func (n *network) blame(g *group) *finding.Fault {
 	if !fromHistory(lead) || fault != nil && fault.IsShared {
 		return fault
 	}
-	// A rule about one node's view stands, unless it misses that all nodes have that view.
+	// A rule about certificates has already named a node. Its answer stands, unless it blames the nodes that report
+	// the error and the fault is in the peer that they share.
 	if fault == nil || fault.Place.Meets(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0 {
 		g.Arguments = nil
 		return nil
@@ -31,7 +32,8 @@ func (n *network) blame(g *group) *finding.Fault {
 	return fault
 }
 
-// explain returns the first explanation that survives the logs or, failing that, an observation.
+// explain returns the fault of the first explanation that the logs support. If there is none, it returns the first
+// observation that holds, or nil.
 func (n *network) explain(g *group) (found *finding.Fault) {
 	base := hypothesis{n: n, g: g}
 	base.edges, base.class = edgesOf(g)
@@ -60,8 +62,8 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 	return found
 }
 
-// edgesOf returns the failing connections that account for an incident, and their prevailing class of error: that
-// with which most connections failed for longest.
+// edgesOf returns the failing connections that touch the core of an incident, and their prevailing class of error. That
+// is the class with which the most connections failed for the most minutes.
 func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 	var edges []finding.Edge
 	for _, f := range g.Members {
@@ -88,11 +90,14 @@ func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 	return edges, mostTelling(votes).class
 }
 
-// withoutBystanders drops the connections to nodes that became unreachable only in the middle of an incident, briefly
-// or by a restart. They did not cause it.
+// withoutBystanders returns edges without those to a node that became unreachable only in the middle of the incident,
+// briefly or because it was restarted. Such a node did not cause the incident. If that would leave no edge, all are
+// kept.
 func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 	first, last := map[*inventory.Entity]time.Time{}, map[*inventory.Entity]time.Time{}
-	closed := inventory.Set{} // its first failure is no timeout, which can take many minutes to be noticed
+	// closed holds the targets whose first failure was a refused or closed connection. That is noticed at once, whereas
+	// a timeout may show many minutes after the fault began.
+	closed := inventory.Set{}
 	for _, e := range edges {
 		if at := first[e.Target]; at.IsZero() || e.Line.At.Before(at) {
 			first[e.Target] = e.Line.At
@@ -111,8 +116,9 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 	return kept
 }
 
-// locate returns the place of a fault. Many observers failing toward one target blame the target. One
-// node failing toward everything blames that node.
+// locate returns the nodes that some failing connections have in common, as a fault without an ID. If many observers
+// fail to reach one target, the place is that target. If one node fails to reach all its peers, the place is that node,
+// and the fault is outbound.
 func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault {
 	shows := func(e finding.Edge) bool { return e.Class == class || class == rules.Trust && e.Class == rules.TLS }
 	// A controller that loses a router logs no error, but it is a witness all the same.

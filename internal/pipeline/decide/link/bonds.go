@@ -13,7 +13,8 @@ import (
 	"zlog/rules"
 )
 
-// A strength says how surely one group of failures explains another. Stronger bonds are merged first.
+// A strength says how surely one group of failures explains another. The groups with the strongest bonds are merged
+// first.
 type strength int
 
 const (
@@ -27,14 +28,15 @@ const (
 // onlyIf returns s if a condition holds, and otherwise unrelated.
 func (s strength) onlyIf(holds bool) strength { return s * strength(generic.Btoi(holds)) }
 
-// A bond is the question whether one group of failures explains another, whose lead is less fundamental.
+// A bond is the question whether one group of failures explains another, whose lead comes later in precedence.
 type bond struct {
 	causes, effects *group
-	cause, effect   *finding.Failure // their leads
+	cause, effect   *finding.Failure // the leads of causes and of effects
 	shared          bool             // the effect depends on a node or service that the cause is about
 }
 
-// bonds decides for every pair of failures, whatever their rules, whether they are one incident.
+// bonds decides whether two groups of failures are one incident, whichever rules they come from. Each Try returns the
+// strength of the bond, and whether the row applies. If no row applies, the groups are unrelated.
 var bonds = table.New([]table.Row[bond, strength]{
 	// A tunneler whose clock is a year ahead rejects ctrl1's certificate, and ctrl1 logs its failed handshakes today.
 	{Name: "wrong-clock", Says: "The times of one log cannot be trusted, so only a shared node or service links them.",
@@ -99,7 +101,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 		Try: func(b bond) (strength, bool) { return byFit, b.causes.fits(b.effect) }},
 })
 
-// explains returns how strongly g explains a group with a less fundamental lead, and the row that says so.
+// explains returns how strongly g explains a group whose lead comes later in precedence, and the row that decided.
 func (g *group) explains(effects *group) (strength, table.Rule) {
 	return bonds.Decide(bond{g, effects, g.Lead(), effects.Lead(), g.core.Meets(effects.reach)})
 }
@@ -109,8 +111,9 @@ func (b bond) hasOneNetworkError() bool {
 	return b.effect.Class == b.cause.Class && (b.effect.Class == rules.DNS || b.effect.Class == rules.Silence)
 }
 
-// lacksDependency reports whether the effect's operation would work without that of the cause. No node connects to a
-// tunneler, so the failure of one cannot break the connections of another. Nor does one command break the next.
+// lacksDependency reports whether the operation of the effect would work without that of the cause. No node connects to
+// a tunneler, so a tunneler's failure cannot break the connections of another node. A failed command does not break the
+// next command either.
 func (b bond) lacksDependency() bool {
 	core := b.causes.core
 	onlyTunnelers := len(core) > 0 && len(core.OfKind(inventory.Tunneler, inventory.Service)) == len(core)
@@ -119,8 +122,8 @@ func (b bond) lacksDependency() bool {
 		isIndependent(b.cause.Layer, b.effect.Layer) && !b.causes.startsWith(b.effects)
 }
 
-// isSameFailure reports whether two failures of requests have one error, and the earlier had not ended when the later
-// began.
+// isSameFailure reports whether two failures of requests have the same layer, error and target, and the earlier failure
+// had not ended when the later began.
 func isSameFailure(a, b *finding.Failure) bool {
 	if b.Start.Before(a.Start) {
 		a, b = b, a
@@ -129,14 +132,17 @@ func isSameFailure(a, b *finding.Failure) bool {
 	return isAlike && a.OnDemand && b.OnDemand && lastOccurrence(a).Status == diagnosis.Ongoing
 }
 
-// outlasts reports whether the retries of a connection still fail long after the cluster recovered from cause. Quorum
-// returns without every member.
+// outlasts reports whether effect is a connection whose retries still fail minutes after the cluster recovered from
+// cause. Quorum can return while one member stays down, and the failures to reach that member are then a separate
+// incident.
 func outlasts(effect, cause *finding.Failure) bool {
 	recovered := fromHistory(cause) && lastOccurrence(cause).Status == diagnosis.Resolved
 	stillRetries := effect.Of.Retried && len(effect.Edges) > 0 && lastOccurrence(effect).Status == diagnosis.Ongoing
 	return recovered && stillRetries && effect.Last.Sub(lastOccurrence(cause).Until.Time) > together
 }
 
+// hasOriginOf reports whether one of the relations in relations.go has linked a candidate of g to a candidate of
+// effect.
 func (g *group) hasOriginOf(effect *group) bool {
 	return slices.ContainsFunc(effect.Members, func(e *finding.Failure) bool {
 		return slices.ContainsFunc(g.Members, func(c *finding.Failure) bool {
@@ -145,7 +151,8 @@ func (g *group) hasOriginOf(effect *group) bool {
 	})
 }
 
-// startsWith reports whether an early failure of effect began together with one of g.
+// startsWith reports whether a failure from the start of effect began within three minutes of a failure of g. The
+// failed dials in g do not count unless they lead g, because dials fail for any cause.
 func (g *group) startsWith(effect *group) bool {
 	return slices.ContainsFunc(g.Members, func(a *finding.Failure) bool {
 		return (a.Layer != rules.DialLayer || a == g.Lead()) &&
@@ -155,8 +162,9 @@ func (g *group) startsWith(effect *group) bool {
 	})
 }
 
-// isIndependent reports whether a layer works regardless of an earlier one. The API does not carry links, links do not
-// carry edge connections or binds, and only its host stands between a service and its backend.
+// isIndependent reports whether operations at the later layer work without those at the earlier layer. Router links do
+// not use the API. Edge connections and binds do not use router links. A backend is reached only from its hosting
+// tunneler.
 func isIndependent(earlier, later rules.Layer) bool {
 	switch later {
 	case rules.LinkLayer:
@@ -169,14 +177,17 @@ func isIndependent(earlier, later rules.Layer) bool {
 	return false
 }
 
-// fits reports whether g is of a kind that produces a failure which names no cause, although no entity connects them.
+// fits reports whether g is the kind of outage that would produce effect, although no node or service connects the two.
+// For example, any failed dial fits an outage of the controller.
 func (g *group) fits(effect *finding.Failure) bool {
 	cause := g.Lead()
 	switch effect.Layer {
-	case rules.DialLayer: // a server outside the network fails only its own service, which would have been shared
+	// A backend or an identity provider fails only its own service, and then the two would share that service.
+	case rules.DialLayer:
 		return (effect.OnDemand || effect.Vague) &&
 			len(cause.Targets.OfKind(inventory.Backend, inventory.IdentityProvider)) == 0
-	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer: // these need a working controller
+	// These operations need a working controller.
+	case rules.ControlLayer, rules.APILayer, rules.EdgeLayer, rules.BindLayer:
 		unexplained := effect.Class == "" && (effect.Layer == rules.APILayer || effect.Layer == rules.EdgeLayer)
 		isDown := cause.Layer.Depth() <= rules.RaftLayer.Depth()
 		// Sessions expire while the controller cannot be reached, and routers then reject their clients.

@@ -12,11 +12,11 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// BriefFailures are the episodes in one cluster that are too brief to be a problem.
+// BriefFailures lists the episodes in one cluster that are too brief to be an outage.
 type BriefFailures []health.Outage
 
-// Summarize returns the summary of the failures, or nil if there are none. It leaves out isolated lines, and the
-// failures of a node during an incident that affects it.
+// Summarize returns the summary of the interruptions, or nil if there are none. It leaves out single lines without an
+// end, and the episodes on a node that an incident affected at that time.
 func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interruptions {
 	var sum *diagnosis.Interruptions
 	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
@@ -53,8 +53,8 @@ func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interru
 	return sum
 }
 
-// joinByNode joins the episodes of each node that follow each other closely, as the successive messages about one
-// interruption do. The result is in order.
+// joinByNode joins the episodes of each node that are less than a minute apart, because one interruption produces
+// several kinds of message. The result is in order.
 func joinByNode(episodes []health.Outage) (joined []health.Outage) {
 	byNode := map[string][]health.Outage{}
 	for _, e := range episodes {
@@ -72,7 +72,7 @@ func joinByNode(episodes []health.Outage) (joined []health.Outage) {
 	return joined
 }
 
-// isPartOf reports whether e occurred during an incident that c leads, on a node that the incident affects.
+// isPartOf reports whether the episode e occurred during an incident that c leads, on a node that the incident affects.
 func isPartOf(e *health.Outage, c *finding.Linked) bool {
 	if c.Incident == nil || len(e.Lines) == 0 || !diagnosis.AnyOverlaps(c.Occurrences, e.From, e.Last) {
 		return false
@@ -81,15 +81,16 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 	return slices.Contains(c.Nodes, node) || slices.Contains(c.Incident.Dialers.Names(), node)
 }
 
-// isInterruption reports whether an incident alarmed only because the logs of its observers end, and either another log
-// shows the recovery or it is one stray failure.
+// isInterruption reports whether g is no outage after all. All its failures must be provisional, which means that they
+// count only because their own logs end. Either another log must then show the recovery, or g must be one stray
+// failure.
 func (g *group) isInterruption() bool {
 	provisional := generic.Every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
 	recoveredElsewhere := g.Status == diagnosis.Resolved && lastOccurrence(g.Lead()).Status != diagnosis.Resolved
 	return provisional && (recoveredElsewhere || len(g.Members) == 1 && g.Lead().Of.Stray)
 }
 
-// episode returns an incident that is only an interruption as one brief failure.
+// episode converts g, which is only an interruption, to an episode for BriefFailures.
 func (g *group) episode() health.Outage {
 	e := health.Outage{From: g.start, Last: g.Last.Time, Until: g.End(), End: health.PeerSuccess}
 	if g.Status != diagnosis.Resolved {

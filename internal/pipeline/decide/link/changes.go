@@ -11,14 +11,14 @@ import (
 	"zlog/rules"
 )
 
-// stepsOfLayer holds the words with which the pack says that a change can break a layer; see pack/dial/changes.yaml.
+// stepsOfLayer maps a layer to the word with which pack/dial/changes.yaml says that a change can break that layer.
 var stepsOfLayer = map[rules.Layer]string{
 	rules.TrustLayer: "no-controller", rules.ControlLayer: "no-controller", rules.APILayer: "client-login",
 	rules.LinkLayer: "no-path", rules.EdgeLayer: "no-router",
 }
 
-// findChanges lists the restarts and edits shortly before an incident, and marks those that are related to it. Mere
-// closeness in time makes none related.
+// findChanges records in g the restarts and the edits of the ten minutes before the incident, and marks the changes
+// that can have caused it. Closeness in time alone marks none.
 func (n *network) findChanges(g *group) {
 	if g.start.IsZero() {
 		return
@@ -30,7 +30,7 @@ func (n *network) findChanges(g *group) {
 	}
 	failing := n.Dials.FailureReasons(g.start, g.last)
 	failing[stepsOfLayer[lead.Layer]] = true
-	// A network error, and a node that is down, are not due to the data model.
+	// An edit of the data model cannot cause a network error, or take a node down.
 	hasKnownCause := g.Fault != nil || lead.Class != "" || lead.Own
 	isOpen := !hasKnownCause && !fromHistory(lead)
 	for _, c := range n.Dials.Changes(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
@@ -45,7 +45,8 @@ func (n *network) findChanges(g *group) {
 			first, _ := n.Span(c.Line.Node)
 			hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
 			related = hasBefore && involved[n.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, involved)
-		case c.Service != "": // its config has the address of its backend, so it can also cause a network error there
+		// The config of a service has the address of its backend, so an edit can also cause a network error there.
+		case c.Service != "":
 			mayBeCause := isOpen || lead.Layer == rules.BackendLayer
 			related = related && mayBeCause && g.Services[n.Inventory.Find(inventory.Service, c.Service)]
 		default:
@@ -55,15 +56,15 @@ func (n *network) findChanges(g *group) {
 	}
 }
 
-// stoppedAtOnset reports whether a node's start can complete a restart that began with the first failure of g. A
-// restart that followed the first failure is no change.
+// stoppedAtOnset reports whether the node's start at the given time completes a restart that began no later than the
+// first failure of g. A restart that followed the first failure cannot have caused it.
 func (n *network) stoppedAtOnset(node string, start time.Time, g *group) bool {
 	stop := n.History.LastShutdown(node, start)
 	return start.Sub(g.start) <= event.Nearby && (stop == nil || stop.At.Sub(g.start) <= event.Simultaneous)
 }
 
-// canFollowLocalChange reports whether a restart or a reload on one of some nodes can account for an incident. It
-// cannot if several fail alike, or if packets are lost.
+// canFollowLocalChange reports whether a restart or a reload of the involved node can have caused the incident. That is
+// not so if several nodes are involved, if packets are lost, or if the fault already has its own line.
 func canFollowLocalChange(g *group, involved inventory.Set) bool {
 	nodes := involved.OfKind(inventory.Controller, inventory.Router, inventory.Tunneler)
 	lead := g.Lead()

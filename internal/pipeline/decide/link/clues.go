@@ -19,19 +19,19 @@ import (
 const (
 	maxClues       = 2
 	maxNewMessages = 15
-	maxSuspects    = 5 // more nodes that fail alike are witnesses
+	maxSuspects    = 5 // if more observers fail alike, they only witness the fault
 
 	// minBaseline is how long a log must run before a message can be called new in it.
 	minBaseline = 30 * time.Minute
 	// lastWordsWindow is how long before the end of a process a line counts as its last words.
 	lastWordsWindow = 30 * time.Second
-	// reactionTime is how long before a failure or a shutdown is logged other lines may already be part of it.
+	// reactionTime is how long before a failure or a shutdown other lines may already be its effects.
 	reactionTime = 100 * time.Millisecond
 	// newAfter is how long after the onset a message is still listed as new, although it is no clue.
 	newAfter = 5 * time.Minute
 )
 
-// A search looks for clues to one incident in the log of one node.
+// A search returns the search for clues to g in the log of a node.
 type search struct {
 	*network
 	g    *group
@@ -39,7 +39,7 @@ type search struct {
 	log  *survey.Node
 }
 
-// clueKinds are the ways in which a line can be a clue without any rule, the most telling first.
+// clueKinds lists the ways in which a line that no rule explains can be a clue, the most telling first.
 var clueKinds = []struct {
 	kind finding.ClueKind
 	find func(search) []finding.Clue
@@ -50,7 +50,8 @@ var clueKinds = []struct {
 	{finding.MissingAtStart, search.missingAtStart},
 }
 
-// findClues finds the lines that may explain an incident, apart from its own failures.
+// findClues records in g the known cause, the clues and the new messages of an incident. None of them is one of its
+// failures.
 func (n *network) findClues(g *group) {
 	if g.start.IsZero() || g.Lead().Displaced {
 		return
@@ -83,15 +84,17 @@ func (n *network) search(g *group, node string) search {
 	return search{n, g, n.History.Node(node), n.Survey(node)}
 }
 
-// needs reports whether a clue adds to those that g has. What is absent is a clue only if nothing else is.
+// needs reports whether the clue c adds something to the clues that g has. A line that is missing at startup is a clue
+// only if there is no other.
 func (g *group) needs(c finding.Clue) bool {
 	taken := len(g.Clues) + generic.Btoi(g.Cause != nil)
 	isSame := func(o finding.Clue) bool { return o.Type == c.Type }
 	return taken == 0 || taken < maxClues && c.Kind != finding.MissingAtStart && !slices.ContainsFunc(g.Clues, isSame)
 }
 
-// suspectsOf returns the nodes with logs whose own doing an incident can be. A refusal without a network error can also
-// come from the data model, which the controllers hold.
+// suspectsOf returns the nodes whose logs are searched for clues: the nodes at fault or, if those are unknown, the
+// nodes involved. If requests are rejected without a network error, the controllers are included, because the cause may
+// be in their data model.
 func (n *network) suspectsOf(g *group) []string {
 	lead := g.Lead()
 	hasLog := func(name string) bool { return n.History.Node(name) != nil }
@@ -113,7 +116,7 @@ func (n *network) suspectsOf(g *group) []string {
 	return generic.Filter(found.Names(), hasLog)
 }
 
-// between returns the appearances of the node's messages that begin in a period.
+// between returns the appearances of message types in the node's log that begin in [from, to].
 func (s search) between(from, to time.Time) []*survey.Appearance {
 	at := func(t time.Time) int {
 		i, _ := slices.BinarySearchFunc(s.log.Appearances, t,
@@ -123,7 +126,8 @@ func (s search) between(from, to time.Time) []*survey.Appearance {
 	return s.log.Appearances[at(from):max(at(from), at(to.Add(1)))]
 }
 
-// baselineOf returns how long the node's log had been surveyed when a message appeared.
+// baselineOf returns how much of the node's log precedes an appearance. A longer baseline shows better that the message
+// is rare.
 func (s search) baselineOf(a *survey.Appearance) time.Duration {
 	return a.Line.At.Sub(event.Later(s.log.Begin, s.node.First))
 }
@@ -163,8 +167,9 @@ func (s search) endNearOnset() time.Time {
 	return time.Time{}
 }
 
-// firstTimes returns the messages that the node logged for the first time just before the incident. A failure that
-// shows only on demand, on a new connection or after a timeout may have begun well before its first line.
+// firstTimes returns the messages that the node logged for the first time just before the incident. The window is
+// longer for a failure that shows only on demand, on a new connection or after a timeout, because its fault may have
+// begun well before its first line.
 func (s search) firstTimes() (clues []finding.Clue) {
 	window := together
 	if lead := s.g.Lead(); lead.OnDemand || lead.Class != "" && lead.Class != rules.Refused {
@@ -178,11 +183,12 @@ func (s search) firstTimes() (clues []finding.Clue) {
 	return clues
 }
 
+// isNew reports whether the node had not logged this type of message before, in at least minBaseline of log.
 func (s search) isNew(a *survey.Appearance) bool {
 	return a.Previous == nil && s.baselineOf(a) >= minBaseline
 }
 
-// isFirstTime reports whether a message is new in a long log, and not because some process started or stopped.
+// isFirstTime reports whether a message is new, and is not part of the startup or the shutdown of any node.
 func (s search) isFirstTime(a *survey.Appearance) bool {
 	if !s.isNew(a) || s.startOf(a.Line) != nil {
 		return false
@@ -206,7 +212,8 @@ func (s search) reactsToRestart(m *event.Match) bool {
 	})
 }
 
-// isAccountedFor reports whether a line is routine, the known cause, or a failure in its own right.
+// isAccountedFor reports whether a line needs no mention as a clue, because it is routine, is the known cause, or is a
+// warning or an error that a rule recognizes.
 func (s search) isAccountedFor(line *event.Match) bool {
 	e := finding.Parse(line.Text)
 	matches := s.Rules.Match(e)

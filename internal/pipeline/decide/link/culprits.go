@@ -9,14 +9,15 @@ import (
 	"zlog/rules"
 )
 
-// A pair is a failing connection between two nodes, where nil stands for the controllers as a whole.
+// A pair is a failing connection between two nodes. A nil end stands for all controllers together.
 type pair struct {
 	from, to *inventory.Entity
 	class    rules.Class
 }
 
-// culprits returns the fewest nodes that touch every failing connection, chosen greedily. To routers and tunnelers, all
-// controllers are one node.
+// culprits returns a small set of nodes such that every failing connection has one of them at an end. It repeatedly
+// picks the node with the highest suspicion. Routers and tunnelers can use any controller, so for their connections all
+// controllers count as one node.
 func (n *network) culprits(edges []finding.Edge) inventory.Set {
 	pooled := func(e, other *inventory.Entity) *inventory.Entity {
 		if e.Kind == inventory.Controller && other.Kind != inventory.Controller {
@@ -52,8 +53,9 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 	return found
 }
 
-// suspicion scores a node by the number of peers with which its connections fail. A refusal counts only against the
-// target, which also wins a tie. The controllers count for less the more nodes use them without complaint.
+// suspicion scores the node e by the number of peers with which its connections in left fail. A refused connection
+// counts only against its target, and a target wins a tie. The controllers, for which e is nil, score less the more
+// routers and tunnelers use them without failures.
 func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
 	peers := map[*inventory.Entity]bool{}
 	targeted := false

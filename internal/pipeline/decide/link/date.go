@@ -16,15 +16,16 @@ import (
 	"zlog/rules"
 )
 
-// maxLinkBackoff covers the hour that a router may wait before it redials a link. If no dial failed, nothing else would
-// show that the link is still down.
+// maxLinkBackoff is the hour that a router may wait before it redials a link, plus a margin. For that long, silence
+// does not show that a router link is back.
 const maxLinkBackoff = time.Hour + event.Related
 
-// date sets the start, the end and the status of an incident. It starts with its first failure, and ends when any log
-// shows or implies that all of them have stopped.
+// date sets the start, the end and the status of an incident. The table health.endings decides the status from what
+// observe gathers.
 func (n *network) date(g *group) {
 	in := n.observe(g)
-	for _, f := range datedMembers(g.Members) { // they are displaced only if all are
+	// datedMembers returns displaced failures only if all failures are displaced.
+	for _, f := range datedMembers(g.Members) {
 		if jump := n.clockCorrection(f); jump > 0 {
 			in.From = g.start.Add(-jump)
 			in.Last = g.last.Add(-jump)
@@ -37,7 +38,8 @@ func (n *network) date(g *group) {
 	g.Outcome = in.Outcome()
 }
 
-// observe gathers what the logs show about the end of an incident.
+// observe gathers what the logs show about the end of an incident: how each failure went, which connections came back,
+// and whether its services were dialed again.
 func (n *network) observe(g *group) *health.Incident {
 	in := &health.Incident{
 		Lead: n.symptomOf(g.Lead()), From: g.start, Last: g.last, ObservedUntil: n.witnessedUntil(g),
@@ -60,14 +62,15 @@ func (n *network) observe(g *group) *health.Incident {
 		}
 		in.CauseRestored = slices.ContainsFunc(n.restorations(g.Fault.Edges), last.Before)
 	}
-	if !in.Reconnected.IsZero() { // a log with nothing to report is silent
+	if !in.Reconnected.IsZero() { // a silent log had nothing more to report
 		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)
 	}
 	switch dialed, awaited := n.servicesRecovered(g); {
 	case g.Lead().OnDemand:
 		isCutOff := len(g.Lead().Edges) > 0 && n.lacksSuccess(g.Lead(), g.last, time.Time{})
 		in.Recovered, in.AwaitsRecovery = dialed, awaited || isCutOff
-	case !dialed.IsZero(): // the connection that they needed is back, although no line says when
+	// The services work, so the connection that they need is back, although no line says when.
+	case !dialed.IsZero():
 		in.Reconnected = cmp.Or(in.Reconnected, g.last)
 	case n.endsItsLogs(g.Lead()) && n.endsItsLogs(slices.MaxFunc(datedMembers(g.Members), byLast)):
 		in.AwaitsRecovery, in.ObservedUntil = true, event.Later(in.ObservedUntil, n.to)
@@ -76,8 +79,8 @@ func (n *network) observe(g *group) *health.Incident {
 	return in
 }
 
-// endsItsLogs reports whether all logs that show f end during it, although they would go on after a recovery. They may
-// have been collected before the others.
+// endsItsLogs reports whether the logs of all observers of f end during f, although those logs would continue after a
+// recovery. They may have been collected before the other logs, so their end says nothing about the incident.
 func (n *network) endsItsLogs(f *finding.Failure) bool {
 	return lastOccurrence(f).Status == diagnosis.Ongoing && generic.Every(f.Observers.Names(), func(name string) bool {
 		_, end := n.Span(name)
@@ -87,6 +90,7 @@ func (n *network) endsItsLogs(f *finding.Failure) bool {
 
 func byLast(a, b *finding.Failure) int { return a.Last.Compare(b.Last) }
 
+// symptomOf converts a failure to the form in which package health weighs it.
 func (n *network) symptomOf(f *finding.Failure) health.Symptom {
 	c := f.Of
 	s := health.Symptom{
@@ -103,7 +107,8 @@ func (n *network) symptomOf(f *finding.Failure) health.Symptom {
 	return s
 }
 
-// needsSuccess reports whether f is logged only once, in a log that would show the recovery.
+// needsSuccess reports whether only a success line can show that f ended: the failure is logged once, and the log of
+// some observer records successes.
 func (n *network) needsSuccess(f *finding.Failure) bool {
 	if f.Of.Signature == nil {
 		return false
@@ -112,14 +117,14 @@ func (n *network) needsSuccess(f *finding.Failure) bool {
 	return retry != nil && retry.Once && !generic.Every(f.Observers.Names(), n.HidesSuccesses)
 }
 
-// lastOccurrence returns the last occurrence of a failure.
+// lastOccurrence returns the last occurrence of a failure, whose status is that of the failure.
 func lastOccurrence(f *finding.Failure) diagnosis.Occurrence {
 	return f.Occurrences[len(f.Occurrences)-1]
 }
 
-// witnessedUntil returns until when a log that would show the incident continues. Clients do not log successful dials,
-// but the hosts of their services do. A log that ends long after the others may be in another time zone, unless it is
-// anchored.
+// witnessedUntil returns the end of the last log that would show the incident if it continued. That includes the hosts
+// of the failing services, which log the dials that their clients do not. A log that ends long after the others may be
+// in another time zone, and counts only if anchorByOnset has confirmed its clock.
 func (n *network) witnessedUntil(g *group) time.Time {
 	witnesses := inventory.Set{}
 	for _, f := range g.Members {
@@ -138,9 +143,11 @@ func (n *network) witnessedUntil(g *group) time.Time {
 	return end
 }
 
-// lacksSuccess reports whether a failure is ongoing, and a success line that would have been logged is missing.
-// A log that ends before the earliest time of a recovery, as a laptop's may, would not have it. That of a controller or
-// router is only quiet, unless another log shows a reconnect that it lacks.
+// lacksSuccess reports whether f is ongoing, and a connection of f has no success line in a log that would have one.
+// last is the last failure of the incident, and reconnected is when any of its connections came back, or zero.
+//
+// A client's log that ends before those times, as a laptop's may, would not have the line. The log of a controller or a
+// router is assumed to continue in silence, unless it lacks a reconnect that another log shows.
 func (n *network) lacksSuccess(f *finding.Failure, last, reconnected time.Time) bool {
 	if lastOccurrence(f).Status != diagnosis.Ongoing {
 		return false
@@ -154,8 +161,8 @@ func (n *network) lacksSuccess(f *finding.Failure, last, reconnected time.Time) 
 	return len(f.Edges) == 0 || slices.ContainsFunc(n.restorations(observed), time.Time.IsZero)
 }
 
-// isStillDown reports whether an observer of f has a control channel that never came up again. The success
-// line for one controller ends the failures toward all, because not every line names its controller.
+// isStillDown reports whether an observer of f has a control channel that never came up again. Not every failed attempt
+// names its controller, so the reconnect to one controller seems to end the failures toward all.
 func (n *network) isStillDown(f *finding.Failure) bool {
 	isDown := func(s *health.Span) bool { return s.State == connection.Down && s.Until.IsZero() }
 	return slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
@@ -164,8 +171,8 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 	})
 }
 
-// servicesRecovered returns the first time at which every affected service had been dialed again, if none
-// succeeded toward the end of the incident. awaited is set if such a dial would be logged, and none is.
+// servicesRecovered returns the time by which every affected service had been dialed successfully again, or the zero
+// time. awaited is set if the logs would show such a dial, and show none.
 func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	outage := &health.Outage{From: g.start, Last: g.last}
 	complete := true
@@ -178,18 +185,20 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	if !complete {
 		return time.Time{}, awaited && at.IsZero()
 	}
-	if at.Sub(g.last) > event.Related/2 { // the recovery was not noticed for a long time
+	if at.Sub(g.last) > event.Related/2 { // nobody dialed for a while, so the dial does not date the recovery
 		at = g.last
 	}
 	return at, false
 }
 
-// reconnectedAtEnd returns when a connection that an incident broke was restored, if its failures stopped then. The
-// next dial, which would prove the recovery, may be hours away.
+// reconnectedAtEnd returns when a connection that the incident broke was first restored, provided that the failures
+// stopped at about that time. Otherwise it returns the zero time. The next dial, which would prove the recovery, may be
+// hours away.
 func (n *network) reconnectedAtEnd(g *group) time.Time {
 	var times []time.Time
 	returned := inventory.Set{}
-	onset := g.start.Add(max(together, g.last.Sub(g.start)/4)) // a later loss may be a restart in the middle of it
+	// Only the connections that broke at the onset count. A later loss may be an unrelated restart.
+	onset := g.start.Add(max(together, g.last.Sub(g.start)/4))
 	for _, f := range datedMembers(g.Members) {
 		if f.Start.After(onset) {
 			continue
@@ -207,22 +216,23 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 			maps.Copy(returned, f.Targets.OfKind(inventory.Router))
 		}
 	}
-	for router := range returned { // its links back off for longer than its control channel, and dials need both
+	// Dials also need the router's links, which back off for longer than its control channel.
+	for router := range returned {
 		if at := n.Dials.NextLinkUp(router.Name, g.last); at.Sub(g.last) <= together {
 			times = append(times, at)
 		}
 	}
-	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together // a log with nothing to report is silent
+	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together // a silent log had nothing more to report
 	times = generic.Filter(times,
 		func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })
 	if len(times) == 0 {
 		return time.Time{}
 	}
-	return slices.MinFunc(times, time.Time.Compare) // the others were backing off
+	return slices.MinFunc(times, time.Time.Compare) // the later connections were only backing off
 }
 
-// restorations returns when each of some failing connections was restored, according to either of its ends. That is
-// the zero time if it was not.
+// restorations returns, for each pair of nodes among some edges, when either node logged that their connection was
+// restored. The time is zero for a connection that was not.
 func (n *network) restorations(edges []finding.Edge) (times []time.Time) {
 	lastFailure := map[ends]time.Time{}
 	for _, e := range edges {
@@ -239,8 +249,9 @@ func (n *network) restorations(edges []finding.Edge) (times []time.Time) {
 	return times
 }
 
-// restartedSince returns when the process that ran out of a resource was restarted, if nothing has failed since and
-// the logs continue until end. A new process starts without the descriptors and the memory of the old one.
+// restartedSince returns when the process that ran out of a resource was restarted, provided that nothing has failed
+// since and that the logs, which stop at end, continue for long enough. A new process starts without the file
+// descriptors and the memory of the old one.
 func (n *network) restartedSince(g *group, end time.Time) time.Time {
 	lead := g.Lead()
 	if lead.Class != rules.Resource || len(lead.Observers) != 1 {

@@ -12,11 +12,12 @@ import (
 
 // An explanation is a kind of fault, with what the logs must show for it and what rules it out.
 type explanation struct {
-	fault string // its text is in pack/shared/network.yaml
+	fault string // the ID of its text in pack/shared/network.yaml
 	at    suspects
-	// requires must all be answered with yes. The first says whether the explanation is worth considering.
+	// requires lists the questions that must all be answered with yes. If the first is not, the explanation is skipped
+	// without being mentioned.
 	requires   []question
-	ruledOutBy []question // by a yes
+	ruledOutBy []question // a yes to any of these refutes the explanation
 }
 
 // A mark is what the map of an incident shows as failed.
@@ -27,7 +28,7 @@ const (
 	markPorts             // the ports that the failing connections lead to
 )
 
-// marks has the faults that are not within the nodes that they name.
+// marks lists the faults that are in a connection, and not within the nodes that they name.
 var marks = map[string]mark{"outbound-blocked": markPorts, "port-blocked": markPorts}
 
 // explanations are tried in this order, from a node's own account to the weakest inference.
@@ -57,7 +58,7 @@ var explanations = []explanation{
 	{"host-silent", host, ask(hasSymptom, fellSilent), ask(keptRunning)},
 }
 
-// observations are for an incident that no explanation fits. They blame no node.
+// observations describe an incident that no explanation fits. They say what failed, and blame no node.
 var observations = []explanation{
 	{"lost-routers", losingController, ask(lostSeveral), nil},
 	{"unstable", eitherSide, ask(failsWith(rules.Silence), namesPeers, reconnected), nil},
@@ -66,7 +67,8 @@ var observations = []explanation{
 
 func ask(questions ...question) []question { return questions }
 
-// test asks the questions of an explanation. It returns nil if that is not worth considering.
+// test asks the questions of x about the incident in base, and returns the result with the facts behind it. It returns
+// nil if the incident has no such suspects, or the first question is not answered with yes.
 func (x *explanation) test(base hypothesis) *finding.Argument {
 	h := &base
 	place := x.at(h)
@@ -103,8 +105,8 @@ func (x *explanation) test(base hypothesis) *finding.Argument {
 	return argument
 }
 
-// noteRestart keeps an open incident from calling its nodes stopped once they run again. Their peers may still be
-// backing off.
+// noteRestart changes the fault of an unresolved incident from "stopped" to "restarted" if its nodes are running again.
+// The failures can continue after the restart, because peers are still backing off.
 func (n *network) noteRestart(g *group) {
 	if g.Fault == nil || g.Fault.ID != "stopped" || g.Status == diagnosis.Resolved {
 		return

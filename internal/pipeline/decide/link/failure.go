@@ -16,7 +16,8 @@ import (
 )
 
 const (
-	// lag is the longest delay between a cause and its first line: a TCP timeout, a backoff or the next dial.
+	// lag is the longest delay between a cause and its first line, which a TCP timeout, a backoff or the wait for the
+	// next dial can produce.
 	lag = 2 * event.Related
 	// together is how close the onsets of two failures must be to suggest one cause.
 	together = 3 * event.Nearby
@@ -24,12 +25,12 @@ const (
 	maxLinesRead = 4000
 )
 
-// A network is what is known about the entities and the period of one cluster's logs.
+// A network holds what is known about the logs of one cluster while its incidents are assembled.
 type network struct {
 	*finding.Scope
 	from, to time.Time // the period that most logs cover; zero if there are too few
 	readings map[*event.Match]*reading
-	anchored map[string]bool // by node; see anchorByOnset
+	anchored map[string]bool // the nodes whose clocks anchorByOnset has confirmed
 }
 
 // A reading is what one line says about a failure.
@@ -38,7 +39,7 @@ type reading struct {
 	class    rules.Class
 	reason   *rules.Reason
 	refs     []rules.Reference
-	entities []*inventory.Entity // one for each of refs
+	entities []*inventory.Entity // the entity that each element of refs names
 }
 
 // newNetwork resolves the entities that the lines of the candidates mention.
@@ -60,7 +61,8 @@ func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
 	return n
 }
 
-// place finds the layer, the error and the entities of a line that says text.
+// place returns the reading of the line m, whose parsed text is given. It adds the entities that m names to the
+// inventory.
 func (n *network) place(m *event.Match, text *rules.Reading) *reading {
 	r := &reading{refs: text.References, reason: text.Reason}
 	if r.reason != nil {
@@ -76,11 +78,13 @@ func (n *network) place(m *event.Match, text *rules.Reading) *reading {
 	return r
 }
 
-// failures splits a candidate where it pauses, because each run may belong to another incident.
+// failures splits the occurrences of c into failures wherever they pause for 40 minutes, because each part may belong
+// to a different incident.
 func (n *network) failures(c *finding.Linked) []*finding.Failure {
 	var runs []*finding.Failure
 	margin := lag
-	if c.Trouble() != nil { // the history of the cluster shows exactly when each one ended
+	// The history of the cluster shows exactly when each occurrence ended, so a short pause is enough.
+	if c.Trouble() != nil {
 		margin = event.Nearby
 	}
 	for _, o := range c.Occurrences {
@@ -98,7 +102,7 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 		f.Lines = append(f.Lines, m)
 	}
 	for _, f := range runs {
-		if len(f.Lines) == 0 { // a folded line stands for several runs
+		if len(f.Lines) == 0 { // one match stands for repeats in several failures
 			f.Lines = c.Lines
 		}
 		slices.SortStableFunc(f.Lines, event.ByTime)
@@ -108,8 +112,9 @@ func (n *network) failures(c *finding.Linked) []*finding.Failure {
 	return runs
 }
 
-// addMissingMembers makes a trouble of the cluster account for the failures to reach its members, from the time at
-// which the first of them was lost.
+// addMissingMembers applies to a failure of the Raft cluster, such as a lost quorum. It adds the members to the targets
+// of f, and moves the start of f back to the loss of the first member, so that f accounts for the failures to reach
+// them.
 func (n *network) addMissingMembers(f *finding.Failure) {
 	if f.Of.Trouble() == nil {
 		return
@@ -133,7 +138,8 @@ func (n *network) addMissingMembers(f *finding.Failure) {
 	}
 }
 
-// characterize sets the layer, the error, the observers, the targets and the edges of a failure.
+// characterize sets the fields of f that describe what failed: its observers, targets, edges, error and layer, and
+// whether it is on demand, vague, own or displaced.
 func (n *network) characterize(f *finding.Failure) {
 	c := f.Of
 	dial := n.dialOf(f.Of)
@@ -189,11 +195,12 @@ func (n *network) characterize(f *finding.Failure) {
 	f.Displaced = isAhead || isBehind || n.clockCorrection(f) > 0
 }
 
-// isAhead reports whether a time is long after the end of most logs.
+// isAhead reports whether a time is more than an hour after the end of most logs.
 func (n *network) isAhead(at time.Time) bool { return !n.to.IsZero() && at.Sub(n.to) > 3*lag }
 
-// anchorByOnset anchors the nodes that began to fail together with one whose log ends with the others, and clears
-// Displaced on their failures. Their clocks are right, and the others end earlier because they have nothing to report.
+// anchorByOnset confirms the clocks of the nodes whose logs end long after most others, if their failures began
+// together with those of another node. Such a node is not in another time zone; the other logs end earlier because they
+// have nothing to report. Its failures are then no longer displaced.
 func (n *network) anchorByOnset(all []*finding.Failure) {
 	var ahead, common []*event.Match // the first line of each node in each failure
 	for _, f := range all {
@@ -222,7 +229,8 @@ func (n *network) anchorByOnset(all []*finding.Failure) {
 	}
 }
 
-// addTargets adds the entities in one line of an observer to a failure, with an edge to each that is a peer.
+// addTargets adds the entities that the line m names to the targets of f. If m is about a connection, addTargets also
+// adds an edge from the observer to each router or controller among them.
 func addTargets(f *finding.Failure, observer *inventory.Entity, m *event.Match, r *reading) {
 	for i, e := range r.entities {
 		if e = e.Resolve(); e == nil || e == observer {
@@ -253,15 +261,16 @@ func (n *network) clockCorrection(f *finding.Failure) time.Duration {
 	return 0
 }
 
-// endsCommonPeriod reports whether a line was still being logged as its log ended together with most others. Its
-// failure is then current, even if another log, in a different time zone, shows it hours later.
+// endsCommonPeriod reports whether m was still being logged when its log ended together with most others. The failure
+// of m is then current, even if a log in another time zone shows the same failure hours later.
 func (n *network) endsCommonPeriod(m *event.Match) bool {
 	_, end := n.Span(m.Node)
 	return end.Sub(n.to).Abs() <= lag && end.Sub(m.LastAt) <= lag
 }
 
-// isOffPeriod reports whether the logs of all observers of f end long before the common period starts, or jump there
-// from within it. An older part of a longer log is not displaced.
+// isOffPeriod reports whether a failure long before the period of most logs suggests a wrong clock. It does if its
+// observers' logs end before that period, if it is a certificate error, or if it is over 30 days earlier. Otherwise it
+// is only an older part of a longer log.
 func (n *network) isOffPeriod(f *finding.Failure) bool {
 	return generic.Every(f.Observers.Sorted(), func(e *inventory.Entity) bool {
 		_, end := n.Span(e.Name)
@@ -275,8 +284,9 @@ type errorKind struct {
 	reason *rules.Reason
 }
 
-// mostTelling returns the most frequent error that has a class, or else the most frequent known one. A single resource
-// error outweighs all others, which it causes.
+// mostTelling returns the error that best describes a failure, given the number of lines with each. An exhausted
+// resource wins, because it causes the other errors. Next comes the most frequent error that has a class, and then the
+// most frequent known error.
 func mostTelling(votes map[errorKind]int) errorKind {
 	weight := func(k errorKind) []int {
 		return []int{
@@ -308,7 +318,7 @@ func (n *network) layerOf(f *finding.Failure) rules.Layer {
 	return cmp.Or(layer, rules.DialLayer)
 }
 
-// dialOf returns the failing dials that a candidate rests on, or nil.
+// dialOf returns the traced dials from which the diagnosis of c was concluded, or nil.
 func (n *network) dialOf(c *finding.Linked) *diagnosis.DialIncident {
 	for i := 0; c.Best != nil && i < len(c.Best.Evidence); i++ {
 		if d := n.Dials.Incident(c.Best.Evidence[i]); d != nil {

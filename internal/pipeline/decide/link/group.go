@@ -19,11 +19,13 @@ import (
 type group struct {
 	finding.Incident
 	start, last time.Time
-	lastTurn    *group        // of its schedule, if it has one
-	core        inventory.Set // what its most fundamental failures are about
-	reach       inventory.Set // core, and what that depends on
+	lastTurn    *group        // the last incident of its schedule; nil without a schedule
+	core        inventory.Set // the nodes and services that its earliest layers are about
+	reach       inventory.Set // core, and the nodes that the core depends on
 }
 
+// newGroup returns the group of some failures, with its lead first. The lead is the first failure in precedence that
+// did not begin long after the others, or the failure that the relations name as its cause.
 func newGroup(members ...*finding.Failure) *group {
 	g := &group{Incident: finding.Incident{Members: members}, core: inventory.Set{}}
 	slices.SortStableFunc(g.Members, precedence)
@@ -33,7 +35,8 @@ func newGroup(members ...*finding.Failure) *group {
 	// An effect never precedes its cause, unless the cause shows only on demand or takes time to be noticed.
 	i := slices.IndexFunc(members, func(f *finding.Failure) bool {
 		exits := f.Of.Symptom && (f.Own || f.Of.Severity == diagnosis.Critical)
-		if exits && f.Start.Sub(g.start) > together && !f.Displaced { // it was restarted into the outage
+		// A process that exits minutes into an outage was probably restarted, and failed to start because of it.
+		if exits && f.Start.Sub(g.start) > together && !f.Displaced {
 			return false
 		}
 		mayShowLate := f.Own || f.OnDemand || f.Layer.Depth() <= rules.RaftLayer.Depth()
@@ -67,15 +70,15 @@ func datedMembers(all []*finding.Failure) []*finding.Failure {
 	return slices.Clone(all)
 }
 
-// earliest returns the first start among the failures that count or, if none does, among all.
+// earliest returns the first start among the failures for which counts is true or, if there are none, among all.
 func earliest(all []*finding.Failure, counts func(*finding.Failure) bool) time.Time {
 	return slices.MinFunc(all, func(a, b *finding.Failure) int {
 		return cmp.Or(generic.Btoi(!counts(a))-generic.Btoi(!counts(b)), a.Start.Compare(b.Start))
 	}).Start
 }
 
-// involvedObservers returns the observers that a failure is about. Controllers witness everything, and any node passes
-// on the error of a dial.
+// involvedObservers returns the observers of f that may themselves be at fault. A controller that reports a failing
+// peer is only a witness, and so is any node that passes on the error of a dial.
 func involvedObservers(f *finding.Failure) inventory.Set {
 	switch {
 	case f.Layer.Depth() <= rules.RaftLayer.Depth():
@@ -90,8 +93,8 @@ func involvedObservers(f *finding.Failure) inventory.Set {
 	return f.Observers.Without(f.Observers.OfKind(inventory.Controller))
 }
 
-// end returns when the last failure of g ended, or a time after all logs if one has not. Requests log no recovery of
-// their own, so a failure that seems ongoing has ended if the lead has.
+// end returns when the last failure of g ended, or a time after all logs if a failure is ongoing. Requests log no
+// recovery of their own, so once the lead is resolved, the other failures count as ended.
 func (g *group) end() time.Time {
 	end := g.last
 	leadEnded := lastOccurrence(g.Lead()).Status == diagnosis.Resolved
@@ -105,8 +108,8 @@ func (g *group) end() time.Time {
 	return end
 }
 
-// groupFailures returns the incidents that some failures form. Periods with no failure in common are grouped one by
-// one, which keeps the time linear in the length of the logs. A displaced failure may belong to any of them.
+// groupFailures returns the incidents that some failures form. Periods that no failure spans are grouped separately,
+// which keeps the time linear in the length of the logs. A displaced failure can join a group from any period.
 func groupFailures(all []*finding.Failure) []*group {
 	var done, period, displaced []*group
 	var end time.Time
@@ -131,8 +134,8 @@ func groupFailures(all []*finding.Failure) []*group {
 	return done
 }
 
-// merge joins the groups of which the more fundamental one explains the other. Stronger reasons are exhausted first,
-// because each merge can make a group explain more.
+// merge joins each group to the group that explains it best, and returns those that remain. It exhausts the stronger
+// bonds before it tries weaker ones, and starts again after any change, because a merged group can explain more.
 func merge(groups []*group) []*group {
 	for threshold := byOrigin; threshold >= byFit; {
 		slices.SortStableFunc(groups, func(a, b *group) int { return precedence(a.Lead(), b.Lead()) })

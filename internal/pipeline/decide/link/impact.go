@@ -11,7 +11,7 @@ import (
 	"zlog/rules"
 )
 
-// findImpact finds the services that an incident affects, or that dials kept working.
+// findImpact records in g the services that the incident affects, and whether dials kept working during it.
 func (n *network) findImpact(g *group) {
 	g.Services = inventory.Set{}
 	failed := false
@@ -36,13 +36,14 @@ func (n *network) findImpact(g *group) {
 	n.findRemainingRouters(g)
 }
 
-// carriesTraffic reports whether the services that a failure names depend on its operation. A line about the process
-// itself may only quote their IDs, as that about a dropped event does.
+// carriesTraffic reports whether the services that f names depend on the operation that fails. A line about the process
+// itself, such as a dropped event, may only quote the ID of a service.
 func (n *network) carriesTraffic(f *finding.Failure) bool {
 	return f.Of.Signature == nil || n.Rules.LayerOf(f.Of.Signature) != rules.ProcessLayer
 }
 
-// findRemainingRouters finds out whether the tunnelers that lost a controller or a router still had an edge router.
+// findRemainingRouters records in g which of the affected tunnelers had no edge router during the incident, and which
+// kept one.
 func (n *network) findRemainingRouters(g *group) {
 	g.Stranded = inventory.Set{}
 	g.Connected = inventory.Set{}
@@ -68,7 +69,7 @@ func (n *network) findRemainingRouters(g *group) {
 	}
 }
 
-// leastSeverity returns the severity that the impact of an incident warrants, whatever its lines say.
+// leastSeverity returns the minimum severity of an incident, given its impact.
 func leastSeverity(inc *finding.Incident) diagnosis.Severity {
 	switch {
 	case inc.Lead().Layer == rules.RaftLayer && fromHistory(inc.Lead()) && len(inc.Services) > 0:
@@ -79,7 +80,8 @@ func leastSeverity(inc *finding.Incident) diagnosis.Severity {
 	return diagnosis.Info
 }
 
-// impactOf lists who and what an incident affects. It returns nil if the logs show nothing beyond the lead's own lines.
+// impactOf returns the clients, services and operations that an incident affects. It returns nil if the logs show
+// nothing beyond the lines of the lead.
 func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
 	impact := &diagnosis.Impact{Services: inc.Services.Names(), Redundant: inc.Working}
 	if len(impact.Services) == 0 {

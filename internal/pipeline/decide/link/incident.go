@@ -15,8 +15,8 @@ import (
 	"zlog/rules"
 )
 
-// linkIncidents groups the problems of one cluster into incidents, and makes each finding either the lead of some or a
-// consequence. It returns the findings that remain, and the incidents that were only interruptions.
+// linkIncidents groups the problems of one cluster into incidents. Each finding then either leads some incidents, or is
+// a consequence. linkIncidents returns the findings that remain, and the incidents that were only interruptions.
 func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, BriefFailures) {
 	problems := generic.Filter(all, func(c *finding.Linked) bool {
 		isLoggedDisruption := (c.IsProblem() || isPlanned(c)) && len(c.Lines) > 0
@@ -86,8 +86,8 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 	return generic.Filter(all, remains), brief
 }
 
-// foldLinkOutage makes a link outage that ended a consequence, if it began only during an incident in which the same
-// routers failed to establish links. On its own it is a routine event.
+// foldLinkOutage makes c a consequence if c is a router link that dropped and came back, only during an incident in
+// which the same routers failed to establish links. Otherwise such a drop is a routine event.
 func foldLinkOutage(c *finding.Linked, incidents []*group) {
 	isLinkOutage := c.Kind == finding.Rule && c.Rule.Layer == rules.LinkLayer
 	if !c.Transient || !isLinkOutage || c.Origin != nil {
@@ -109,7 +109,8 @@ func foldLinkOutage(c *finding.Linked, incidents []*group) {
 	}
 }
 
-// mergeByFault finds the fault of each group, and joins those with the same one in the same place and time.
+// mergeByFault sets the fault of each group, and joins the groups that have the same fault in the same place at the
+// same time.
 func (n *network) mergeByFault(groups []*group) []*group {
 	var out []*group
 	for _, g := range groups {
@@ -131,20 +132,21 @@ func (n *network) mergeByFault(groups []*group) []*group {
 	return out
 }
 
-// shareUpstream reports whether the nodes of two groups began to fail in one way toward everything, at about the same
-// time. The fault is then in what they share, such as a resolver or an uplink. Each notices it on its next connection.
+// shareUpstream reports whether the nodes of two groups lost all their outbound connections in the same way, at about
+// the same time. The fault is then in something that they share, such as a resolver or an uplink. Each node notices the
+// fault only on its next connection.
 func shareUpstream(a, b *group) bool {
 	return b.Fault != nil && a.Fault.Outbound && a.Fault.ID == b.Fault.ID && a.start.Sub(b.start).Abs() <= lag
 }
 
-// isPlanned reports whether c is a transient event that disables a layer for more than a moment, as a slow upgrade
-// does. It is a problem only if something else fails because of it.
+// isPlanned reports whether c is a planned event in the Raft cluster that lasted for more than 20 minutes, such as a
+// slow upgrade. Such an event is a problem only if something else fails because of it.
 func isPlanned(c *finding.Linked) bool {
 	isRaftRule := c.Kind == finding.Rule && c.Rule.Layer == rules.RaftLayer
 	return c.Transient && isRaftRule && c.Duration() > lag
 }
 
-// reported returns the incident that a finding is reported with: the last of those with the worst status.
+// reported returns the incident, among those of one finding, that the answer describes: the last with the worst status.
 func reported(all []*group) *group {
 	badness := map[diagnosis.Status]int{diagnosis.UnknownStatus: 1, diagnosis.Ongoing: 2}
 	best := all[0]
@@ -156,7 +158,8 @@ func reported(all []*group) *group {
 	return best
 }
 
-// narrow reduces a signature's candidate to some of its lines, and drops what was true only of the others.
+// narrow replaces the lines of c with a subset, and drops the recurrence and the reason if they applied only to other
+// lines.
 func narrow(c *finding.Linked, lines []*event.Match) {
 	c.Lines = lines
 	c.Nodes = c.SummarizeLines()
@@ -168,8 +171,8 @@ func narrow(c *finding.Linked, lines []*event.Match) {
 	}
 }
 
-// lead gives a candidate the times, the severity and the impact of the incidents that it leads, which are in order.
-// Its lines in other incidents are left to those. severities are those of the candidates on their own.
+// lead gives c the times, the severity and the lines of the incidents that it leads, which must be in order. The lines
+// that c has in other incidents are left out. severities has the severity of each candidate before any was linked.
 func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagnosis.Severity) {
 	main := reported(led)
 	c.Incident = &main.Incident
@@ -210,8 +213,8 @@ func lead(c *finding.Linked, led []*group, severities map[*finding.Linked]diagno
 	coverIncidents(c, led)
 }
 
-// coverIncidents extends the last time and the count of a candidate to the incidents that it leads. A lost connection
-// is logged once, and the attempts to restore it under another signature.
+// coverIncidents extends the last time and the count of c to cover the incidents that it leads. A lost connection is
+// logged once, and the attempts to restore it match another signature.
 func coverIncidents(c *finding.Linked, led []*group) {
 	counted := map[event.Position]bool{}
 	for _, m := range c.Lines {
@@ -229,7 +232,7 @@ func coverIncidents(c *finding.Linked, led []*group) {
 		for _, f := range g.Members {
 			bothSignatures := c.Kind == finding.Signature && f.Of.Kind == finding.Signature
 			if !bothSignatures || f.Layer != g.Lead().Layer || g.Lead().Own {
-				continue // a rule counts what it is about, such as restarts
+				continue // a diagnosis rule counts events, such as restarts, and not lines
 			}
 			for _, m := range f.Lines {
 				if !counted[m.Position()] {
@@ -241,7 +244,7 @@ func coverIncidents(c *finding.Linked, led []*group) {
 	}
 }
 
-// follow makes a candidate that leads no incident a consequence.
+// follow makes c, which leads no incident, a consequence of the lead of the incidents that it is in.
 func follow(c *finding.Linked, in []*group) {
 	main := reported(in)
 	direct := c.Origin != nil && (isCheckOrUnknown(c.Origin) || main.hasFailureOf(c.Origin))

@@ -9,11 +9,12 @@ import (
 	"zlog/rules"
 )
 
-// maxCausesPerDay is how often a message can be logged in a day and still be news.
+// maxCausesPerDay is how often a message can be logged in a day before it is too routine to be a cause.
 const maxCausesPerDay = 12
 
-// findKnownCause returns the last line before an incident whose rule says that it produces such a failure, or nil.
-// suspects are the nodes that can have logged it. Its lines are kept in every selection, so it needs no survey.
+// findKnownCause returns the last line shortly before an incident whose signature lists the failing layer under
+// produces, or nil. Only the logs of the suspects are searched. It works on excerpts and bundles too, because a rule
+// matches that line.
 func (n *network) findKnownCause(g *group, suspects []string) (cause *event.Match) {
 	for _, sig := range n.Rules.Producers() {
 		if !g.canResultFrom(sig) {
@@ -33,8 +34,8 @@ func (n *network) findKnownCause(g *group, suspects []string) (cause *event.Matc
 	return cause
 }
 
-// canResultFrom reports whether the lead of g is a failure that a signature produces: a process that is down, or a
-// refusal at some layer. An error of the network or the host has another cause.
+// canResultFrom reports whether the lead of g is a failure that sig produces: a process that is down, or rejected
+// requests at some layer. An error of the network or the host has a different cause.
 func (g *group) canResultFrom(sig *rules.Signature) bool {
 	lead := g.Lead()
 	if lead.Of.IsConclusiveBug() || lead.Of.Signature == sig || lead.Of.Trouble() != nil {
@@ -48,7 +49,7 @@ func (g *group) canResultFrom(sig *rules.Signature) bool {
 	return isRefusal && slices.Contains(sig.Produces, lead.Layer)
 }
 
-// concerns reports whether a line names an entity of an incident, or none at all.
+// concerns reports whether the line m names a node or a service of the incident, or names none at all.
 func (n *network) concerns(m *event.Match, g *group) bool {
 	named := n.namedIn(m)
 	return len(named) == 0 || named.Meets(g.reach)

@@ -1,6 +1,3 @@
-// Package link is the third stage of a decision. It first applies what the pack and the lines themselves say about two
-// candidates, from one table of relations. It then groups the failures of each cluster into incidents with one cause
-// each, and finds their place, times and impact. docs/design/network.md describes the model.
 package link
 
 import (
@@ -23,7 +20,7 @@ type Result struct {
 	All     []*finding.Linked                // in the order given
 	Found   []*finding.Linked                // in the order of the report
 	Dropped []*finding.Linked                // the candidates that turned out to be no findings
-	Brief   map[*finding.Scope]BriefFailures // those whose end only another node's log shows
+	Brief   map[*finding.Scope]BriefFailures // the incidents that turned out to be interruptions
 }
 
 // Run links the candidates of all clusters.
@@ -74,8 +71,8 @@ func Run(judged []*finding.Judged) Result {
 	return out
 }
 
-// assignRoles derives the role of each candidate from the links. A finding that nothing explains is a root cause if it
-// names a cause, explains one that does, or is the first of its cluster.
+// assignRoles sets the role of each finding. A finding without an origin is a root cause if it names a cause, if one of
+// its consequences does, or if it is the first of its cluster. Otherwise it is contributing.
 func assignRoles(all []*finding.Linked) {
 	roots := map[*finding.Linked]bool{}
 	for _, c := range all {
@@ -106,7 +103,8 @@ func assignRoles(all []*finding.Linked) {
 	}
 }
 
-// lastFailedCommand returns c or, if c ended a command, the last error of its session. The user got past the others.
+// lastFailedCommand returns c, unless c is the error of a command in a terminal session. It then returns the last such
+// error of that session, because the user got past the earlier ones.
 func lastFailedCommand(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 	if !c.FailedCommand {
 		return c
@@ -120,7 +118,8 @@ func lastFailedCommand(c *finding.Linked, all []*finding.Linked) *finding.Linked
 	return c
 }
 
-// firstLogged returns c or, if it has no timestamps, the candidate of equal rank that comes first in its log.
+// firstLogged returns c, unless c has no timestamps. It then returns the finding of equal rank whose line directly
+// precedes that of c, if there is one.
 func firstLogged(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 	for _, o := range all {
 		untimed := c.First.IsZero() && o.First.IsZero() && len(c.Lines) > 0
@@ -137,7 +136,8 @@ func firstLogged(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 	return c
 }
 
-// apply tests the relation for every pair of candidates, and returns those that were not replaced.
+// apply tests r for every pair of candidates, links those for which it holds, and returns the candidates that were not
+// replaced.
 func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
 	var kept []*finding.Linked
 	for e, effect := range all {
@@ -162,8 +162,8 @@ func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
 	return kept
 }
 
-// explain makes effect a consequence of cause. Only the pack declares chains of causes, and several causes for one
-// effect. An inferred relation makes effect and its consequences part of the incident that cause belongs to.
+// explain makes effect a consequence of cause. If the relation is declared by a rule, causes can form chains, and an
+// effect can have several. Otherwise effect and its own consequences are all attached to the origin of cause.
 func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool) {
 	if declared {
 		cause.Explains = append(cause.Explains, effect.ID)
@@ -181,7 +181,8 @@ func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool
 	}
 }
 
-// dateCheck gives a failed check the times of the first finding that it explains, or else of the lines that it does.
+// dateCheck gives the failed check c the times of the first finding that it explains or, if there is none, of its own
+// lines.
 func dateCheck(c *finding.Linked, all []*finding.Linked) {
 	c.Course = health.Undated()
 	for _, d := range all {
@@ -201,7 +202,8 @@ func dateCheck(c *finding.Linked, all []*finding.Linked) {
 	}
 }
 
-// adoptPrecedingReason gives a finding whose lines have no known error the one in a line directly before them.
+// adoptPrecedingReason applies if the lines of c have no known error. It records in c the line directly before them, if
+// that line has one.
 func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
 		return

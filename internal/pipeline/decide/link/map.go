@@ -15,11 +15,12 @@ import (
 // maxClientLinesRead limits the failed dials of one client that are read for their services.
 const maxClientLinesRead = 200
 
-// mapOf places an incident in the network. It returns nil if the incident has only one element and there are no others.
-// It also returns the clients whose dials fail.
+// mapOf returns the map of an incident, and the clients whose dials fail. The map is nil if it would show only one
+// element.
 func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	m := newMapBuilder(n.Inventory, g.Lead().Class)
-	if g.Fault != nil { // first, because they have the direction in which the connections are opened
+	// The edges of the fault come first, because they have the direction in which each connection is opened.
+	if g.Fault != nil {
 		if len(g.Fault.Edges) > 0 {
 			m.class = cmp.Or(g.Fault.Edges[0].Class, m.class)
 		}
@@ -56,8 +57,8 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	return m.build(), dialers
 }
 
-// mapFailure adds the nodes that log a failure, its services, and the connections that it is about. A
-// line without a known error counts only if one end of its connection is in the core of the incident.
+// mapFailure adds the observers of f, its services and its failing connections to the map. A line without a known error
+// counts only if one end of its connection is in the core of the incident.
 func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.Set) {
 	for _, e := range f.Observers.Sorted() {
 		if isWitness(e, f) {
@@ -84,7 +85,8 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 		if r == nil || !n.isWarning(line.Signature) {
 			continue
 		}
-		if f.Layer == rules.DialLayer { // a dial's observers are only those on the path that the finding describes
+		// The observers of a traced dial are only the nodes on one path, so the other nodes that log it are added here.
+		if f.Layer == rules.DialLayer {
 			m.add(observer, diagnosis.MapRelated)
 		}
 		for _, e := range r.entities {
@@ -157,7 +159,8 @@ func isLoss(e finding.Edge) bool {
 	return state == connection.Down || state == connection.Failed
 }
 
-// isLastRun reports whether a failure is the last run of its candidate, which is the one that a dial path describes.
+// isLastRun reports whether f is the last failure of its candidate. The traced path of a dial describes only that
+// failure.
 func isLastRun(f *finding.Failure) bool {
 	return !f.Last.Before(f.Of.Occurrences[len(f.Of.Occurrences)-1].From.Time)
 }
@@ -221,8 +224,8 @@ func (n *network) entityAt(hop diagnosis.Hop) *inventory.Entity {
 	return n.Inventory.Add(rules.Reference{Kind: string(kind), ID: hop.Node}, "")
 }
 
-// mapFault marks the elements at fault. It marks none if the fault is in a connection, or if its place is unknown.
-// dialed holds the hop at which the dials of the lead fail.
+// mapFault marks the elements at fault as failed. It marks none if the fault is in a connection, or if its place is
+// unknown. dialed holds the hop at which the dials of the lead fail, if they were traced.
 func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) {
 	lead := g.Lead()
 	var place []*inventory.Entity
@@ -262,9 +265,9 @@ func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) 
 	}
 }
 
-// mapCluster adds the connections between the controllers during a Raft incident, and returns the controllers at fault:
-// those that were down or, if no connection fails, those that the finding is about. A lone observer of a
-// lesser problem may only be reporting the fault of a peer.
+// mapCluster adds the connections between the controllers during a Raft incident, and returns the controllers at fault.
+// Those are the controllers that were down or, if no connection fails, those that the finding is about. A single
+// observer of a problem below critical is not returned, because it may only be reporting the fault of a peer.
 func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
 	controller := func(name string) *inventory.Entity { return n.Inventory.Find(inventory.Controller, name) }
 	stopped := inventory.Set{}

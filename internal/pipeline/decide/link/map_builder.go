@@ -12,19 +12,22 @@ import (
 	"zlog/rules"
 )
 
-// A mapBuilder collects the elements and connections of an incident. Each keeps the most serious of its states.
+// A mapBuilder collects the elements and the connections of an incident's map. If one is added several times, it keeps
+// the most serious state.
 type mapBuilder struct {
 	inventory   *inventory.Inventory
-	class       rules.Class // of the error that shows the fault, or else leads the incident
+	class       rules.Class // the class of the fault's error, or else of the lead's
 	elements    map[*inventory.Entity]*diagnosis.MapElement
 	connections map[ends]*mapConnection
 	clients     inventory.Set // the tunnelers at the start of a dial path, even if they also host services
 	dials       map[ends]bool // from a client to a service that it fails to dial
 }
 
-// ends identifies a connection. from is the side that opens it or, between equals, that first reported it.
+// ends identifies a connection. from is the side that opens the connection or, between peers, that first
+// reported it.
 type ends struct{ from, to *inventory.Entity }
 
+// A mapConnection is a connection on the map, with the errors that were logged about it.
 type mapConnection struct {
 	kind   diagnosis.ConnectionKind
 	state  diagnosis.MapState
@@ -94,8 +97,8 @@ func (m *mapBuilder) connect(from, to *inventory.Entity, state diagnosis.MapStat
 	return c
 }
 
-// fail adds a connection that some lines show to fail. reason may be nil. An error of the map's class
-// outweighs all others.
+// fail adds a failing connection, and counts some lines with the given reason, which may be nil. The map shows the most
+// frequent error, but prefers any error of its own class.
 func (m *mapBuilder) fail(from, to *inventory.Entity, reason *rules.Reason, lines int) {
 	c := m.connect(from, to, diagnosis.MapFailed)
 	if c == nil || reason == nil || reason.Class == "" {
@@ -123,6 +126,7 @@ func (m *mapBuilder) hasFailing(kind diagnosis.ConnectionKind) bool {
 		func(c *mapConnection) bool { return c.kind == kind && c.state == diagnosis.MapFailed })
 }
 
+// entities returns the entities that have been added to the map.
 func (m *mapBuilder) entities() inventory.Set {
 	return inventory.NewSet(slices.Collect(maps.Keys(m.elements))...)
 }

@@ -10,8 +10,9 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// splitPeriodic splits a retried failure into its turns if most of them coincide with separate runs of other failures,
-// as when an outage returns every night. Taken whole, it would join all those runs into one long incident.
+// splitPeriodic splits each retried failure into its turns, if most of them coincide with separate shorter failures. A
+// turn is one return of an outage that recurs, for example every night. Left whole, the failure would join all those
+// nights into one long incident.
 func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 	var out []*finding.Failure
 	for _, f := range all {
@@ -35,7 +36,7 @@ func (n *network) splitPeriodic(all []*finding.Failure) []*finding.Failure {
 	return out
 }
 
-// turnsOf returns the turns of a retried failure, and nil for any other.
+// turnsOf returns a failure for each turn of f, or nil if f is not retried.
 func (n *network) turnsOf(f *finding.Failure) (turns []*finding.Failure) {
 	if !f.Of.Retried {
 		return nil

@@ -11,7 +11,8 @@ import (
 	"zlog/rules"
 )
 
-// precedence orders failures by their fitness as a cause. The first difference in these keys decides.
+// precedence orders failures by how likely each is to be the cause of the others, the most likely first. The first
+// difference in the keys below decides, and then the time.
 func precedence(a, b *finding.Failure) int {
 	key := func(f *finding.Failure) []int {
 		c := f.Of
@@ -28,8 +29,9 @@ func precedence(a, b *finding.Failure) int {
 	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
 }
 
-// breadth ranks a failure by how much it rests on. A rule has combined several lines, but one that infers a lost
-// control channel from dials says less than the channels of several routers do themselves.
+// breadth ranks a failure by how much evidence it combines. A diagnosis rule ranks highest, because it has combined
+// several lines. The exception is a rule that infers a lost control channel from dials: that says less than the lost
+// channels of several routers do.
 func breadth(f *finding.Failure) int {
 	isControl := f.Layer == rules.ControlLayer
 	switch {
@@ -43,27 +45,29 @@ func breadth(f *finding.Failure) int {
 	return 0
 }
 
-// namesTargetAndError reports whether f says both what fails and how. That a dial timed out says neither, because any
-// node on its path may be the one that did not answer.
+// namesTargetAndError reports whether f says both what fails and how. A dial that timed out says neither, because any
+// node on its path may have failed to respond.
 func namesTargetAndError(f *finding.Failure) bool {
 	isDialTimeout := f.Layer == rules.DialLayer && f.Class == rules.Silence
 	return len(f.Targets) > 0 && f.Class != "" && !isDialTimeout
 }
 
-// layerRank places a failure among the layers, which have the even numbers.
+// layerRank returns twice the depth of the layer of f, so that some failures can rank between two layers. Lower is
+// closer to the cause.
 func layerRank(f *finding.Failure) int {
 	switch c := f.Of; {
 	case c.IsConclusiveBug():
 		return -1
-	case fromHistory(f) && f.Class != rules.Resource: // it yields only to the host
+	case fromHistory(f) && f.Class != rules.Resource: // only a failure of the host comes first
 		return min(2*f.Layer.Depth(), 1)
-	case c.Unconfirmed && !f.Own && f.Class.Layer() == "": // it may be a passing disruption
+	case c.Unconfirmed && !f.Own && f.Class.Layer() == "": // an excerpt of a brief disruption
 		return 2 * rules.DialLayer.Depth()
 	}
 	return 2 * f.Layer.Depth()
 }
 
-// givesReasonForRejection reports whether a controller says why it rejects the requests that a client fails to make.
+// givesReasonForRejection reports whether f is a controller's reason for rejecting the API requests that a client
+// reports as failed.
 func givesReasonForRejection(f *finding.Failure) bool {
 	givesReason := f.Of.Kind == finding.Signature && len(f.Of.Explains) > 0
 	return f.Layer == rules.APILayer && givesReason && seenOnlyByControllers(f)
@@ -74,8 +78,8 @@ func seenOnlyByControllers(f *finding.Failure) bool {
 	return len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
 }
 
-// saysWhy reports whether f gives the reason for a symptom of the same node, although it is at a later layer or at
-// none.
+// saysWhy reports whether f gives the reason for a symptom that the same node logged at the same time. f then leads,
+// even if it is at a later layer or at none.
 func saysWhy(f, symptom *finding.Failure) bool {
 	c := f.Of
 	if !isSymptomOf(c, symptom.Of) || f.OnDemand {
@@ -85,8 +89,8 @@ func saysWhy(f, symptom *finding.Failure) bool {
 	return accompanies && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
 }
 
-// originOf follows the relations that explain a failure to the first of their causes among some failures. A resource
-// error is a cause whatever else was concluded.
+// originOf returns the failure in among at which the chain of origins of f ends, which may be f itself. An exhausted
+// resource ends the chain, because it is a cause whatever else was concluded.
 func originOf(f *finding.Failure, among []*finding.Failure) *finding.Failure {
 	for range among {
 		i := slices.IndexFunc(among, func(c *finding.Failure) bool { return c.Of == f.Of.Origin })
@@ -98,12 +102,13 @@ func originOf(f *finding.Failure, among []*finding.Failure) *finding.Failure {
 	return f
 }
 
-// fromHistory reports whether a failure is a conclusion from the history of the cluster, which has weighed the lines of
-// all controllers already.
+// fromHistory reports whether a rule concluded f from the logs of all controllers: a rule about the Raft cluster, or
+// about certificates.
 func fromHistory(f *finding.Failure) bool {
 	return isClusterRule(f.Of) || f.Of.Kind == finding.Rule && f.Layer == rules.TrustLayer
 }
 
+// isClusterRule reports whether c is a diagnosis rule about the Raft cluster.
 func isClusterRule(c *finding.Linked) bool {
 	return c.Kind == finding.Rule && c.Rule.Program != "any"
 }

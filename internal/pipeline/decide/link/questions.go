@@ -23,21 +23,23 @@ type hypothesis struct {
 	n     *network
 	g     *group
 	edges []finding.Edge // all failing connections of the incident
-	class rules.Class    // their prevailing error
+	class rules.Class    // the prevailing class of error in edges
 
-	located  *finding.Fault // what they have in common; nil if the incident is not one of connections
-	outbound bool           // they start there
+	located  *finding.Fault // the nodes that edges have in common; nil unless connections fail
+	outbound bool           // the failing connections start at those nodes
 }
 
 // A question is what an explanation asks of the logs.
 type question func(*hypothesis) answer
 
-// An answer has the fact that it rests on. A missing log, or one that hides successes, answers neither yes nor no.
+// An answer is the reply to a question, with the fact behind it. A missing log, or a log that hides successes, answers
+// neither yes nor no.
 type answer struct {
 	is truth
 	finding.Fact
 }
 
+// A truth is yes, no, or not observed.
 type truth int
 
 const (
@@ -46,10 +48,12 @@ const (
 	no
 )
 
+// because returns t as an answer, with a clause for --verbose and the line that shows it, which may be nil.
 func (t truth) because(line *event.Match, format string, args ...any) answer {
 	return answer{t, finding.Fact{Text: fmt.Sprintf(format, args...), Line: line}}
 }
 
+// plainly returns yes or no without a fact.
 func plainly(holds bool) answer {
 	if holds {
 		return answer{is: yes}
@@ -57,10 +61,11 @@ func plainly(holds bool) answer {
 	return answer{is: no}
 }
 
+// names lists up to three entities in a sentence.
 func names(s inventory.Set) string { return textutil.AndAtMost(s.Names(), 3, "others") }
 
-// onset returns when the first connection to the place failed, if that was early in the incident. An unrelated request
-// may have failed a little before.
+// onset returns when the first connection to the place failed, if that was early in the incident, and otherwise the
+// start of the incident. The incident may have begun a little earlier, with an unrelated request.
 func (h *hypothesis) onset() time.Time {
 	limit := h.g.start.Add(together)
 	first := limit
@@ -75,7 +80,8 @@ func (h *hypothesis) onset() time.Time {
 	return first
 }
 
-// middle returns the period of the incident without its edges, at which the logs disagree about the state.
+// middle returns the period of the incident without its first and last minutes, in which the logs disagree about the
+// state.
 func (h *hypothesis) middle() (from, to time.Time) {
 	to = h.g.last
 	if to.Sub(h.g.start) < together { // a lost connection may be logged only once
@@ -84,7 +90,8 @@ func (h *hypothesis) middle() (from, to time.Time) {
 	return h.onset().Add(together / 2), to.Add(-together)
 }
 
-// ofEach asks about each node at fault. It returns the first answer that is not yes, if there is one.
+// ofEach asks a question about each node at fault. It returns the first answer that is not yes, or else the last
+// answer.
 func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
 	for _, e := range h.Place.Sorted() {
 		if !e.Logged {
@@ -97,7 +104,8 @@ func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
 	return a
 }
 
-// ofAny asks q about each node at fault on its own. One yes is enough to rule out what is claimed of them all.
+// ofAny returns a question that is answered with yes if q is for any single node at fault. One such node is enough to
+// refute what an explanation claims of them all.
 func ofAny(q question) question {
 	return func(h *hypothesis) answer {
 		for _, e := range h.Place.Sorted() {
@@ -111,6 +119,7 @@ func ofAny(q question) question {
 	}
 }
 
+// failsWith returns a question that asks whether the prevailing error has one of some classes.
 func failsWith(classes ...rules.Class) question {
 	return func(h *hypothesis) answer { return plainly(slices.Contains(classes, h.class)) }
 }
@@ -137,7 +146,7 @@ func rejectsAsUntimely(h *hypothesis) answer {
 	return answer{is: no}
 }
 
-// lostSeveral asks whether one node lost several peers. Those can take a quarter of an hour to notice.
+// lostSeveral asks whether one node lost at least three peers. The peers themselves can take 15 minutes to notice.
 func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len(h.Others) >= 3) }
 
 // rejectsEveryRouter asks whether the controllers restarted, so that all routers had to connect again, and then
@@ -162,9 +171,11 @@ func rejectsEveryRouter(h *hypothesis) answer {
 	})
 }
 
+// namesPeers asks whether the logs name the peers of the place.
 func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }
 
-// dialsPeers asks whether the node opens the failing connections. By default, routers dial their controllers.
+// dialsPeers asks whether the place opens the failing connections. By default, routers dial their controllers, so a
+// controller that has lost routers does not.
 func dialsPeers(h *hypothesis) answer {
 	return plainly(len(h.Place.OfKind(inventory.Controller)) == 0 || len(h.Others.OfKind(inventory.Router)) == 0)
 }
@@ -178,7 +189,7 @@ func beganLate(h *hypothesis) answer {
 	return yes.because(h.Edges[0].Line, "the connections to %s failed only late in the incident", names(h.Place))
 }
 
-// endedEarly asks whether the connections to the place failed in this way only as a long incident began.
+// endedEarly asks whether the connections to the place were refused only at the start of a long incident.
 func endedEarly(h *hypothesis) answer {
 	from, to := h.middle()
 	goesOn := func(e finding.Edge) bool { return e.Line.LastAt.After(from) }
@@ -228,8 +239,8 @@ func loggedShutdown(h *hypothesis) answer {
 	})
 }
 
-// keptRunning asks whether the node's own log shows that it ran during the incident: it logs then, or later without
-// having started in between.
+// keptRunning asks whether the node's own log shows that it ran during the incident. The node must have logged during
+// the incident, or afterward without having started in between.
 func keptRunning(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
@@ -270,7 +281,8 @@ func fellSilent(h *hypothesis) answer {
 	})
 }
 
-// worksOtherwise asks whether the node kept running or, without its log, kept its control channels.
+// worksOtherwise asks whether the node works apart from the failing port. Its own log may show that it kept running.
+// Without that log, it is enough that its control channels or its API kept working.
 func worksOtherwise(h *hypothesis) answer {
 	a := keptRunning(h)
 	layers := layersAt(h.Place, h.edges)
@@ -292,6 +304,7 @@ func worksOtherwise(h *hypothesis) answer {
 	return a
 }
 
+// failsOnOnePort asks whether all failing connections of the place use the same kind of port.
 func failsOnOnePort(h *hypothesis) answer {
 	ports := map[string]bool{}
 	for layer := range layersAt(h.Place, h.edges) {
@@ -303,6 +316,8 @@ func failsOnOnePort(h *hypothesis) answer {
 	return yes.because(nil, "only %s connections failed", textutil.And(textutil.SortedKeys(ports)))
 }
 
+// severalObservers asks whether at least two peers report the failure. With only one, the fault may as well be on that
+// peer.
 func severalObservers(h *hypothesis) answer {
 	if len(h.Others) < 2 {
 		return notObserved.because(nil, "only %s reports it, so the fault may as well be there", names(h.Others))
@@ -310,7 +325,8 @@ func severalObservers(h *hypothesis) answer {
 	return yes.because(nil, "%s report it independently", names(h.Others))
 }
 
-// lostEverywhere asks whether more than one connection shows that the node is gone, or its own log does.
+// lostEverywhere asks whether the node is unreachable as a whole: its own log stops, several of its ports fail, or
+// several peers have lost it.
 func lostEverywhere(h *hypothesis) answer {
 	if h.class == "" && h.g.Lead().Layer != rules.ControlLayer {
 		return notObserved.because(nil, "no line says how the connections failed")
@@ -323,7 +339,7 @@ func lostEverywhere(h *hypothesis) answer {
 	return severalObservers(h)
 }
 
-// reconnected asks whether the failing connections came up again and again during the incident.
+// reconnected asks whether one of the failing connections came up at least twice during the incident.
 func reconnected(h *hypothesis) answer {
 	const minReconnects = 2
 	seen := map[ends]bool{}
@@ -346,7 +362,8 @@ func reconnected(h *hypothesis) answer {
 	return answer{}
 }
 
-// othersConnected asks whether a node of the same kind as those that fail made a new connection to the place.
+// othersConnected asks whether another node made a new connection to the place during the incident. That node must be
+// of the same kind as the nodes that fail to connect.
 func othersConnected(h *hypothesis) answer {
 	from, to := h.middle()
 	for _, e := range h.peersOf(h.Others) {
@@ -359,8 +376,8 @@ func othersConnected(h *hypothesis) answer {
 	return answer{}
 }
 
-// failsAlone asks whether the fault is on the side of the observers: they fail toward independent targets, or others
-// reach the same ones.
+// failsAlone asks whether the fault is on the side of the nodes that log the failures. It is if they fail on several
+// ports, or if other nodes still reach the same targets.
 func failsAlone(h *hypothesis) answer {
 	if a := failsOnOnePort(h); a.is == no && len(h.n.Nodes) > 1 {
 		return answer{yes, a.Fact}
@@ -379,8 +396,9 @@ func failsAlone(h *hypothesis) answer {
 	return notObserved.because(nil, "no log shows that another node reached %s", names(h.Others))
 }
 
-// unaffected returns those of some nodes whose logs cover the incident and have no failing connection. Routers and
-// tunnelers use their controllers all the time, so they would log one at any level.
+// unaffected returns the nodes, among those given, whose logs cover the incident and show no failure to reach a
+// controller. Routers and tunnelers use their controllers all the time, so they would log such a failure at any log
+// level.
 func (h *hypothesis) unaffected(nodes []*inventory.Entity) inventory.Set {
 	from, _ := h.middle()
 	found := inventory.NewSet(generic.Filter(nodes, func(e *inventory.Entity) bool {
@@ -396,7 +414,8 @@ func (h *hypothesis) unaffected(nodes []*inventory.Entity) inventory.Set {
 	return found
 }
 
-// peersOf returns the logged nodes of the same kinds as some others that report no failing connection.
+// peersOf returns the other nodes of the same kinds as the given nodes, if they have a log and report no failing
+// connection.
 func (h *hypothesis) peersOf(nodes inventory.Set) []*inventory.Entity {
 	peers := inventory.Set{}
 	for e := range nodes {

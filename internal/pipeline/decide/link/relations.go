@@ -14,11 +14,11 @@ import (
 	"zlog/rules"
 )
 
-// A relation is one way in which a candidate can account for another.
+// A relation is one way in which a candidate, the cause, can account for another, the effect.
 type relation struct {
 	holds           func(cause, effect *finding.Linked) bool
 	replaces        bool // the effect adds nothing and is dropped; otherwise it becomes a consequence
-	declared        bool // the pack states it, so it also applies to an effect that has a cause
+	declared        bool // a rule states the relation, so the effect may have several causes
 	crossesClusters bool // cause and effect may belong to different clusters, as they always may for a check
 }
 
@@ -36,15 +36,16 @@ var relations = []relation{
 	{holds: checkExplains, declared: true},
 }
 
-// reportsSymptom holds if a rule about the same nodes lists a symptom as its evidence. A crash is then reported once.
+// reportsSymptom holds if cause is a diagnosis rule that lists the symptom effect under evidence, and covers the same
+// nodes. A crash is then reported once.
 func reportsSymptom(cause, effect *finding.Linked) bool {
 	isSymptom := effect.Kind == finding.Signature && effect.Symptom
 	isListed := isSymptom && cause.Kind == finding.Rule && slices.Contains(cause.Rule.Evidence, effect.ID)
 	return isListed && generic.Every(effect.Nodes, func(n string) bool { return slices.Contains(cause.Nodes, n) })
 }
 
-// namesCauseOfSameLine holds if a signature says why a line was logged, and a rule only reports it. "The controller
-// crashed" adds nothing once the cause of the crash is known.
+// namesCauseOfSameLine holds if the signature cause says why a line was logged, and the diagnosis rule effect only
+// reports that line. "The controller crashed" adds nothing once the cause of the crash is known.
 func namesCauseOfSameLine(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Signature || effect.Kind != finding.Rule {
 		return false
@@ -60,7 +61,7 @@ func namesCauseOfSameLine(cause, effect *finding.Linked) bool {
 	return slices.ContainsFunc(effect.AllLines(), func(m *event.Match) bool { return lines[m.Position()] })
 }
 
-// declares holds if a rule lists another under explains, and covers all of its occurrences.
+// declares holds if the rule of cause lists effect under explains, and covers all occurrences of effect.
 func declares(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Rule || effect.Kind != finding.Rule {
 		return false
@@ -69,7 +70,8 @@ func declares(cause, effect *finding.Linked) bool {
 	return slices.Contains(cause.Rule.Explains, effect.ID) && !recoveredOnRetry && covers(cause, effect)
 }
 
-// includes holds if a rule that nothing explains already tells of another, such as the crashes that cost a quorum.
+// includes holds if the rule of cause lists effect under includes, so that its text already describes effect. A lost
+// quorum includes the crashes that caused it.
 func includes(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Rule || effect.Kind != finding.Rule {
 		return false
@@ -78,8 +80,8 @@ func includes(cause, effect *finding.Linked) bool {
 	return cause.Origin == nil && !outlasts && slices.Contains(cause.Rule.Includes, effect.ID) && covers(cause, effect)
 }
 
-// covers reports whether every occurrence of effect is near an occurrence of cause. The history of a cluster dates its
-// troubles exactly, so one that began after cause was resolved is another matter.
+// covers reports whether every occurrence of effect is near an occurrence of cause. The history of a cluster has exact
+// times, so there an occurrence that began after cause was resolved is not covered.
 func covers(cause, effect *finding.Linked) bool {
 	isExact := cause.Trouble() != nil || effect.Trouble() != nil
 	return generic.Every(effect.Occurrences, func(o diagnosis.Occurrence) bool {
@@ -90,15 +92,15 @@ func covers(cause, effect *finding.Linked) bool {
 	})
 }
 
-// isSymptomOf reports whether both are signatures, of which only cause says why something failed.
+// isSymptomOf reports whether both candidates are signatures, of which only cause says why something failed.
 func isSymptomOf(cause, effect *finding.Linked) bool {
 	namesCause := cause.Kind == finding.Signature && !cause.Symptom
 	isSymptom := effect.Kind == finding.Signature && effect.Symptom
 	return namesCause && isSymptom && !effect.IsConclusiveBug()
 }
 
-// failsDependencyOfSymptom holds if a symptom was logged only while an operation that it depends on was failing on the
-// same node.
+// failsDependencyOfSymptom holds if the symptom effect was logged only while an operation that it depends on was
+// failing on the same node.
 func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
 	if !isSymptomOf(cause, effect) || !slices.Contains(effect.DependsOn, cause.Operation()) {
 		return false
@@ -113,23 +115,23 @@ func failsDependencyOfSymptom(cause, effect *finding.Linked) bool {
 	})
 }
 
-// coincidesWithSymptom holds if each line of a symptom coincides with one of cause: on the same node, or on a
-// controller that logs its side of the same operation.
+// coincidesWithSymptom holds if each line of the symptom effect coincides with a line of cause. That line must be on
+// the same node, or on a controller that logs its side of the same operation.
 func coincidesWithSymptom(cause, effect *finding.Linked) bool {
 	return isSymptomOf(cause, effect) && !areOtherRequests(cause, effect) &&
 		alwaysCoincide(cause, effect, cause.IsControllerSideOf(&effect.Candidate))
 }
 
-// areOtherRequests reports whether two signatures are about a controller's work for different kinds of peer. It serves
-// them all at once, so their lines coincide by chance.
+// areOtherRequests reports whether two signatures are about a controller's work for different kinds of peer. A
+// controller serves all its peers at once, so such lines coincide by chance.
 func areOtherRequests(a, b *finding.Linked) bool {
 	x, y := a.Scope.Rules.LayerOf(a.Signature), b.Scope.Rules.LayerOf(b.Signature)
 	onController := a.Signature.Program == "controller" && b.Signature.Program == "controller"
 	return onController && x.IsConnection() && y.IsConnection() && x != y && x != rules.RaftLayer
 }
 
-// alwaysCoincide reports whether each line of effect coincides with one of cause. Lines that were too brief to be part
-// of cause count as well, provided that some are part of it.
+// alwaysCoincide reports whether each line of effect coincides with a line of the signature of cause. At least one of
+// those lines must be a problem; the rest may belong to interruptions.
 func alwaysCoincide(cause, effect *finding.Linked, onAnyNode bool) bool {
 	with := func(lines []*event.Match) func(*event.Match) bool {
 		return func(m *event.Match) bool {
@@ -148,7 +150,7 @@ func alwaysCoincide(cause, effect *finding.Linked, onAnyNode bool) bool {
 		slices.ContainsFunc(effect.Lines, with(cause.Lines))
 }
 
-// isIndependentProblem reports whether c is a known problem that nothing explains.
+// isIndependentProblem reports whether c is a problem that a rule recognizes, and that no other finding explains.
 func isIndependentProblem(c *finding.Linked) bool {
 	isKnown := c.Kind == finding.Rule || c.Kind == finding.Signature
 	standsAlone := c.Origin == nil && (!c.Conditional || len(c.Explains) > 0)
@@ -156,7 +158,7 @@ func isIndependentProblem(c *finding.Linked) bool {
 	return isKnown && standsAlone && isLoggedProblem
 }
 
-// isVague reports whether c names no cause: its rule is a symptom, and its first line has no error of its own.
+// isVague reports whether c names no cause: its rule describes a symptom, and its first line has no known error.
 func isVague(c *finding.Linked) bool {
 	if !c.Symptom {
 		return false
@@ -168,8 +170,8 @@ func isVague(c *finding.Linked) bool {
 	return c.Scope.Rules.InnermostReason(text) == nil && !rules.HasAPIError(text)
 }
 
-// accountsForUnknown holds if an unknown error began during a problem that names a cause, and so is probably one more
-// of its effects.
+// accountsForUnknown holds if effect is a message without a rule that began during a problem with a known cause. The
+// message is probably one more effect of that problem.
 func accountsForUnknown(cause, effect *finding.Linked) bool {
 	if effect.Kind != finding.Unknown || !isIndependentProblem(cause) {
 		return false
@@ -181,7 +183,8 @@ func accountsForUnknown(cause, effect *finding.Linked) bool {
 	return during && !isVague(cause)
 }
 
-// precedesVagueSymptom holds if an unknown error was logged directly before a problem that names no cause.
+// precedesVagueSymptom holds if cause is an error without a rule that was logged directly before a problem that names
+// no cause.
 func precedesVagueSymptom(cause, effect *finding.Linked) bool {
 	isUnknownError := cause.Kind == finding.Unknown && cause.Severity == diagnosis.Error
 	if !isUnknownError || !isIndependentProblem(effect) {
@@ -190,8 +193,8 @@ func precedesVagueSymptom(cause, effect *finding.Linked) bool {
 	return slices.ContainsFunc(cause.Lines, effect.Lines[0].Follows) && isVague(effect)
 }
 
-// spansClusterOf holds if a rule about several clusters lists, as its evidence, what one of their nodes logged later.
-// A command that fails because the clusters are separate is then reported after that condition.
+// spansClusterOf holds if cause is a rule about several clusters, and lists under evidence what one of their nodes
+// logged later. A command that fails because the clusters are separate then becomes a consequence.
 func spansClusterOf(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Rule || cause.Scope == effect.Scope {
 		return false
@@ -200,7 +203,8 @@ func spansClusterOf(cause, effect *finding.Linked) bool {
 	return isListed && textutil.Intersect(cause.Nodes, effect.Nodes) && !effect.First.Before(cause.First.Time)
 }
 
-// checkExplains holds if the rule of a failed check lists an unresolved finding about something that it examined.
+// checkExplains holds if cause is a failed check whose rule lists effect, and effect is unresolved and about something
+// that the check examined.
 func checkExplains(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Check || effect.Status == diagnosis.Resolved || cause.Origin == effect {
 		return false
@@ -210,7 +214,8 @@ func checkExplains(cause, effect *finding.Linked) bool {
 		(textutil.Intersect(cause.Nodes, effect.Nodes) || slices.ContainsFunc(effect.AllLines(), cause.Examined))
 }
 
-// accountsForState holds if a check only shows that a node is not connected, and the node's log has a current failure.
+// accountsForState holds if effect is a check that only shows that a node is not connected, and cause is an ongoing
+// failure in the log of that node.
 func accountsForState(cause, effect *finding.Linked) bool {
 	isSymptom := effect.Kind == finding.Check && effect.Rule.Symptom
 	isCurrent := cause.Kind != finding.Check && cause.Status == diagnosis.Ongoing && !cause.Transient

@@ -13,14 +13,15 @@ import (
 	"zlog/rules"
 )
 
-// A wave holds the routers that failed at about the same time, and the tunnelers that lost the controller with them.
+// A wave is the routers that failed at about the same time, and the tunnelers that lost their controller at that time.
 type wave struct {
 	onset time.Time
 	nodes inventory.Set
 }
 
-// routerSubjects returns the routers of an incident that failed long before another, since nothing but their messages
-// connects them. A certificate or a name is different: it fails each router whenever that next needs it.
+// routerSubjects returns a subject for each wave of an incident except the last. Routers that failed long apart have
+// only their messages in common. A certificate or DNS error is never split, because it fails each router only when that
+// router next connects. The lines of each subject are added to taken.
 func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Match]bool) (all []Subject) {
 	lead := inc.Lead()
 	if lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS {
@@ -58,7 +59,7 @@ func routerSubjects(s *finding.Scope, inc *finding.Incident, taken map[*event.Ma
 	return all
 }
 
-// wavesOf returns, in order, the waves in which routers failed for long during an incident.
+// wavesOf returns, in order, the waves of an incident. A router counts only if it stayed disconnected for ten minutes.
 func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 	onset := map[*inventory.Entity]time.Time{}
 	for _, f := range inc.Members {
@@ -98,8 +99,9 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 	return waves
 }
 
-// nodesIn returns which of some nodes each line or fact is about: those that logged it or that it names, or else those
-// that its services depend on. A failed dial that names nothing is about the same as a line that was logged with it.
+// nodesIn returns, for each line or fact in all, the given nodes that it is about. Those are the nodes that logged it
+// or that it names or, failing that, the nodes that its services depend on. A failed dial that names nothing is about
+// the same nodes as the lines of the same second.
 func nodesIn(s *finding.Scope, all []*event.Match, nodes inventory.Set) map[*event.Match]inventory.Set {
 	about := map[*event.Match]inventory.Set{}
 	bySecond := map[int64]inventory.Set{}

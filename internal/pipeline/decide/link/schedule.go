@@ -8,8 +8,8 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// findSchedules finds the incidents that return with one cause at a steady interval. They become the occurrences of one
-// finding, whichever message leads each. groups must be in order of their start.
+// findSchedules marks the incidents that return with one cause at a steady interval, at least three times. They become
+// the occurrences of one finding, whichever message leads each. groups must be in order of their start.
 func findSchedules(groups []*group) {
 	const minTurns = 3
 	byCause := map[string][]*group{}
@@ -32,7 +32,7 @@ func findSchedules(groups []*group) {
 	}
 }
 
-// finding returns the candidate that g is reported as.
+// finding returns the candidate that reports g: its lead or, if g has a schedule, the lead of the last incident on it.
 func (g *group) finding() *finding.Linked { return cmp.Or(g.lastTurn, g).Lead().Of }
 
 // scheduleOf returns the schedule on which some incidents begin, or nil if they have none.

@@ -6,15 +6,16 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// separateFaults gives each fault a finding of its own. A finding describes one fault, but a message such as "router
-// disconnected" can lead incidents with different ones. The text of a fault replaces that of its lead, so any of its
-// failures can take the lead instead. groups must be in order of their start.
+// separateFaults changes the leads of some groups, so that each fault gets a finding of its own. A finding describes
+// one fault, but a message such as "router disconnected" can lead incidents with different faults. The text of a fault
+// replaces that of its lead, so any other signature in the group can lead instead. groups must be in order of their
+// start.
 func separateFaults(groups []*group) {
 	led := map[*finding.Linked][]*group{}
 	for _, g := range groups {
 		led[g.Lead().Of] = append(led[g.Lead().Of], g)
 	}
-	described := map[*finding.Linked]*finding.Fault{} // for each candidate that leads; nil if it names no fault
+	described := map[*finding.Linked]*finding.Fault{} // the fault that each leading candidate reports; may be nil
 	for c, all := range led {
 		described[c] = reported(all).Fault
 	}

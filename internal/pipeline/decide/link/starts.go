@@ -17,7 +17,7 @@ import (
 // startupWindow is how long a process logs the lines of its startup, or of its shutdown.
 const startupWindow = 10 * time.Second
 
-// startOf returns the process whose startup includes a line, or nil.
+// startOf returns the process of the node whose startup includes the line m, or nil.
 func (s search) startOf(m *event.Match) *process.Lifetime {
 	for _, l := range s.node.Lifetimes {
 		if isStartLogged(l) && l.From.Sub(m.At) <= event.Simultaneous && m.At.Sub(l.From) <= startupWindow {
@@ -27,9 +27,11 @@ func (s search) startOf(m *event.Match) *process.Lifetime {
 	return nil
 }
 
+// isStartLogged reports whether the log includes the startup of a process.
 func isStartLogged(l *process.Lifetime) bool { return l.FirstLine != nil || l.Start != nil }
 
-// starts returns the node's start at the onset of the incident, and the one before it. Either may be nil.
+// starts returns the node's process that started at the onset of the incident, and the last process that started well
+// before. Either may be nil.
 func (s search) starts() (latest, previous *process.Lifetime) {
 	for _, l := range generic.Filter(s.node.Lifetimes, isStartLogged) {
 		switch {
@@ -42,12 +44,13 @@ func (s search) starts() (latest, previous *process.Lifetime) {
 	return latest, previous
 }
 
+// startupOf returns the messages that appeared during the startup of a process.
 func (s search) startupOf(l *process.Lifetime) []*survey.Appearance {
 	return s.between(l.From, l.From.Add(startupWindow))
 }
 
-// differentStart returns the startup lines that earlier starts lacked, or had with other addresses or paths. If no
-// earlier start is logged, only the line with the failing port is a clue.
+// differentStart returns the lines of the latest startup that earlier startups lacked, or had with other addresses or
+// paths. If no earlier startup is logged, only a line with the failing port is a clue.
 func (s search) differentStart() (clues []finding.Clue) {
 	latest, previous := s.starts()
 	if latest == nil {
@@ -64,8 +67,8 @@ func (s search) differentStart() (clues []finding.Clue) {
 	return clues
 }
 
-// hasOtherSettings reports whether two lines of one type differ in their addresses or paths. A routine line is about
-// whichever peer came first, unless it lists the members of the cluster.
+// hasOtherSettings reports whether a startup line and its former counterpart differ in their addresses or paths. A
+// routine line does not count, because it names whichever peer came first, unless it lists the members of the cluster.
 func (s search) hasOtherSettings(line, former *event.Match) bool {
 	e := finding.Parse(line.Text)
 	if slices.Equal(settingsIn(e), settingsIn(finding.Parse(former.Text))) {
@@ -75,7 +78,7 @@ func (s search) hasOtherSettings(line, former *event.Match) bool {
 	return slices.ContainsFunc(s.Rules.Match(e), listsMembers) || s.namesFailingPort(line) || !s.isAccountedFor(line)
 }
 
-// namesFailingPort reports whether a line has an address with the port at which others fail to reach its node.
+// namesFailingPort reports whether a line has an address with the port at which other nodes fail to reach its writer.
 func (s search) namesFailingPort(line *event.Match) bool {
 	if s.g.Fault == nil || line.Level >= event.LevelWarning {
 		return false
@@ -93,6 +96,7 @@ func (s search) namesFailingPort(line *event.Match) bool {
 // setting matches an address with a port that is not ephemeral, or an absolute path.
 var setting = regexp.MustCompile(`[a-z\d][\w.-]*[a-z.][\w.-]*:(?:\d{2,4}|[12]\d{4})\b|(?:^|[\s"'\[=])(?:/[\w.-]+){2,}`)
 
+// settingsIn returns the sorted addresses and paths in a record.
 func settingsIn(e *event.Event) []string {
 	found := setting.FindAllString(e.Msg, -1)
 	for _, f := range e.Fields {
@@ -102,8 +106,8 @@ func settingsIn(e *event.Event) []string {
 	return slices.Compact(found)
 }
 
-// missingAtStart returns the first line of the previous start that the node has not logged since the latest, if no
-// error says what is wrong.
+// missingAtStart returns the first line of the previous startup that the node has not logged since its latest startup.
+// It returns nil if an error already says what is wrong.
 func (s search) missingAtStart() []finding.Clue {
 	latest, previous := s.starts()
 	if latest == nil || previous == nil || s.g.Lead().Reason != nil || s.g.Lead().Own {

@@ -15,19 +15,20 @@ import (
 	"zlog/rules"
 )
 
-// maxSubjects limits the outages into which one incident is split. More of them at once have a common cause.
+// maxSubjects limits the outages into which one incident is split. If there are more at once, they have a common cause.
 const maxSubjects = 8
 
-// A Subject is an outage that must be decided apart from the rest of its cluster. A candidate holds all the lines of
-// its rule, so two backends that fail at once would otherwise be one incident, with the text and steps of only one.
+// A Subject is an outage that must be judged again, apart from the rest of its cluster. A candidate holds all the lines
+// of its rule, so two backends that fail at once would otherwise be one incident, with the text and the steps of only
+// one.
 type Subject struct {
 	Name  string
-	Lines map[*event.Match]bool // its matches and facts
-	// Foreign holds the routine lines that it must be decided without, since they tell of the other outage.
+	Lines map[*event.Match]bool // the matches and the facts of this outage
+	// Foreign holds the lines about other outages, which are left out when this outage is judged.
 	Foreign map[*event.Match]bool
 }
 
-// Subjects returns the outages that the findings of a cluster have mixed up with another one.
+// Subjects returns the outages that the findings of a cluster have merged with an unrelated outage.
 func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 	var incidents []*finding.Incident
 	for _, c := range found {
@@ -56,7 +57,8 @@ func isAboutServices(inc *finding.Incident) bool {
 	return inc.Lead().Layer.Depth() >= rules.BindLayer.Depth() && len(inc.Services) > 0
 }
 
-// otherOutages returns the independent outages that an incident includes, except for the one with the most failures.
+// otherOutages returns the independent outages of services within inc, except for the outage with the most failures,
+// which keeps the incident. all are the incidents of the cluster.
 func otherOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Incident) []dial.Outage {
 	if !isAboutServices(inc) {
 		return nil
@@ -77,8 +79,8 @@ func otherOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Incide
 	return outages[1:]
 }
 
-// linesOf returns the facts about an outage and the lines that report it, and adds them to taken. A line that names no
-// service counts if it was logged together with one of the failed dials.
+// linesOf returns the facts and the lines about the outage o, and adds them to taken. A line that names no service
+// counts if it was logged together with one of the failed dials.
 func linesOf(s *finding.Scope, o dial.Outage, taken map[*event.Match]bool) map[*event.Match]bool {
 	own := map[*event.Match]bool{}
 	take := func(m *event.Match) {
@@ -92,7 +94,7 @@ func linesOf(s *finding.Scope, o dial.Outage, taken map[*event.Match]bool) map[*
 	for _, m := range s.Facts {
 		if d := s.Dials.Incident(m); d != nil && isDuring(m) && textutil.Intersect(d.Services, o.Services) {
 			if !generic.Every(d.Services, func(name string) bool { return slices.Contains(o.Services, name) }) {
-				return nil // the fact has found one cause for them
+				return nil // the fact has traced these and other services to one cause
 			}
 			take(m)
 		}

@@ -10,13 +10,15 @@ import (
 	"zlog/rules"
 )
 
-// suspects returns where an explanation places the fault, or nil if the incident has no such place.
+// A suspects function returns the place at which an explanation puts the fault, or nil if the incident has no such
+// place.
 type suspects func(*hypothesis) *finding.Fault
 
 // eitherSide suspects the nodes that the failing connections have in common.
 func eitherSide(h *hypothesis) *finding.Fault { return h.located }
 
-// targets suspects the nodes to which connections fail. One log does not show why its node cannot reach a peer.
+// targets suspects the nodes to which connections fail. It needs at least two logs, because one log does not show why
+// its node cannot reach a peer.
 func targets(h *hypothesis) *finding.Fault {
 	if h.outbound || len(h.n.Nodes) < 2 {
 		return nil
@@ -24,7 +26,8 @@ func targets(h *hypothesis) *finding.Fault {
 	return h.located
 }
 
-// observers suspects the nodes whose own connections fail. One log shows only that its node cannot reach anything.
+// observers suspects the nodes whose own outbound connections fail. With only one log, that node must fail to reach
+// several peers.
 func observers(h *hypothesis) *finding.Fault {
 	if !h.outbound || len(h.n.Nodes) < 2 && len(h.located.Others) < 2 {
 		return nil
@@ -32,7 +35,7 @@ func observers(h *hypothesis) *finding.Fault {
 	return h.located
 }
 
-// dialers names the nodes that open the failing connections, whichever side they have in common.
+// dialers suspects the nodes that open the failing connections, whichever end those connections have in common.
 func dialers(h *hypothesis) *finding.Fault {
 	if h.located == nil || h.outbound {
 		return h.located
@@ -40,7 +43,7 @@ func dialers(h *hypothesis) *finding.Fault {
 	return &finding.Fault{Place: h.located.Others, Others: h.located.Place, Edges: h.located.Edges}
 }
 
-// listeners suspects the nodes that the failing connections lead to, whichever side they have in common.
+// listeners suspects the nodes that the failing connections lead to, whichever end those connections have in common.
 func listeners(h *hypothesis) *finding.Fault {
 	if !h.outbound || len(h.n.Nodes) < 2 {
 		return targets(h)
@@ -48,7 +51,7 @@ func listeners(h *hypothesis) *finding.Fault {
 	return &finding.Fault{Place: h.located.Others, Others: h.located.Place, Edges: h.located.Edges}
 }
 
-// host suspects the tunneler that hosts all failing services, if they have no other.
+// host suspects the tunneler that hosts the failing services, if there is only one.
 func host(h *hypothesis) *finding.Fault {
 	found := inventory.Set{}
 	for service := range h.g.Lead().Targets.OfKind(inventory.Service) {
@@ -60,8 +63,8 @@ func host(h *hypothesis) *finding.Fault {
 	return &finding.Fault{Place: found}
 }
 
-// reporters suspects the nodes that log, at the lead's layer, the error after which the fault is named. If that error
-// is about their peer, it suspects the peer.
+// reporters applies if the pack has a fault that is named after an error at the lead's layer, such as a full disk. It
+// suspects the nodes that log the error or, if the error is about their peer, that peer.
 func reporters(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
 	for _, f := range h.g.Members {
@@ -92,7 +95,7 @@ func reporters(h *hypothesis) *finding.Fault {
 	return nil
 }
 
-// rejecters suspects the controllers that report routers at fault.
+// rejecters suspects the controllers that reject routers.
 func rejecters(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
 	return &finding.Fault{
@@ -112,7 +115,7 @@ func displaced(h *hypothesis) *finding.Fault {
 	return fault
 }
 
-// losingController names the controllers that lost routers, without an error, as the incident began.
+// losingController suspects the controllers that lost routers, without an error, as the incident began.
 func losingController(h *hypothesis) *finding.Fault {
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
 	for _, e := range h.g.Lead().Edges {
