@@ -58,7 +58,7 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 			var without []string
 			table.Without(row, func() { without = listFindings(diagnoseFiles(t, files)) })
 			if slices.Equal(with, without) {
-				t.Errorf("the row changes nothing: %q", with)
+				t.Errorf("the findings are the same without the row: %q; want %q and then %q", with, fixture.With, fixture.Without)
 			} else if !slices.Equal(with, fixture.With) || !slices.Equal(without, fixture.Without) {
 				t.Errorf("got\nwith: %q\nwithout: %q\nwant\nwith: %q\nwithout: %q", with, without, fixture.With, fixture.Without)
 			}

@@ -1,4 +1,4 @@
-# A fixture for each row of internal/model/health/alarms.go. See README.md.
+# A fixture for each row of internal/model/health/alarms.go and internal/model/dial/alarms.go. See README.md.
 
 # A backend refuses the only three dials of a day, which are hours apart.
 never-succeeds:
@@ -102,3 +102,17 @@ many-peers-fail:
       - 12:00 tunneler-runs
   with: [host-server-unreachable over 09:00-09:09]
   without: []
+
+# Circuit events report three failures within 20 seconds.
+circuits-keep-failing:
+  logs:
+    events: [09:00..09:00:20/10s circuit-event wiki]
+  with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+  without: []
+
+# A client's dials fail three times in six minutes.
+service-stays-down:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:06/3m no-terminator wiki, 09:10 tunneler-runs]
+  with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+  without: [client-dial-no-terminators ongoing 09:00-]

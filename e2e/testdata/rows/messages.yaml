@@ -9,6 +9,7 @@ router-accepted: |
 router-disconnected: '{"level":"warning","msg":"disconnected","routerId":"$1"}'
 terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
+circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed","circuit_id":"c$N","service_id":"id-$1","failure_cause":"NO_TERMINATORS"}'
 links-ignored: '{"level":"info","msg":"ignoring links message processed from old router connection","routerId":"$1","linkId":"l1"}'
 killed-and-restarted: |
   $TIME ctrl1 systemd[1]: ziti-controller.service: A process of this unit has been killed by the OOM killer.

@@ -195,7 +195,7 @@ type DialIncident struct {
 	Path     []Hop    `json:"path"`
 	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
 
-	DecidedBy table.Rule `json:"-"` // the row that traced the error to its origin
+	DecidedBy []table.Rule `json:"-"` // the rows that reported the failures and traced them to their origin
 }
 
 // DialSummary is a row in the list of dialed services. Its fields mean the same as in Dial.

@@ -35,6 +35,7 @@ type Dial struct {
 	failing     []*observation    // the failures of the current outage
 	decisive    []*observation    // the failures that show Step and Why
 	originLines []*event.Match    // the lines that show the origin
+	reportedBy  table.Rule        // the row of alarms by which the failures are an outage
 	decidedBy   table.Rule        // the row of origins that found the root cause
 	changes     []*change         // the changes between the last success and the first failure
 	scope       string            // a sentence on who is affected, if not everyone is

@@ -17,7 +17,7 @@
 //   - A reason is the pack's word for why a step failed, such as "nobody-hosts" for a service without terminators.
 //   - Old observations of one kind are folded into a run, which keeps only the time of each dial.
 //   - An observation is superseded if another shows that the dial ended differently, as when a retry succeeds.
-//   - A route is the dials of one client to one service.
+//   - A route is the dials to one service, from one client or from all.
 //   - The common clock is the time to which all logs are converted. A log whose timestamps only count seconds since
 //     startup is placed on that clock by the dials that it shares with other logs.
 package dial

@@ -27,22 +27,6 @@ const (
 // intentional.
 const maxInaccessibleServices = 3
 
-// isWorthReporting reports whether the failures of d are lasting and recent enough to report although the user did not
-// ask about that service. A failed dial usually succeeds when it is retried.
-func (n *Network) isWorthReporting(d *Dial) bool {
-	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
-		return true
-	}
-	if !slices.ContainsFunc(d.failing, func(o *observation) bool { return !o.isEvent }) {
-		return false
-	}
-	last := d.lastFailure()
-	s := n.seriesOf(d.failing)
-	s.End = n.nodes.EndOf("")
-	logEnd := n.nodes.EndOf(n.nodeOf(last.log))
-	return s.Persists(health.Outage{From: d.Since(), Last: last.lastTime()}, logEnd)
-}
-
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and router links. Services
 // that fail for the same reason at the same place share one fact. asked is the service that the user asks about, if
 // any. That service has a fact of its own, however few of its dials failed.
@@ -60,9 +44,11 @@ func (n *Network) Facts(asked string) []*event.Match {
 		groups := map[string][]*Dial{}
 		var order []string
 		for _, d := range n.AnalyzeAllServices() {
-			if d.Service == asked || !n.isWorthReporting(d) || !d.hasKnownReason() {
+			isOutage, row := alarms.Decide(inquiry{n, d})
+			if d.Service == asked || !isOutage || !d.hasKnownReason() {
 				continue
 			}
+			d.reportedBy = row
 			c := n.captures(d)
 			place := []string{d.Why, c["server"], c["from"], c["to"], c["host"], c["check"], c["cause"]}
 			key := strings.Join(place, "\x00")
@@ -109,7 +95,7 @@ func (n *Network) dialFailsFact(group []*Dial) *event.Match {
 	first := group[0]
 	about := diagnosis.DialIncident{
 		Service: first.Service, Path: n.path(first), Missing: first.Missing,
-		DecidedBy: first.decidedBy,
+		DecidedBy: first.decidedBy.AddTo(first.reportedBy.AddTo(nil)),
 	}
 	var services []string
 	dials := 0

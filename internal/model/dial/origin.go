@@ -19,7 +19,7 @@ type origin struct {
 	missing   string            // the log that would say more
 }
 
-// An inquiry is the search for the origin of some failing dials.
+// An inquiry is the analysis of one service, with the network in which its dials fail.
 type inquiry struct {
 	*Network
 	*Dial

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/model/health"
 )
 
-// A route returns the route on which a success shows that the failure o is over.
+// A route selects the dials of one client to one service. An empty field selects all.
 type route struct{ service, client string }
 
 // Recovery returns when any log first shows that the dials which failed at the end of the episode e work again, or the
@@ -43,9 +43,9 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	return at
 }
 
-// ServiceRecovery returns when a service first worked again after e, or the zero time. awaited is set if it did not,
-// although the logs would show it: they have earlier successful dials, or the creation of the terminator that the
-// service lacks.
+// ServiceRecovery returns when a service first worked again after e, or the zero time. awaited is set if no recovery is
+// logged, although the logs would show one, because they show earlier successful dials. For a service without
+// terminators, it is enough that the logs show an earlier terminator being created.
 func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
 	reason := ""
 	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {
@@ -160,7 +160,7 @@ func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observ
 // isServiceWide reports whether a reason affects every client alike, so that the success of any client ends the outage.
 func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
 
-// route returns the dials whose success shows that a failure is over.
+// route returns the route on which a success shows that the failure o is over.
 func (o *observation) route() route {
 	if isServiceWide(o.reason) {
 		return route{service: o.service}

@@ -23,8 +23,9 @@ func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage)
 	return all
 }
 
-// subjectPools returns a pool of failed dials for each service, and for each client that could not reach a router.
-// Dials whose service no log names are pooled by their terminating router.
+// subjectPools returns a pool of failed dials for each service. It adds a pool for each log with dials that found no
+// edge router, or that got no answer and name no service. Dials without a service that name their terminating router
+// are pooled by that router.
 func (n *Network) subjectPools() (pools []health.Pool) {
 	add := func(failures []*observation, successes func(from, to time.Time) []time.Time) {
 		p := poolOf(failures)

@@ -8,10 +8,11 @@ import (
 )
 
 // alarms decides which episodes are an outage. All rows are tried, in order, and each takes the episodes that it
-// reports from the backlogs. What no row takes is an interruption. docs/outages.md explains the rows to operators.
+// reports from the backlogs. What no row takes is an interruption. docs/outages.md explains the rows to operators,
+// and their thresholds are in pattern.go.
 var alarms = table.New([]table.Row[*Retries, []Problem]{
 	// A hosting tunneler fails to reach a backend at 09:00, 12:00 and 15:00, and connects no dial in between.
-	{Name: "never-succeeds", Says: "Three requests failed with no success in between, in a log that records successes.",
+	{Name: "never-succeeds", Says: "Requests failed on three occasions, and the log shows no success in between.",
 		Try: forEachSubject((*backlog).takePersistent)},
 	// A dial fails every ten minutes from 09:00 to 09:30.
 	{Name: "keeps-returning", Says: "Brief failures returned too often to be chance.",
@@ -29,7 +30,7 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	{Name: "logs-end-failing", Says: "The log ends during the failures, so it cannot show that they were brief.",
 		Try: forEachEpisode(func(r *Retries, e *Outage) bool { return r.isOpenAtEnd(e) && !r.isStray(e) })},
 	// A client that logs its successful dials fails to dial a service at 09:00, 10:30 and 12:00, and at no other time.
-	{Name: "client-never-succeeds", Says: "Three of a client's dials to one service failed with no success in between.",
+	{Name: "client-never-succeeds", Says: "A client's dials failed on three occasions, with no success in between.",
 		Try: forEachSubject((*backlog).takePersistentDials)},
 	// A backup job's dials fail at 02:00 on five nights in a row.
 	{Name: "fails-on-schedule", Says: "A request failed five times at regular intervals.",
@@ -38,7 +39,7 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	{Name: "rate-rises", Says: "Brief failures have become eight times as frequent as earlier in the log.",
 		Try: forEachSubject((*backlog).takeRising)},
 	// A hosting tunneler fails to reach a different backend every minute from 09:00 to 09:09.
-	{Name: "many-peers-fail", Says: "Ten brief failures toward different peers or services followed each other.",
+	{Name: "many-peers-fail", Says: "Ten brief failures toward several peers or services followed each other.",
 		Try: func(r *Retries) ([]Problem, bool) {
 			found := r.takeWidespread()
 			return found, len(found) > 0

@@ -9,7 +9,8 @@ import (
 	"zlog/internal/data/event"
 )
 
-// Thresholds at which brief episodes add up to a problem.
+// The thresholds at which brief episodes add up to an outage, by their row in alarms. The first group is for
+// keeps-returning.
 const (
 	flapsPerHour      = 8 // episodes of one subject
 	unprovenPerHour   = 4 // episodes of one subject that no success line ended
@@ -18,11 +19,11 @@ const (
 	// maxChance is the probability below which a cluster of episodes is not attributed to the background rate.
 	maxChance = 0.02
 
-	minWidespreadLines    = 10
-	minPeriodicRuns       = 5
-	minPersistentEpisodes = 3
-	minRisingEpisodes     = 20
-	minRisingPerDay       = 8
+	minWidespreadEpisodes = 10 // many-peers-fail
+	minPeriodicRuns       = 5  // fails-on-schedule
+	minPersistentEpisodes = 3  // never-succeeds and client-never-succeeds
+	minRisingEpisodes     = 20 // rate-rises
+	minRisingPerDay       = 8  // rate-rises
 	// rateFactor is how many times higher than elsewhere in the log a rate must be to count as a change.
 	rateFactor = 8
 	// demandBaseline is long enough to include a working day, so that a Monday is not compared with a weekend.
@@ -191,7 +192,7 @@ func (r *Retries) takeWidespread() (found []Problem) {
 	for _, run := range SplitAtGaps(episodes, RetryGap) {
 		span := run[len(run)-1].Last.Sub(run[0].From)
 		rest := r.Log.End.Sub(r.Log.Begin) - span
-		hasEnoughData := len(run) >= minWidespreadLines && span > r.Limit && rest >= span
+		hasEnoughData := len(run) >= minWidespreadEpisodes && span > r.Limit && rest >= span
 		atUsualRate := float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours()
 		if all := Merge(run); hasEnoughData && !atUsualRate && r.exceedsNoise(&all) {
 			taken = append(taken, all)

@@ -104,9 +104,13 @@ var dispositionReasons = map[diagnosis.Disposition]string{
 }
 
 func (c *Citer) describeSignature(s *diagnosis.Signature) MessageType {
+	reason := dispositionReasons[s.Disposition]
+	if s.InIncident && s.Disposition == diagnosis.Harmless { // a finding may rest on these very lines
+		reason = ""
+	}
 	return MessageType{
 		Pattern: s.ID, Level: string(s.Severity), Text: s.Title, Count: s.Count, First: s.First,
-		Note:  join(" ", dispositionReasons[s.Disposition], s.Normal),
+		Note:  join(" ", reason, s.Normal),
 		Facts: c.describeLines(s.Count, string(s.Severity)+", "+s.ID, s.Nodes, s.First, s.Last),
 	}
 }

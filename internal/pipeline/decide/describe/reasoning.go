@@ -63,15 +63,15 @@ func describeReasoning(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 }
 
-// decidingRows returns the rows that decided which failures count, which belong together, what lies behind the failing
-// dials, and whether the incident is over.
+// decidingRows returns the rows that decided which failures count, what lies behind the failing dials, which failures
+// belong together, and whether the incident is over.
 func decidingRows(d *diagnosis.Diagnosis, c *finding.Linked) []table.Rule {
 	rows := slices.Clone(c.DecidedBy)
+	if d.Dial != nil {
+		rows = append(rows, d.Dial.DecidedBy...)
+	}
 	for _, f := range c.Incident.Members {
 		rows = f.JoinedBy.AddTo(rows)
-	}
-	if d.Dial != nil {
-		rows = d.Dial.DecidedBy.AddTo(rows)
 	}
 	return c.Incident.DecidedBy.AddTo(rows)
 }

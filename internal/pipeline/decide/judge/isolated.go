@@ -108,8 +108,9 @@ func (j *judge) isStrayRetry(c *finding.Judged, once bool) bool {
 	return j.isFull && !once && j.depthOfOwnError(c) > rules.ProcessLayer.Depth() && s.IsUnrepeated()
 }
 
-// hasFullLogs reports whether the logs cover more than an hour or show an outage. found are the diagnosis rules that
-// stand. Short logs without an outage were probably chosen for their few failures, so those are not dismissed as stray.
+// hasFullLogs reports whether the longest log covers more than an hour, or the logs show an outage. For excerpts, the
+// period that most of them cover counts instead. found are the diagnosis rules that stand. Short logs without an outage
+// were probably chosen for their few failures, so those are not dismissed as stray.
 func (j *judge) hasFullLogs(found []*finding.Judged) bool {
 	covered := j.longestLog()
 	if j.Excerpt != nil {

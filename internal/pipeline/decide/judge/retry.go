@@ -151,9 +151,9 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 
 // successTimes returns the times, in order, of the success lines on the node of m that are about the subject of m.
 //
-// A success line that names no subject counts for all subjects. The exception is a failure that is logged once, if the
-// line accompanies another that names a subject: a router that reconnects to one of its controllers logs three lines,
-// and names that controller in only one.
+// A success line that names no subject normally counts for all subjects. But a router that reconnects to one controller
+// logs three success lines, and names that controller in only one. So if the failure is logged only once, a success
+// line without a subject does not count when it is simultaneous with a success line that has one.
 func (j *judge) successTimes(p *retryPolicy, m *event.Match) []time.Time {
 	own := solve.SubjectKey(m, p.subject)
 	anonymous := solve.SubjectKey(&event.Match{Node: m.Node}, p.subject)

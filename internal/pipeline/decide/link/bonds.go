@@ -28,7 +28,8 @@ const (
 // onlyIf returns s if a condition holds, and otherwise unrelated.
 func (s strength) onlyIf(holds bool) strength { return s * strength(generic.Btoi(holds)) }
 
-// A bond is the question whether one group of failures explains another, whose lead comes later in precedence.
+// A bond is the question whether one group of failures, the causes, explains another, the effects. The lead of the
+// causes ranks first in precedence, whichever began first.
 type bond struct {
 	causes, effects *group
 	cause, effect   *finding.Failure // the leads of causes and of effects
@@ -54,7 +55,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 	// Quorum returns at 09:10, and routers still fail to reach the third controller at 09:30.
 	{Name: "outlasts-cluster", Says: "A connection kept failing after the cluster had recovered.",
 		Try: func(b bond) (strength, bool) { return unrelated, outlasts(b.effect, b.cause) }},
-	{Name: "declared", Says: "A rule lists one as a consequence of the other.",
+	{Name: "declared", Says: "A rule or their own lines show that one is a consequence of the other.",
 		Try: func(b bond) (strength, bool) { return byOrigin, b.causes.hasOriginOf(b.effects) }},
 	// ctrl2 rejects a certificate at 09:00, and ctrl3 is stopped at 09:05.
 	{Name: "cluster-history", Says: "The cluster's history has already weighed the lines of all controllers.",
@@ -64,7 +65,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 			return byEntity.onlyIf(isSameEvent), fromHistory(b.effect) && fromHistory(b.cause)
 		}},
 	// A router's disk is full at 09:00, and the cluster loses quorum at 09:01.
-	{Name: "names-own-cause", Says: "The later failure has a known cause of its own.",
+	{Name: "names-own-cause", Says: "The supposed effect has a known cause of its own.",
 		Try: func(b bond) (strength, bool) {
 			return unrelated, b.effect.Of.IsConclusiveBug() || fromHistory(b.effect) && !(b.cause.Own && b.shared)
 		}},
@@ -88,7 +89,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 				b.effect.Layer == rules.BackendLayer && isIndependent(b.cause.Layer, b.effect.Layer)
 		}},
 	// Links fail from 09:00, and a client loses its edge router at 09:30.
-	{Name: "no-dependency", Says: "The operation that fails later does not use the one that failed first.",
+	{Name: "no-dependency", Says: "The operation of the supposed effect does not use that of the cause.",
 		Try: func(b bond) (strength, bool) { return unrelated, b.lacksDependency() && !b.hasOneNetworkError() }},
 	// er1 loses its control channel at 09:00, and dials to the services that it hosts fail from 09:01.
 	{Name: "entity-or-onset", Says: "They share a node or service, or began together in operations that are linked.",
@@ -97,7 +98,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 			return s, s > unrelated
 		}},
 	// The only controller is down from 09:00, and a client logs "dial failed" at 09:40.
-	{Name: "fits", Says: "The later failure names no cause, and the earlier one is of a kind that produces it.",
+	{Name: "fits", Says: "One failure names no cause, and the other is of a kind that produces it.",
 		Try: func(b bond) (strength, bool) { return byFit, b.causes.fits(b.effect) }},
 })
 

@@ -31,7 +31,7 @@ const (
 	newAfter = 5 * time.Minute
 )
 
-// A search returns the search for clues to g in the log of a node.
+// A search looks for clues to one incident in the log of one node.
 type search struct {
 	*network
 	g    *group
@@ -80,6 +80,7 @@ func (n *network) findClues(g *group) {
 	g.NewMessages = n.newMessages(g)
 }
 
+// search returns the search for clues to g in the log of a node.
 func (n *network) search(g *group, node string) search {
 	return search{n, g, n.History.Node(node), n.Survey(node)}
 }

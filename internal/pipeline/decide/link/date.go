@@ -62,7 +62,8 @@ func (n *network) observe(g *group) *health.Incident {
 		}
 		in.CauseRestored = slices.ContainsFunc(n.restorations(g.Fault.Edges), last.Before)
 	}
-	if !in.Reconnected.IsZero() { // a silent log had nothing more to report
+	// After a reconnect, the observers have nothing to log. Their logs count as lasting as long as most others do.
+	if !in.Reconnected.IsZero() {
 		in.ObservedUntil = event.Later(in.ObservedUntil, n.to)
 	}
 	switch dialed, awaited := n.servicesRecovered(g); {
@@ -171,8 +172,9 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 	})
 }
 
-// servicesRecovered returns the time by which every affected service had been dialed successfully again, or the zero
-// time. awaited is set if the logs would show such a dial, and show none.
+// servicesRecovered returns the time by which every affected service worked again, as a successful dial or a new
+// terminator shows, or the zero time. If that sign came over five minutes after the last failure, it does not date the
+// recovery, and the time of that failure is returned. awaited is set if the logs would show a recovery, and show none.
 func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	outage := &health.Outage{From: g.start, Last: g.last}
 	complete := true
@@ -185,7 +187,7 @@ func (n *network) servicesRecovered(g *group) (at time.Time, awaited bool) {
 	if !complete {
 		return time.Time{}, awaited && at.IsZero()
 	}
-	if at.Sub(g.last) > event.Related/2 { // nobody dialed for a while, so the dial does not date the recovery
+	if at.Sub(g.last) > event.Related/2 {
 		at = g.last
 	}
 	return at, false
@@ -222,7 +224,8 @@ func (n *network) reconnectedAtEnd(g *group) time.Time {
 			times = append(times, at)
 		}
 	}
-	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together // a silent log had nothing more to report
+	// An observer's log may end with its last failure, so the end of most logs counts too.
+	settled := event.Later(n.witnessedUntil(g), n.to).Sub(g.last) > together
 	times = generic.Filter(times,
 		func(at time.Time) bool { return at.After(g.last) || settled && g.last.Sub(at) <= together })
 	if len(times) == 0 {

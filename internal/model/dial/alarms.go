@@ -1,0 +1,32 @@
+package dial
+
+import (
+	"slices"
+
+	"zlog/internal/base/table"
+	"zlog/internal/model/health"
+)
+
+// alarms decides whether the dials of a service that are failing at the end of the logs are an outage. A failed dial
+// usually succeeds when it is retried, so failures that no row applies to are traced only if the user asks about that
+// service. The table health.alarms still judges their lines.
+var alarms = table.New([]table.Row[inquiry, bool]{
+	// Circuit events report NO_TERMINATORS at 09:00:00, 09:00:10 and 09:00:20.
+	{Name: "circuits-keep-failing", Says: "Circuit events show that the last three circuits failed with one cause.",
+		Try: func(q inquiry) (bool, bool) { return true, q.Dial.captures["cause"] != "" }},
+	// A client's dials fail at 09:00, 09:03 and 09:06, and its log ends at 09:10.
+	{Name: "service-stays-down", Says: "Dials of the service failed for five minutes, and none has succeeded since.",
+		Try: func(q inquiry) (bool, bool) { return true, q.persists() }},
+})
+
+// persists reports whether the logged failures have lasted for minutes, and are recent enough to be current.
+func (q inquiry) persists() bool {
+	if !slices.ContainsFunc(q.failing, func(o *observation) bool { return !o.isEvent }) {
+		return false
+	}
+	last := q.lastFailure()
+	s := q.seriesOf(q.failing)
+	s.End = q.nodes.EndOf("")
+	logEnd := q.nodes.EndOf(q.nodeOf(last.log))
+	return s.Persists(health.Outage{From: q.Since(), Last: last.lastTime()}, logEnd)
+}
