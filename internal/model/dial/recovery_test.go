@@ -88,7 +88,7 @@ func TestAnalyzeService_NewTerminatorSeparatesOutages(t *testing.T) {
 }
 
 func TestRouterReturned(t *testing.T) {
-	n := newNetwork(newTerminator("08:31:00"))
+	n := newNetwork()
 	lost := &health.Span{Until: at("09:31:00"), Recovery: &health.Span{}}
 	lost.Time, lost.Kind = at("09:00:00"), diagnosis.ControlChannel
 	n.spans = map[string]health.Spans{"ctrl": {lost}}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
@@ -33,15 +34,12 @@ func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	if len(c.Lines) == 0 {
 		return
 	}
-	all := func(holds func(*event.Match) bool) bool {
-		return !slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return !holds(m) })
-	}
 	hasAllLines := c.Kind == finding.Signature && c.Count <= len(c.Lines) // repetitions have no line numbers
 	switch {
-	case hasAllLines && all(func(m *event.Match) bool { return precedesSuccess(m, runs) }):
+	case hasAllLines && generic.Every(c.Lines, func(m *event.Match) bool { return precedesSuccess(m, runs) }):
 		c.Transient, c.Severity = true, diagnosis.Info
 		c.EndOccurrences()
-	case all(func(m *event.Match) bool { return isSuperseded(m, c, runs) }):
+	case generic.Every(c.Lines, func(m *event.Match) bool { return isSuperseded(m, c, runs) }):
 		c.EndOccurrences()
 	}
 }

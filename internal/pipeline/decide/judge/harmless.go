@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -88,7 +89,7 @@ func (j *judge) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event
 		})
 	}
 	return func(m *event.Match) bool {
-		return !slices.ContainsFunc(all, func(holds func(*event.Match) bool) bool { return !holds(m) })
+		return generic.Every(all, func(holds func(*event.Match) bool) bool { return holds(m) })
 	}
 }
 
