@@ -11,7 +11,6 @@ import (
 
 // A change is a line that reports that something on the path of a dial started, stopped or was edited.
 type change struct {
-	log           *processLog
 	match         *event.Match
 	affects       string // space-separated steps and reasons that the change can cause to fail
 	router        string // the ID of the router that changed, if any
@@ -32,7 +31,7 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 		return
 	}
 	c := &change{
-		log: l, match: m, affects: m.Capture("touches"), router: m.Capture("router"),
+		match: m, affects: m.Capture("touches"), router: m.Capture("router"),
 		service: m.Capture("service"), refinement: m.Capture("makes"),
 	}
 	if is := m.Capture("version"); is != "" {
@@ -59,14 +58,14 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 func (n *Network) addBackendChange(l *processLog, m *event.Match, service string) {
 	if was, is := l.hosts[service], m.Capture("server"); was != "" && is != "" && was != is {
 		n.changes = append(n.changes, &change{
-			log: l, match: m, affects: "server", service: service,
+			match: m, affects: "server", service: service,
 			description: "The backend address of " + service + " changed from " + was + " to " + is,
 		})
 	}
 }
 
 // when returns the time of c on the common clock.
-func (c *change) when(n *Network) time.Time { return n.commonTime(c.log, c.match.Time) }
+func (c *change) when(n *Network) time.Time { return n.timeOf(c.match) }
 
 // canCause reports whether a change can explain the failing step of d.
 func (c *change) canCause(n *Network, d *Dial) bool {

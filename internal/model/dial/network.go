@@ -28,8 +28,8 @@ type Network struct {
 	names       *inventory.Names
 	kinds       [][]*kind                       // see kindsOf
 	failed      bool                            // at least one dial failed
-	onlyClient  *diagnosis.Subject              // see KeepDialsOf
-	others      map[string]*diagnosis.DialState // by service; see KeepDialsOf
+	onlyClient  *diagnosis.Subject              // see OfClient
+	others      map[string]*diagnosis.DialState // by service; see OfClient
 
 	changes     []*change
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID

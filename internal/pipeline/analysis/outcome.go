@@ -72,8 +72,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Disconnected = out.Views.Disconnected()
 		res.Stopped = stoppedNodes(clusters, a.Node)
 	}
-	if filter.client != nil && a.ClipDials {
-		out.Network.KeepDialsOf(filter.client)
+	if a.ClipDials {
+		out.Network = dialsOf(filter.client, out.Network)
 	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)

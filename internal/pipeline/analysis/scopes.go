@@ -18,10 +18,10 @@ func (sess *Session) buildScopes(
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
 	scopeOf := func(h *history.History, sources []diagnosis.Source) *finding.Scope {
-		if client != nil {
-			h.Dials.KeepDialsOf(client)
-		}
-		return sess.newScope(h, sources, h.View(), h.Dials.Facts(sess.analyzer.Service))
+		dials := dialsOf(client, h.Dials)
+		s := sess.newScope(h, sources, h.View(), dials.Facts(sess.analyzer.Service))
+		s.Dials = dials
+		return s
 	}
 	if len(parts) == 1 {
 		whole = scopeOf(hist, all)

@@ -1,0 +1,18 @@
+package dial
+
+import "testing"
+
+func TestOfClient_LeavesTheNetworkUnchanged(t *testing.T) {
+	all := newNetwork(
+		failedDial("host", 1, at("08:00:00"), "host", "server refused", "service wiki", "client anna"),
+		successfulDial("host", 2, at("08:05:00"), "host", "service wiki", "client ben"),
+		successfulDial("host", 3, at("08:06:00"), "host", "service wiki", "client ben"),
+	)
+	anna := all.OfClient(all.Client("anna"))
+	if d := anna.AnalyzeService("wiki"); d.Dials != 1 || d.Failed != 1 || anna.Client("ben") != nil {
+		t.Errorf("anna: %d of %d dials failed, and the clients are %v", d.Failed, d.Dials, anna.Clients())
+	}
+	if d := all.AnalyzeService("wiki"); d.Dials != 3 || all.Client("ben") == nil {
+		t.Errorf("the network is left with %d dials and the clients %v", d.Dials, all.Clients())
+	}
+}
