@@ -148,16 +148,13 @@ func (n *Network) Changes(from, to time.Time) (all []Change) {
 	earlier := map[string]map[time.Time]bool{} // the ten-minute periods in which a change was made
 	for _, c := range n.changes {
 		at := c.when(n)
-		m := c.match
-		m.Node = n.nodes.NameOf(m.Source, m.Stream)
-		m.At = at
-		m.LastAt = at
 		if at.After(to) || from.Sub(at) > 24*time.Hour {
 			continue
 		}
+		m := n.cite(c.match)
 		change := Change{m, c.description, strings.Fields(c.affects), c.service, m.Capture("local") != ""}
 		if change.IsLocal {
-			change.Description = c.describeLocal()
+			change.Description = c.describeLocal(m.Node)
 		}
 		switch {
 		case change.Description == "":
@@ -179,8 +176,8 @@ func (n *Network) Changes(from, to time.Time) (all []Change) {
 }
 
 // describeLocal returns a sentence on what the node that logged c did, such as a restart.
-func (c *change) describeLocal() string {
-	text := c.match.Node + " " + c.match.Capture("local")
+func (c *change) describeLocal(node string) string {
+	text := node + " " + c.match.Capture("local")
 	if c.formerVersion != "" {
 		text += " with " + c.match.Capture("version") + " instead of " + c.formerVersion
 	}

@@ -7,8 +7,8 @@
 //
 // Package history builds a Network in two steps. Trace reads the lines of each process (network.go), and finds the
 // service and the client of each line (correlate.go). Attach then supplies the names and the clocks of the nodes.
-// AnalyzeService finds the failing step (dial.go) and follows it back to its origin (origin.go), and Facts passes the
-// result to the rules.
+// AnalyzeService finds the failing step (dial.go) and follows it back to its origin (origin.go), and Conclude passes
+// the result to the rules.
 //
 // The package uses these terms:
 //

@@ -27,17 +27,24 @@ const (
 // intentional.
 const maxInaccessibleServices = 3
 
-// Facts returns a fact for each service whose dials keep failing, and the facts about access and router links. Services
-// that fail for the same reason at the same place share one fact. asked is the service that the user asks about, if
-// any. That service has a fact of its own, however few of its dials failed.
-func (n *Network) Facts(asked string) []*event.Match {
-	clear(n.incidents)
-	var out []*event.Match
+// Conclusions are the facts that a Network gives the rules, together with that Network.
+type Conclusions struct {
+	*Network
+	Facts []*event.Match
+
+	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact
+}
+
+// Conclude returns a fact for each service whose dials keep failing, and the facts about access and router links.
+// Services that fail for the same reason at the same place share one fact. asked is the service that the user asks
+// about, if any. That service has a fact of its own, however few of its dials failed.
+func (n *Network) Conclude(asked string) *Conclusions {
+	out := n.WithoutFacts()
 	if asked != "" {
 		d := n.AnalyzeService(asked)
 		asked = d.Service
 		if d.hasKnownReason() {
-			out = append(out, n.dialFailsFact([]*Dial{d}))
+			out.addDialFailsFact([]*Dial{d})
 		}
 	}
 	if n.failed {
@@ -61,10 +68,16 @@ func (n *Network) Facts(asked string) []*event.Match {
 			groups[key] = append(groups[key], d)
 		}
 		for _, key := range order {
-			out = append(out, n.dialFailsFact(groups[key]))
+			out.addDialFailsFact(groups[key])
 		}
 	}
-	return slices.Concat(out, n.inaccessibleServiceFacts(), n.linkFacts())
+	out.Facts = slices.Concat(out.Facts, n.inaccessibleServiceFacts(), n.linkFacts())
+	return out
+}
+
+// WithoutFacts returns Conclusions that have no facts, for a scope whose facts belong to its parts.
+func (n *Network) WithoutFacts() *Conclusions {
+	return &Conclusions{Network: n, incidents: map[*event.Match]*diagnosis.DialIncident{}}
 }
 
 // hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.
@@ -79,9 +92,10 @@ func (d *Dial) hasKnownReason() bool {
 // maxNamedServices is how many services a fact names before it counts the rest.
 const maxNamedServices = 5
 
-// dialFailsFact returns the dial-fails fact for some services that fail in the same way. The commands in the next steps
+// addDialFailsFact adds the dial-fails fact for some services that fail in the same way. The commands in the next steps
 // use the first service.
-func (n *Network) dialFailsFact(group []*Dial) *event.Match {
+func (c *Conclusions) addDialFailsFact(group []*Dial) {
+	n := c.Network
 	f := n.newFact("dial-fails", func(yield func(*event.Match)) {
 		for _, d := range group {
 			for _, m := range d.originLines {
@@ -114,12 +128,12 @@ func (n *Network) dialFailsFact(group []*Dial) *event.Match {
 	captures["failed"] = strconv.Itoa(about.Failed)
 	captures["dials"] = strconv.Itoa(dials)
 	f.Captures = sortedFields(captures)
-	n.incidents[f] = &about
-	return f
+	c.Facts = append(c.Facts, f)
+	c.incidents[f] = &about
 }
 
-// Incident returns the traced dials behind a fact from the last call of Facts, or nil for any other match.
-func (n *Network) Incident(fact *event.Match) *diagnosis.DialIncident { return n.incidents[fact] }
+// Incident returns the traced dials behind a dial-fails fact, or nil for any other match.
+func (c *Conclusions) Incident(fact *event.Match) *diagnosis.DialIncident { return c.incidents[fact] }
 
 // inaccessibleServiceFacts returns a fact for the services that other identities use and that a client has no access
 // to. No line shows that the client wants those services, so the fact is given only if the logs include exactly one
@@ -172,9 +186,7 @@ func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) 
 			return
 		}
 		seen[m] = true
-		m.Node = n.nodes.NameOf(m.Source, m.Stream)
-		m.At = n.commonTime(n.logOf(m), m.Time)
-		m.LastAt = m.At.Add(m.Last.Sub(m.Time))
+		m = n.cite(m)
 		f.Because = append(f.Because, m)
 		if len(f.Because) == 1 {
 			f.Node = m.Node
@@ -194,6 +206,15 @@ func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) 
 		}
 	})
 	return f
+}
+
+// cite returns a copy of the line m with its node and its times on the common clock.
+func (n *Network) cite(m *event.Match) *event.Match {
+	line := *m
+	line.Node = n.nodeOf(n.logOf(m))
+	line.At = n.timeOf(m)
+	line.LastAt = line.At.Add(m.Last.Sub(m.Time))
+	return &line
 }
 
 // captures returns the values that a diagnosis of d can refer to.

@@ -43,9 +43,8 @@ type Network struct {
 
 	isolatedInNetwork func() health.Periods // isolatedAmong for all dials, computed once
 
-	linkEnds  map[string][2]string                     // the IDs of the routers of each link; set by correlate
-	spans     map[string]health.Spans                  // the connections of each node
-	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact that was last returned
+	linkEnds map[string][2]string    // the IDs of the routers of each link; set by correlate
+	spans    map[string]health.Spans // the connections of each node
 }
 
 // A Listed is a row of a terminator list, or of a router list if it has no service. Such lists supply the names that
@@ -123,7 +122,6 @@ func emptyNetwork() *Network {
 		logs:        map[logKey]*processLog{},
 		names:       inventory.NewNames(),
 		terminators: map[string]map[string]bool{},
-		incidents:   map[*event.Match]*diagnosis.DialIncident{},
 	}
 }
 

@@ -198,7 +198,7 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 			}
 		}
 		got := ""
-		for _, f := range attach(Trace(store, nil), last.Add(max(c.back, 10*time.Minute)), nil).Facts("") {
+		for _, f := range attach(Trace(store, nil), last.Add(max(c.back, 10*time.Minute)), nil).Conclude("").Facts {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
 		if got != c.want {

@@ -44,13 +44,13 @@ type server struct {
 
 // SeparateOutages returns the outages that overlap a period. Services share an outage unless the logs show that they
 // fail for different causes. Services whose failures are too brief to report are left out.
-func (n *Network) SeparateOutages(from, to time.Time) []Outage {
+func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	var groups [][]*serviceOutage
-	for _, service := range textutil.SortedKeys(n.byService) {
-		for _, o := range n.outagesOf(service, from, to) {
+	for _, service := range textutil.SortedKeys(c.byService) {
+		for _, o := range c.outagesOf(service, from, to) {
 			joined := []*serviceOutage{o}
 			groups = slices.DeleteFunc(groups, func(g []*serviceOutage) bool {
-				isRelated := slices.ContainsFunc(g, func(p *serviceOutage) bool { return !n.areIndependent(o, p) })
+				isRelated := slices.ContainsFunc(g, func(p *serviceOutage) bool { return !c.areIndependent(o, p) })
 				if isRelated {
 					joined = slices.Concat(g, joined)
 				}
@@ -77,8 +77,8 @@ func (n *Network) SeparateOutages(from, to time.Time) []Outage {
 }
 
 // outagesOf returns the outages of one service that overlap a period.
-func (n *Network) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
-	dials := n.outcomes(service)
+func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
+	dials := c.outcomes(service)
 	failures := timesOf(dials, false, (*observation).firstTime)
 	for len(failures) > 0 {
 		end := 1
@@ -103,7 +103,7 @@ func (n *Network) outagesOf(service string, from, to time.Time) (all []*serviceO
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
 		succeeded := selectDials(dials, true, o.From.Add(staggered), o.Last.Add(-staggered))
 		o.total = 10*countDials(succeeded) <= countDials(failed)
-		if o.Last.Sub(o.From) >= minIncidentDuration || n.hasFact(service) {
+		if o.Last.Sub(o.From) >= minIncidentDuration || c.hasFact(service) {
 			all = append(all, o)
 		}
 	}
@@ -157,9 +157,9 @@ func (s server) isAt(other server) bool {
 	return host(s.address) == host(other.address) && (s.from == other.from || !inventory.IsLoopback(host(s.address)))
 }
 
-// hasFact reports whether Facts has reported the failing dials of a service.
-func (n *Network) hasFact(service string) bool {
-	for _, about := range n.incidents {
+// hasFact reports whether a fact is about the failing dials of a service.
+func (c *Conclusions) hasFact(service string) bool {
+	for _, about := range c.incidents {
 		if slices.Contains(about.Services, service) {
 			return true
 		}

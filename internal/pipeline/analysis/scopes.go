@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
+	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -18,16 +18,13 @@ func (sess *Session) buildScopes(
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
 	scopeOf := func(h *history.History, sources []diagnosis.Source) *finding.Scope {
-		dials := dialsOf(client, h.Dials)
-		s := sess.newScope(h, sources, h.View(), dials.Facts(sess.analyzer.Service))
-		s.Dials = dials
-		return s
+		return sess.newScope(h, sources, h.View(), dialsOf(client, h.Dials).Conclude(sess.analyzer.Service))
 	}
 	if len(parts) == 1 {
 		whole = scopeOf(hist, all)
 		scopes = []*finding.Scope{whole}
 	} else {
-		whole = sess.newScope(hist, all, hist.View(), nil)
+		whole = sess.newScope(hist, all, hist.View(), hist.Dials.WithoutFacts())
 		for _, p := range parts {
 			s := scopeOf(p.History, p.Sources)
 			s.Cluster = p.Name
@@ -35,7 +32,7 @@ func (sess *Session) buildScopes(
 			scopes = append(scopes, s)
 		}
 		shared := history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}
-		rest := sess.newScope(hist, all, shared, nil)
+		rest := sess.newScope(hist, all, shared, whole.Dials)
 		rest.History = history.Empty() // each node's history belongs to the scope of its cluster
 		rest.Blind = hist.Coverage.MixedSources()
 		scopes = append(scopes, rest)
@@ -51,7 +48,7 @@ func (sess *Session) buildScopes(
 }
 
 func (sess *Session) newScope(
-	h *history.History, sources []diagnosis.Source, v history.View, dials []*event.Match,
+	h *history.History, sources []diagnosis.Source, v history.View, dials *dial.Conclusions,
 ) *finding.Scope {
 	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
@@ -59,10 +56,10 @@ func (sess *Session) newScope(
 	})
 	s := &finding.Scope{
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
-			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials, sess.commandFacts(sources)), Nodes: v.Nodes,
+			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials.Facts, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.Coverage.IncompleteLogReason, End: h.ObservedUntil(), NodeName: h.Inventory.ControllerName,
 		}),
-		History: h, Inventory: h.Inventory, Sources: sources, Dials: h.Dials, Since: sess.from,
+		History: h, Inventory: h.Inventory, Sources: sources, Dials: dials, Since: sess.from,
 		Excerpt: sess.detectExcerpt(distinct), Quiet: h.Quiet, Pasted: sess.pasted, Wakings: h.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}

@@ -297,7 +297,7 @@ func TestFindings_Dials(t *testing.T) {
 		}
 		c := linked("failed 0; failed@c2 0", append(options, asRule("quorum"))...)
 		c.Scope.Dials, c.Nodes = traceDials(log), list("c1")
-		c.Best.Evidence = c.Scope.Dials.Facts("")
+		c.Best.Evidence = c.Scope.Dials.Facts
 		d := One(c, nil)
 		return show(d.Dial != nil, d.Nodes, d.Headline, placeholderValues(c)("dial.services"))
 	}

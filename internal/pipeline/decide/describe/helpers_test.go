@@ -51,14 +51,14 @@ func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), 
 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 
-func traceDials(log string) *dial.Network {
+func traceDials(log string) *dial.Conclusions {
 	store := record.New(nil, record.BatchBudget)
 	for _, m := range parseLog(log) {
 		m.Effect, m.Clock = effect.Dial, event.ClockZoned
 		store.Add(m)
 	}
 	n := dial.Trace(store, nil)
-	return logtest.AttachDials(n, minute(10), nil)
+	return logtest.AttachDials(n, minute(10), nil).Conclude("")
 }
 
 var testRules = logtest.LoadRules(`

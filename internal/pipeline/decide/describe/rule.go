@@ -105,8 +105,8 @@ func placeholderValues(c *finding.Linked) rules.ValueFunc {
 func affectedServices(c *finding.Linked) []string {
 	services := map[string]bool{}
 	for _, m := range c.Facts() {
-		if dials := c.Scope.Dials; dials != nil && dials.Incident(m) != nil {
-			for _, name := range dials.Incident(m).Services {
+		if incident := c.Scope.Dials.Incident(m); incident != nil {
+			for _, name := range incident.Services {
 				services[name] = true
 			}
 		}

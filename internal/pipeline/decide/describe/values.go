@@ -86,8 +86,7 @@ func refutedPremises(c *finding.Linked) []rules.Premise {
 	if inc == nil || inc.Lead().Class == rules.Refused {
 		return nil
 	}
-	dials := c.Scope.Dials
-	if inc.Lead().Own || dials != nil && dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time) {
+	if inc.Lead().Own || c.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time) {
 		return []rules.Premise{rules.ServerDown}
 	}
 	return nil

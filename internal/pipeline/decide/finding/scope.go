@@ -30,7 +30,7 @@ type Scope struct {
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup
-	Dials     *dial.Network
+	Dials     *dial.Conclusions
 	// Survey returns when each type of message appeared on a node. It may be nil.
 	Survey  func(node string) *survey.Node
 	Wakings health.Wakings
@@ -56,7 +56,9 @@ func NewScope(set *rules.Set, in solve.Input) *Scope {
 	if in.End == nil {
 		in.End = empty.ObservedUntil()
 	}
-	return &Scope{Logs: solve.NewLogs(set, in), History: empty, Inventory: empty.Inventory, Dials: empty.Dials}
+	return &Scope{
+		Logs: solve.NewLogs(set, in), History: empty, Inventory: empty.Inventory, Dials: empty.Dials.WithoutFacts(),
+	}
 }
 
 // Part returns a scope with only some of the matches and facts of s. subject names what it is about, or is

@@ -107,8 +107,7 @@ func withDials(log string) option {
 			m.Effect, m.Clock = effect.Dial, event.ClockZoned
 			store.Add(m)
 		}
-		s.Dials = dial.Trace(store, nil)
-		logtest.AttachDials(s.Dials, time.Time{}, nil)
+		s.Dials = logtest.AttachDials(dial.Trace(store, nil), time.Time{}, nil).WithoutFacts()
 	}
 }
 

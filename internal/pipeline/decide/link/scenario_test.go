@@ -300,13 +300,13 @@ func (s *scenario) buildScope() {
 		distinct.Signature = fmt.Sprint("line-", i) // so that the store folds no repeats
 		builder.Add(&distinct)
 	}
-	s.History, s.Dials = history.Build(builder), dial.Trace(store, nil)
+	s.History = history.Build(builder)
 	in, spans := solve.Input{Matches: s.lines, End: s.History.EndOf}, map[string]health.Spans{}
 	for _, n := range s.History.Nodes {
 		n.Connections = health.Replay(s.connections[n.Name], nil)
 		in.Nodes, spans[n.Name] = append(in.Nodes, diagnosis.Node{Name: n.Name}), n.Connections
 	}
-	logtest.AttachDials(s.Dials, s.History.End(), spans)
+	s.Dials = logtest.AttachDials(dial.Trace(store, nil), s.History.End(), spans).WithoutFacts()
 	s.Logs = solve.NewLogs(s.Rules, in)
 	*s.elsewhere = *s.Scope
 	s.elsewhere.Cluster = "elsewhere"
@@ -315,7 +315,8 @@ func (s *scenario) buildScope() {
 // setPath makes a candidate rest on dials of s1 with a path such as "t1,r1,c?,link,r2!,t2,b1". They fail at "!", and
 // "?" is a hop without a name.
 func (s *scenario) setPath(c *finding.Judged, path string) {
-	fact := s.Dials.Facts("s1")[0]
+	s.Dials = s.Dials.Conclude("s1")
+	fact := s.Dials.Facts[0]
 	c.Best = &solve.Solution{Evidence: []*event.Match{c.Lines[0], fact}}
 	roles := map[byte]string{'t': "client", 'r': "router", 'c': "controller", 'l': "link", 'b': "server"}
 	var hops []diagnosis.Hop
