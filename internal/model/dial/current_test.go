@@ -48,8 +48,7 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 	} {
 		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
 		n := newNetwork(c.lines...)
-		n.nodes.NameOf = func(_, _ string) string { return "laptop" }
-		n.nodes.Wakings = health.Wakings{"laptop": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
+		n.nodes.Wakings = health.Wakings{"client": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
 		d := n.AnalyzeService("wiki")
 		if got := d.Why + d.Since().Format(" since 15:04"); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
@@ -85,18 +84,18 @@ func TestAnalyzeService_RouterServesManyUsers(t *testing.T) {
 
 func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
 	for want, minutes := range [][]int{{0, 1, 40}, {0, 20, 40}} {
-		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", minutes...)...)
-		if got := len(attach(n, at("08:45:00"), nil).Conclude("").Facts); got != want {
+		n := newNetwork(endingAt(at("08:45:00"), failedDials("controller", "host nobody-hosts", "service wiki", minutes...))...)
+		if got := len(n.Conclude("").Facts); got != want {
 			t.Errorf("failures at %v: %d facts, want %d", minutes, got, want)
 		}
 	}
 }
 
 func TestAnalyzeService_FoldedFailuresWithoutDates(t *testing.T) {
-	n := newNetwork(failedDial("client", 1, time.Unix(60, 0), "client", "unsure host-refused", "service wiki"))
-	n.correlate()
+	m := failedDial("client", 1, time.Unix(60, 0), "client", "unsure host-refused", "service wiki")
+	m.Clock = event.ClockStart
+	n := newNetwork(m)
 	k := n.byService["wiki"][0]
-	k.log.hasDates, k.log.isPlaced = false, false
 	k.repeats, k.span = []time.Duration{time.Minute}, time.Minute
 	if why := n.AnalyzeService("wiki").Why; why != "host-refused" {
 		t.Errorf("why = %q, want host-refused", why)

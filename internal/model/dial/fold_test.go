@@ -6,34 +6,34 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/input/record"
+	"zlog/internal/data/event"
 )
 
 func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 	const successes, failures = 20_000, 25_000
 	start := at("08:00:00")
 	timeOf := func(i int) time.Time { return start.Add(time.Duration(i) * 10 * time.Second) }
-	store := record.New(nil, record.BatchBudget)
+	var lines []*event.Match
 	for _, source := range []string{"router", "ctrl"} { // logs are read one after the other
 		for i := range successes + failures {
 			circuit := fmt.Sprint("circuit c", i)
 			if source == "router" {
-				store.Add(successfulDial(source, i, timeOf(i), "egress-router", "service billing", circuit))
+				lines = append(lines, successfulDial(source, i, timeOf(i), "egress-router", "service billing", circuit))
 			}
 			switch {
 			case i < successes:
 			case source == "router":
-				store.Add(failedDial(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
+				lines = append(lines, failedDial(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
 			default: // a failed attempt, then the response to the client, which does not name the service
-				store.Add(failedDial(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
-				store.Add(failedDial(source, i, timeOf(i), "controller", "server refused", circuit))
+				lines = append(lines, failedDial(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
+				lines = append(lines, failedDial(source, i, timeOf(i), "controller", "server refused", circuit))
 			}
 			if i == 7 {
-				store.Add(failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
+				lines = append(lines, failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
 			}
 		}
 	}
-	n := Trace(store, nil)
+	n := newNetwork(lines...)
 	if kept := len(n.orderedLogs[0].observations); kept > maxRecentLines {
 		t.Errorf("%d observations were kept", kept)
 	}
@@ -56,12 +56,12 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 func TestFold_SuccessInsideARunEndsOnlyTheFailuresBeforeIt(t *testing.T) {
 	const failures, before = 40_000, 1000
 	timeOf := func(i int) time.Time { return at("08:00:00").Add(time.Duration(i) * 10 * time.Second) }
-	store := record.New(nil, record.BatchBudget)
+	var lines []*event.Match
 	for i := range failures {
-		store.Add(failedDial("ctrl", i, timeOf(i), "controller", "server refused", "service billing"))
+		lines = append(lines, failedDial("ctrl", i, timeOf(i), "controller", "server refused", "service billing"))
 	}
-	store.Add(successfulDial("other", 1, timeOf(before).Add(-time.Second), "client", "service billing"))
-	if got := Trace(store, nil).ServiceReport("billing", &diagnosis.Result{}).IncidentFailures; got != failures-before {
+	lines = append(lines, successfulDial("other", 1, timeOf(before).Add(-time.Second), "client", "service billing"))
+	if got := newNetwork(lines...).ServiceReport("billing", &diagnosis.Result{}).IncidentFailures; got != failures-before {
 		t.Errorf("%d failures since the success, want %d", got, failures-before)
 	}
 }

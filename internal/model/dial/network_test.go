@@ -2,16 +2,13 @@ package dial
 
 import (
 	"fmt"
+	"math"
 	"strings"
 	"testing"
 	"time"
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
-	"zlog/internal/input/record"
-	"zlog/internal/input/streams"
-	"zlog/internal/model/connection"
-	"zlog/internal/model/health"
 )
 
 // at returns a time of day on the date that all test logs share.
@@ -41,29 +38,22 @@ func successfulDial(source string, number int, t time.Time, place string, more .
 	return newMatch(source, number, t, effect.Dial, append([]string{"at " + place, "went ok"}, more...)...)
 }
 
-func newNetwork(ms ...*event.Match) *Network {
-	store := record.New(nil, record.BatchBudget)
-	for _, m := range ms {
-		store.Add(m)
-	}
-	return attach(Trace(store, nil), at("09:00:00"), nil)
-}
+// BuildWithHistory returns the dials in the history of some lines, as the product builds it. history_test.go sets it.
+var BuildWithHistory func(lines []*event.Match) *Network
 
-// attach names the nodes of n after their logs, which end at end and whose clocks are ahead by offsets.
-func attach(n *Network, end time.Time, offsets map[string]time.Duration) *Network {
-	n.Attach(Nodes{
-		NameOf:   func(source, _ string) string { return source },
-		OffsetOf: func(source, _ string) time.Duration { return offsets[source] },
-		EndOf:    func(string) time.Time { return end },
-		Replay: func(eventsOf func(source, stream string) []connection.Event) map[string]health.Spans {
-			spans := map[string]health.Spans{}
-			for _, l := range n.orderedLogs {
-				spans[l.source] = health.Replay(eventsOf(l.source, ""), nil)
-			}
-			return spans
-		},
-	})
-	return n
+// newNetwork returns the network of some lines. Each node is named after its source, or after its identity.
+func newNetwork(lines ...*event.Match) *Network { return BuildWithHistory(lines) }
+
+// endingAt returns lines, followed by an unrelated line at the time end in each of their logs.
+func endingAt(end time.Time, lines []*event.Match) []*event.Match {
+	seen := map[string]bool{}
+	for _, m := range lines {
+		if !seen[m.Source] {
+			seen[m.Source] = true
+			lines = append(lines, newMatch(m.Source, math.MaxInt32, end, ""))
+		}
+	}
+	return lines
 }
 
 func TestDial_FailingStep(t *testing.T) {
@@ -120,22 +110,19 @@ func TestDial_FailingStep(t *testing.T) {
 	}
 }
 
-// The host's clock is two hours ahead, and the client's log has no dates.
+// The host's clock is seven minutes ahead, and the client's log has no dates.
 func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
-	store := record.New(nil, record.BatchBudget)
+	var lines []*event.Match
 	start := at("06:00:00")
 	for i := range 5 {
 		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
 		client := successfulDial("client", i, time.Unix(0, 0).Add(when.Sub(start)), "client", "service billing", circuit)
 		client.Clock = event.ClockStart
-		store.Add(client)
-		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
-		store.Add(successfulDial("host", i, when.Add(2*time.Hour), "host", "service billing", "client anna"))
+		lines = append(lines, client)
+		lines = append(lines, successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		lines = append(lines, successfulDial("host", i, when.Add(7*time.Minute), "host", "service billing", "client anna"))
 	}
-	offsets := map[string]time.Duration{}
-	n := Trace(store, nil)
-	n.SharedEvents(func(_, b streams.Key, ahead time.Duration, _ bool) { offsets[b.Source] = ahead })
-	attach(n, time.Time{}, offsets)
+	n := newNetwork(lines...)
 	for _, l := range n.orderedLogs {
 		if got, want := l.observations[4].firstTime(), at("08:16:00"); got.Sub(want).Abs() > time.Second {
 			t.Errorf("%s: the last dial was at %s, want %s", l.source, got, want)
@@ -144,13 +131,13 @@ func TestAlignClocks_OffsetAndUndatedLogs(t *testing.T) {
 }
 
 func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
-	store := record.New(nil, record.BatchBudget)
+	var lines []*event.Match
 	for i := range 5 {
 		circuit, when := fmt.Sprint("circuit c", i), at("08:00:00").Add(time.Duration(i*i)*time.Minute)
-		store.Add(successfulDial("router", i, when, "egress-router", "service billing", circuit))
-		store.Add(successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
+		lines = append(lines, successfulDial("router", i, when, "egress-router", "service billing", circuit))
+		lines = append(lines, successfulDial("client", i, when.Add(300*time.Millisecond), "client", "service billing", circuit))
 	}
-	n := Trace(store, nil)
+	n := newNetwork(lines...)
 	for _, l := range n.orderedLogs {
 		if l.clockOffset != 0 || !l.isPlaced {
 			t.Errorf("%s: offset %s, aligned %t", l.source, l.clockOffset, l.isPlaced)
@@ -182,23 +169,23 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 		"once for half an hour": {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no 1 circuit was dropped."},
 		"once, still down":      {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes 1 circuit was dropped."},
 	} {
-		store := record.New(nil, record.BatchBudget)
+		var lines []*event.Match
 		var last time.Time
 		for i := range c.times {
 			last = at("08:00:00").Add(time.Duration(i) * c.every)
 			for _, log := range []string{"router-a", "router-b", "ctrl1"} {
-				store.Add(newMatch(log, i, last.Add(-time.Minute), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
-				store.Add(newMatch(log, i, last, effect.DialChange, "touches path", reported, "state down", "instance l1"))
+				lines = append(lines, newMatch(log, i, last.Add(-time.Minute), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+				lines = append(lines, newMatch(log, i, last, effect.DialChange, "touches path", reported, "state down", "instance l1"))
 				if log == "ctrl1" {
-					store.Add(newMatch(log, i, last, effect.DialChange, reported, "state cut", "instance l1"))
+					lines = append(lines, newMatch(log, i, last, effect.DialChange, reported, "state cut", "instance l1"))
 				}
 				if c.back > 0 {
-					store.Add(newMatch(log, i, last.Add(c.back), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
+					lines = append(lines, newMatch(log, i, last.Add(c.back), effect.DialChange, reported, "state up", "instance l1", "origin ra", "remote rb"))
 				}
 			}
 		}
 		got := ""
-		for _, f := range attach(Trace(store, nil), last.Add(max(c.back, 10*time.Minute)), nil).Conclude("").Facts {
+		for _, f := range newNetwork(endingAt(last.Add(max(c.back, 10*time.Minute)), lines)...).Conclude("").Facts {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
 		if got != c.want {
@@ -229,7 +216,7 @@ func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
 		return newMatch(source, 1, at("08:00:00"), effect.DialName, "connection-type link", "state down", "instance l1", "remote "+peer)
 	}
 	n := newNetwork(closed("a", "rb"), closed("b", "ra"))
-	if n.correlate(); n.orderedLogs[0].router != "ra" || n.orderedLogs[1].router != "rb" {
+	if n.orderedLogs[0].router != "ra" || n.orderedLogs[1].router != "rb" {
 		t.Errorf("got %q and %q", n.orderedLogs[0].router, n.orderedLogs[1].router)
 	}
 }
@@ -241,7 +228,7 @@ func TestRouters_DisconnectedRouterIsNotItsOwnPeer(t *testing.T) {
 			newMatch("ctrl", 1, at("08:00:00"), effect.DialName, "connection-type router", "state down", "remote lost"),
 			failedDial("router", 2, at("08:20:00"), "ingress-router", "controller no-answer"),
 		)
-		if n.correlate(); n.orderedLogs[0].router != want {
+		if n.orderedLogs[0].router != want {
 			t.Errorf("with a link to %s: identified as %q, want %q", peer, n.orderedLogs[0].router, want)
 		}
 	}

@@ -6,26 +6,24 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
-	"zlog/internal/input/record"
 )
 
 func TestHostSuccesses_FoldedDialsKeepTheirTimes(t *testing.T) {
 	const dials, outageFrom = 40_000, 39_900
 	var want []time.Time
 	timeOf := func(i int) time.Time { return at("08:00:00").Add(time.Duration(i) * time.Minute) }
-	store := record.New(nil, record.BatchBudget)
+	var lines []*event.Match
 	for i := range dials {
-		store.Add(successfulDial("host", 2*i, timeOf(i), "host", "service wiki"))
+		lines = append(lines, successfulDial("host", 2*i, timeOf(i), "host", "service wiki"))
 		if i >= outageFrom || i%7 == 0 && i < 1000 {
-			store.Add(failedDial("host", 2*i+1, timeOf(i), "host", "server refused", "service wiki"))
+			lines = append(lines, failedDial("host", 2*i+1, timeOf(i), "host", "server refused", "service wiki"))
 		} else {
 			want = append(want, timeOf(i))
 		}
 	}
-	store.Add(failedDial("host", 2*dials, timeOf(dials), "host", "server refused", "service unlogged"))
+	lines = append(lines, failedDial("host", 2*dials, timeOf(dials), "host", "server refused", "service unlogged"))
 
-	n := Trace(store, nil)
-	attach(n, time.Time{}, nil)
+	n := newNetwork(lines...)
 	if _, logged := n.HostSuccesses("host", "unlogged", timeOf(dials)); logged {
 		t.Error("a service without arrivals logs its successes")
 	}

@@ -15,8 +15,8 @@ import (
 // connectionEvents returns what a log says about the connections of its process.
 type connectionEvents = func(source, stream string) []connection.Event
 
-// ReplayConnections sets the connections of each node, and returns them by node together with those that it reports.
-func (hist *History) ReplayConnections(eventsOf connectionEvents) map[string]health.Spans {
+// replayConnections sets the connections of each node, and returns them by node together with those that it reports.
+func (hist *History) replayConnections(eventsOf connectionEvents) map[string]health.Spans {
 	byNode := map[string]health.Spans{}
 	for _, n := range hist.Nodes {
 		var events []connection.Event

@@ -8,25 +8,22 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/connection"
 	"zlog/internal/pipeline/logtest"
 )
 
 // networkHistory returns the history of the hour-long logs of a, b and ctrl. Each line is "NODE MINUTE KIND STATE PEER
 // [ORIGIN]".
 func networkHistory(log string, incidents ...Incident) *Views {
-	v := buildHistory("router-starting@a 0s", "router-starting@b 0s", "started@ctrl 0s id=ctrl",
-		"other@a 3600s", "other@b 3600s", "other@ctrl 3600s")
-	events := map[string][]connection.Event{}
+	entries := []string{"router-starting@a 0s", "router-starting@b 0s", "started@ctrl 0s id=ctrl"}
 	for line := range strings.SplitSeq(log, ";") {
 		f := append(strings.Fields(line), "")
-		after, _ := time.ParseDuration(f[1] + "m")
-		events[f[0]+".log"] = append(events[f[0]+".log"], connection.Event{
-			Key: connection.Key{Kind: diagnosis.LinkKind(f[2]), Peer: f[4]}, State: connection.State(f[3]), Ends: [2]string{f[5], f[4]},
-			Time: v.Begin().Add(after),
-		})
+		entry := fmt.Sprintf("dial-name@%s %s connection-type=%s state=%s remote=%s", f[0], f[1], f[2], f[3], f[4])
+		if f[5] != "" {
+			entry += " origin=" + f[5] + " instance=" + f[5] + f[4]
+		}
+		entries = append(entries, entry)
 	}
-	v.ReplayConnections(func(source, _ string) []connection.Event { return events[source] })
+	v := buildHistory(append(entries, "other@a 3600s", "other@b 3600s", "other@ctrl 3600s")...)
 	return New(v.History, incidents)
 }
 

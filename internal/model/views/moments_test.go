@@ -9,7 +9,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/effect"
-	"zlog/internal/model/connection"
 )
 
 func TestFoldMoments_PreservesOrder(t *testing.T) {
@@ -77,15 +76,11 @@ func TestMoments_DowntimeEndsAtTheExitDespiteSupervisorLine(t *testing.T) {
 }
 
 func TestMoments_StartupEndsWithAConnection(t *testing.T) {
-	for want, events := range map[string][]connection.Event{
-		"log ends during startup": nil,
-		"log ends":                {{Key: connection.Key{Kind: diagnosis.RouterLink, Peer: "b"}, State: connection.Up}},
+	for want, last := range map[string]string{
+		"log ends during startup": "other@a 1s",
+		"log ends":                "dial-name@a 1s connection-type=link state=up remote=b",
 	} {
-		v := buildHistory("router-starting@a 0s", "other@a 1s", "router-starting@b 0s", "other@b 3600s")
-		for i := range events {
-			events[i].Time = v.Begin().Add(time.Second)
-		}
-		v.ReplayConnections(func(_, _ string) []connection.Event { return events })
+		v := buildHistory("router-starting@a 0s", last, "router-starting@b 0s", "other@b 3600s")
 		if got := v.MomentsOf(""); !slices.ContainsFunc(got, func(m diagnosis.Moment) bool { return m.What == want }) {
 			t.Errorf("got %+v, want %q", got, want)
 		}

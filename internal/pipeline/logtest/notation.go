@@ -47,7 +47,6 @@ func Add(add func(...*event.Match), entries ...string) {
 		if !slices.ContainsFunc(m.Captures, func(c event.Field) bool { return c.Key == "effect" }) {
 			m.Effect = effect.Effect(m.Signature)
 		}
-		m.Source += ".log"
 		m.Node, m.Seq, m.At, m.LastAt = "", 0, time.Time{}, time.Time{}
 		add(m)
 	}
@@ -60,7 +59,8 @@ func parseEntries(log string) (matches []*event.Match) {
 		entry, text, _ := strings.Cut(entry, " | ")
 		fields := strings.Fields(entry)
 		ids, node, _ := strings.Cut(fields[0], "@")
-		base := event.Match{Node: cmp.Or(node, "c1"), Source: cmp.Or(node, "c1"), Text: text, Count: 1}
+		node = cmp.Or(node, "c1")
+		base := event.Match{Node: node, Source: node + ".log", Text: text, Count: 1}
 		var offsets []time.Duration
 		for _, f := range fields[1:] {
 			if key, value, ok := strings.Cut(f, "="); ok {

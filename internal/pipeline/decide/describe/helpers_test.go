@@ -8,9 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/input/inventory"
-	"zlog/internal/input/record"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
@@ -51,15 +49,7 @@ func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), 
 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 
-func traceDials(log string) *dial.Conclusions {
-	store := record.New(nil, record.BatchBudget)
-	for _, m := range parseLog(log) {
-		m.Effect, m.Clock = effect.Dial, event.ClockZoned
-		store.Add(m)
-	}
-	n := dial.Trace(store, nil)
-	return logtest.AttachDials(n, minute(10), nil).Conclude("")
-}
+func traceDials(log string) *dial.Conclusions { return logtest.Build(log).Dials.Conclude("") }
 
 var testRules = logtest.LoadRules(`
 attempts:

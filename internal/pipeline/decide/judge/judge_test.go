@@ -4,14 +4,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
-	"zlog/internal/input/record"
-	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/logtest"
@@ -101,14 +97,7 @@ func longerNetwork(s *finding.Scope) {
 }
 
 func withDials(log string) option {
-	return func(s *finding.Scope) {
-		store := record.New(nil, record.BatchBudget)
-		for _, m := range parseLog(log) {
-			m.Effect, m.Clock = effect.Dial, event.ClockZoned
-			store.Add(m)
-		}
-		s.Dials = logtest.AttachDials(dial.Trace(store, nil), time.Time{}, nil).WithoutFacts()
-	}
+	return func(s *finding.Scope) { s.Dials = logtest.Build(log).Dials.WithoutFacts() }
 }
 
 func failedDials(times, why string) option {

@@ -14,12 +14,7 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/inventory"
-	"zlog/internal/input/record"
-	"zlog/internal/model/connection"
-	"zlog/internal/model/dial"
-	"zlog/internal/model/health"
 	"zlog/internal/model/history"
-	"zlog/internal/model/intake"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
@@ -37,13 +32,12 @@ import (
 // letter of an entity gives its kind. A node has a log only if it observes or does something.
 type scenario struct {
 	*finding.Scope
-	judged      []*finding.Judged
-	linked      []*finding.Linked
-	net         *network
-	elsewhere   *finding.Scope // another cluster
-	lines       []*event.Match
-	connections map[string][]connection.Event
-	finish      []func() // what has to wait for all statements
+	judged    []*finding.Judged
+	linked    []*finding.Linked
+	net       *network
+	elsewhere *finding.Scope // another cluster
+	lines     []*event.Match
+	finish    []func() // what has to wait for all statements
 }
 
 var entityKinds = map[byte]inventory.Kind{
@@ -110,7 +104,7 @@ func newScenario(t *testing.T, text string) *scenario {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &scenario{elsewhere: &finding.Scope{}, connections: map[string][]connection.Event{}}
+	s := &scenario{elsewhere: &finding.Scope{}}
 	s.Scope = &finding.Scope{Logs: &solve.Logs{Rules: set}, Inventory: inventory.New(), Quiet: map[string]bool{}}
 	for statement := range strings.SplitSeq(text, ";") {
 		switch w := strings.Fields(statement); {
@@ -251,10 +245,8 @@ func (s *scenario) addEvents(node, verb string, at []time.Time, args []string) {
 			s.log(node, now, effect.DialName, "starts", "yes")
 			s.log(node, now, effect.DialChange, "touches", "host", "local", "restarted")
 		case "connects", "loses": // PEER
-			s.connections[node] = append(s.connections[node], connection.Event{
-				Key: connection.Key{Kind: diagnosis.EdgeRouter, Peer: args[0]}, Time: now,
-				State: map[string]connection.State{"connects": connection.Up, "loses": connection.Down}[verb],
-			})
+			state := map[string]string{"connects": "up", "loses": "down"}[verb]
+			s.log(node, now, effect.DialName, "connection-type", string(diagnosis.EdgeRouter), "remote", args[0], "state", state)
 		case "dials": // SERVICE
 			s.log(node, now, effect.Dial, "at", "host", "went", "ok", "service", args[0])
 		case "registers": // SERVICE, which gets a terminator
@@ -292,8 +284,7 @@ func (s *scenario) log(node string, at time.Time, what effect.Effect, captures .
 // buildScope derives the history and the dials from the lines.
 func (s *scenario) buildScope() {
 	slices.SortStableFunc(s.lines, event.ByTime)
-	store := record.New(nil, record.BatchBudget)
-	builder := intake.NewCollector(store)
+	builder := logtest.NewCollector()
 	for i, m := range s.lines {
 		m.Line, m.Seq = i+1, i+1
 		distinct := *m
@@ -301,12 +292,11 @@ func (s *scenario) buildScope() {
 		builder.Add(&distinct)
 	}
 	s.History = history.Build(builder)
-	in, spans := solve.Input{Matches: s.lines, End: s.History.EndOf}, map[string]health.Spans{}
+	s.Dials = s.History.Dials.WithoutFacts()
+	in := solve.Input{Matches: s.lines, End: s.History.EndOf}
 	for _, n := range s.History.Nodes {
-		n.Connections = health.Replay(s.connections[n.Name], nil)
-		in.Nodes, spans[n.Name] = append(in.Nodes, diagnosis.Node{Name: n.Name}), n.Connections
+		in.Nodes = append(in.Nodes, diagnosis.Node{Name: n.Name})
 	}
-	s.Dials = logtest.AttachDials(dial.Trace(store, nil), s.History.End(), spans).WithoutFacts()
 	s.Logs = solve.NewLogs(s.Rules, in)
 	*s.elsewhere = *s.Scope
 	s.elsewhere.Cluster = "elsewhere"
