@@ -13,8 +13,8 @@ import (
 
 // Align estimates each node's clock offset from events that two nodes logged at the same moment: both ends of a
 // mesh connection, a vote request and its rejection, Raft entries applied at the same index, and circuits and links
-// with the same ID. No other code shifts a log that has dates. dials may be nil.
-func Align(logs []*Log, witnesses Witnesses, dials Dials) {
+// with the same ID. No other code shifts a log that has dates.
+func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 	if len(logs) < 2 {
 		return
 	}
@@ -45,7 +45,7 @@ func Align(logs []*Log, witnesses Witnesses, dials Dials) {
 			}
 		}
 	}
-	for _, o := range offsetsFromDials(logs, dials) {
+	for _, o := range offsetsFromTraffic(rank, traffic) {
 		if slices.ContainsFunc(links[o.a], func(l link) bool { return l.to == o.b }) {
 			continue
 		}

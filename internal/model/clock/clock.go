@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/input/streams"
 	"zlog/internal/model/intake"
 )
 
@@ -19,17 +18,15 @@ type Log struct {
 	Pairs  int           // number of Raft events that support Offset
 	Jump   Jump
 
+	// Placement is the Offset of those of its timestamps that have no date, if IsPlaced is set; see PlaceUndated.
+	Placement time.Duration
+	IsPlaced  bool
+
 	dialPairs int // number of circuits and links that support Offset
 }
 
 // Witnesses holds, for each log, the other logs that it is compared with.
 type Witnesses map[*Log][]*Log
-
-// Dials provides the circuits and links by which clocks are compared.
-type Dials interface {
-	// SharedEvents yields the events that two streams logged, with how far the time in b is ahead of that in a.
-	SharedEvents(yield func(a, b streams.Key, ahead time.Duration, exact bool))
-}
 
 // IsMeasured reports whether any event that the log shares with another supports its offset.
 func (log *Log) IsMeasured() bool { return log.Pairs+log.dialPairs > 0 }

@@ -27,6 +27,6 @@ func (q inquiry) persists() bool {
 	last := q.lastFailure()
 	s := q.seriesOf(q.failing)
 	s.End = q.nodes.EndOf("")
-	logEnd := q.nodes.EndOf(q.nodeOf(last.log))
+	logEnd := q.nodes.EndOf(last.log.node.Name)
 	return s.Persists(health.Outage{From: q.Since(), Last: last.lastTime()}, logEnd)
 }

@@ -26,7 +26,7 @@ const (
 )
 
 // addChange records the line m as a change, if its signature says which steps it can affect.
-func (n *Network) addChange(l *processLog, m *event.Match) {
+func (r *reader) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
@@ -45,19 +45,19 @@ func (n *Network) addChange(l *processLog, m *event.Match) {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.service))
 		c.description = subject + " was " + m.Capture("did")
 		if strings.HasSuffix(c.description, " from") {
-			c.description += " " + cmp.Or(n.nameOf(l), "a tunneler")
+			c.description += " " + cmp.Or(r.zitiName(l), l.stream, "a tunneler")
 		}
 		if by := m.Capture("by"); by != "" {
 			c.description += " by " + by
 		}
 	}
-	n.changes = append(n.changes, c)
+	r.changes = append(r.changes, c)
 }
 
 // addBackendChange records a change if a tunneler begins to host a service at another address than before.
-func (n *Network) addBackendChange(l *processLog, m *event.Match, service string) {
+func (r *reader) addBackendChange(l *processLog, m *event.Match, service string) {
 	if was, is := l.hosts[service], m.Capture("server"); was != "" && is != "" && was != is {
-		n.changes = append(n.changes, &change{
+		r.changes = append(r.changes, &change{
 			match: m, affects: "server", service: service,
 			description: "The backend address of " + service + " changed from " + was + " to " + is,
 		})

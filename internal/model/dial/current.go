@@ -59,7 +59,7 @@ func (n *Network) isolatedAmong(dials []*observation) health.Periods {
 
 // isWaking reports whether a laptop logged the failure o as it woke from sleep.
 func (n *Network) isWaking(o *observation) bool {
-	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[n.nodeOf(o.log)].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
+	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[o.log.node.Name].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
 }
 
 // seriesOf converts some failed dials to the series in which package health looks for bursts.

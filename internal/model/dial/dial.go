@@ -397,10 +397,10 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 
 // timeOfDay formats the time of a line, on the common clock.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if l := n.logOf(m); m.Time.IsZero() || !l.isPlaced {
+	if l := n.logOf(m); m.Time.IsZero() || !l.isPlaced() {
 		return ""
 	}
-	return n.commonTime(n.logOf(m), m.Time).UTC().Format("15:04")
+	return n.timeOf(m).UTC().Format("15:04")
 }
 
 // Since returns when the current outage began, or the zero time if that is unknown.

@@ -211,7 +211,7 @@ func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) 
 // cite returns a copy of the line m with its node and its times on the common clock.
 func (n *Network) cite(m *event.Match) *event.Match {
 	line := *m
-	line.Node = n.nodeOf(n.logOf(m))
+	line.Node = n.logOf(m).node.Name
 	line.At = n.timeOf(m)
 	line.LastAt = line.At.Add(m.Last.Sub(m.Time))
 	return &line

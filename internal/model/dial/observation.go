@@ -47,7 +47,7 @@ type kind struct {
 }
 
 // observe fills in an observation from the ith match of a line. Only a failure keeps the text of its line.
-func (n *Network) observe(o *observation, line *record.Line, i int) {
+func (r *reader) observe(o *observation, line *record.Line, i int) {
 	l := o.log
 	l.latest = line.Time
 	l.observed++
@@ -60,32 +60,32 @@ func (n *Network) observe(o *observation, line *record.Line, i int) {
 	o.service = o.loggedService
 	if !o.ok {
 		o.match = line.Match(i)
-		n.failed = true
+		r.failed = true
 	}
 	if o.ok || l.router == "" { // a router that is shutting down still logs failures
 		l.exit = nil
 	}
 }
 
-// kindsOf returns the kind of each match of a line, or nil for one that is about no dial. n must hold only one log.
-func (n *Network) kindsOf(line *record.Line) []*kind {
-	for len(n.kinds) <= line.Series {
-		n.kinds = append(n.kinds, nil)
+// kindsOf returns the kind of each match of a line, or nil for one that is about no dial.
+func (r *reader) kindsOf(line *record.Line) []*kind {
+	for len(r.kinds) <= line.Series {
+		r.kinds = append(r.kinds, nil)
 	}
-	if n.kinds[line.Series] == nil {
+	if r.kinds[line.Series] == nil {
 		for _, model := range line.Model {
-			n.kinds[line.Series] = append(n.kinds[line.Series], n.newKind(model))
+			r.kinds[line.Series] = append(r.kinds[line.Series], r.newKind(model))
 		}
 	}
-	return n.kinds[line.Series]
+	return r.kinds[line.Series]
 }
 
 // newKind returns the kind of the lines that resemble model, or nil if they are about no dial.
-func (n *Network) newKind(model *event.Match) *kind {
+func (r *reader) newKind(model *event.Match) *kind {
 	if model.Effect != effect.Dial {
 		return nil
 	}
-	l := n.ensureLog(model)
+	l := r.ensureLog(model)
 	get := model.Capture
 	k := &kind{
 		log: l, source: model.Source, loggedBy: get("at"), ok: get("went") == "ok", isEvent: get("event") != "",
@@ -95,6 +95,15 @@ func (n *Network) newKind(model *event.Match) *kind {
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
 	l.steps[k.loggedBy] = true
 	return k
+}
+
+// firstTime returns the time of the first dial of o on the common clock. It is zero if the log has no dates and could
+// not be placed.
+func (o *observation) firstTime() time.Time {
+	if o.time.IsZero() || !o.log.isPlaced() {
+		return time.Time{}
+	}
+	return o.log.commonTime(o.time)
 }
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it

@@ -5,23 +5,21 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
 )
-
-type logKey struct{ source, stream string }
 
 // A processLog holds what the log of one process says about dials, and the state of that process at the end of its log.
 type processLog struct {
-	source, stream string
+	node           *nodes.Node
+	source, stream string // of its first piece
 	order          int
 	observations   []*observation
 	observed       int             // how many observations there were before folding
 	failures       []*observation  // cache for failuresBefore
 	latest         time.Time       // the time of the last match
 	hasDates       bool            // the timestamps do not just count seconds since startup
-	clockOffset    time.Duration   // the clock of the log minus the common clock
-	nodeOffset     time.Duration   // clockOffset before undated logs are placed
-	isPlaced       bool            // clockOffset is known
 	steps          map[string]bool // the steps for which the log has observations
 	client         string          // a tunneler's identity
 	router         string          // a router's ID, or its name if only that is known
@@ -46,18 +44,26 @@ type processLog struct {
 	connections connection.Log
 }
 
+// offset returns how far the clock of l is ahead of the common clock.
+func (l *processLog) offset() time.Duration { return l.node.OffsetOf(l.hasDates) }
+
+// isPlaced reports whether the times in l can be compared with those in other logs.
+func (l *processLog) isPlaced() bool { return l.hasDates || l.node.IsPlaced }
+
+// commonTime converts a time in l to the common clock.
+func (l *processLog) commonTime(t time.Time) time.Time { return t.Add(-l.offset()) }
+
 // datelessTimeCutoff separates timestamps without a date, which count from the epoch, from those that only lack the
 // year.
 var datelessTimeCutoff = time.Unix(0, 0).AddDate(0, 0, 2)
 
-// ensureLog returns the log that m came from, creating it if necessary. n must hold only one process.
-func (n *Network) ensureLog(m *event.Match) *processLog {
-	l, key := n.last, logKey{m.Source, m.Stream}
-	if l == nil {
-		l = &processLog{
-			source:       key.source,
-			stream:       key.stream,
-			order:        len(n.orderedLogs),
+// ensureLog returns the log that r reads, which it creates for the first match m about a dial.
+func (r *reader) ensureLog(m *event.Match) *processLog {
+	if len(r.orderedLogs) == 0 {
+		r.orderedLogs = []*processLog{{
+			node:         r.node,
+			source:       m.Source,
+			stream:       m.Stream,
 			steps:        map[string]bool{},
 			hasAccess:    map[string]bool{},
 			hosts:        map[string]string{},
@@ -65,24 +71,23 @@ func (n *Network) ensureLog(m *event.Match) *processLog {
 			bindRejected: map[string]*event.Match{},
 			offered:      map[string]*event.Match{},
 			removed:      map[string]*event.Match{},
-		}
-		n.orderedLogs = append(n.orderedLogs, l)
+		}}
 	}
-	n.logs[key] = l
+	l := r.orderedLogs[0]
+	r.logs[streams.Key{Source: m.Source, Stream: m.Stream}] = l
 	l.hasDates = l.hasDates || m.Clock >= event.ClockLocal || !m.Time.Before(datelessTimeCutoff)
 	l.logsRecoveries = l.logsRecoveries || m.Level < event.LevelWarning
-	n.last = l
 	return l
 }
 
 // recordNamesAndState records the names and the IDs in the line m, and what m says about the state of its process.
-func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
+func (r *reader) recordNamesAndState(l *processLog, m *event.Match) {
 	get := m.Capture
 	service := get("service")
-	n.names.Services.Add(service, get("service-id"))
-	n.names.Routers.Add(get("router"), get("router-id"))
+	r.names.Services.Add(service, get("service-id"))
+	r.names.Routers.Add(get("router"), get("router-id"))
 	if host := get("router-host"); host != "" {
-		n.names.RouterHosts[get("router")] = host
+		r.names.RouterHosts[get("router")] = host
 	}
 	switch get("self") {
 	case "router":
@@ -119,10 +124,10 @@ func (n *Network) recordNamesAndState(l *processLog, m *event.Match) {
 		l.intercepts = true
 		l.intercepted[service] = m
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
-		n.addTerminator(service, get("egress"))
-		n.registered = append(n.registered, m)
+		r.addTerminator(service, get("egress"))
+		r.registered = append(r.registered, m)
 	case get("hosts") != "":
-		n.addBackendChange(l, m, service)
+		r.addBackendChange(l, m, service)
 		l.hosts[service] = get("server")
 		delete(l.bindRejected, service)
 	}

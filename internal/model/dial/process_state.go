@@ -32,23 +32,23 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	last := d.lastFailure()
 	l := n.logOf(m)
-	if last.firstTime().IsZero() || l != last.log && !l.isPlaced {
+	if last.firstTime().IsZero() || l != last.log && !l.isPlaced() {
 		return true
 	}
 	if !l.logsRecoveries && d.Since().Sub(n.timeOf(m)) > event.Settled {
 		return false
 	}
-	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
+	return !l.commonTime(m.Time).After(last.lastTime().Add(maxLogDelay))
 }
 
 // connectionsDuring returns the connections of one kind that the process of l had at the last failure of d, or at the
 // end of its log if the two clocks cannot be compared.
 func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
 	at := l.latest
-	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.isPlaced) {
-		at = last.lastTime().Add(l.clockOffset)
+	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.isPlaced()) {
+		at = last.lastTime().Add(l.offset())
 	}
-	return n.spans[n.nodeOf(l)].At(at.Add(-l.nodeOffset)).OfKind(kind)
+	return n.spans[l.node.Name].At(at.Add(-l.node.Offset)).OfKind(kind)
 }
 
 // lastLost returns the connection that was lost last, if every connection in all is down. Otherwise it returns nil.
@@ -105,9 +105,9 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 }
 
 // logsOfRouter returns the logs that a router wrote.
-func (n *Network) logsOfRouter(name string) []*processLog {
-	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
-		return l.router == "" || n.names.Routers.Name(l.router) != name
+func (s *logSet) logsOfRouter(name string) []*processLog {
+	return slices.DeleteFunc(slices.Clone(s.orderedLogs), func(l *processLog) bool {
+		return l.router == "" || s.names.Routers.Name(l.router) != name
 	})
 }
 

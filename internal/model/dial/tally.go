@@ -80,7 +80,7 @@ func (n *Network) CountFailed(services []string, nodes map[string]bool, from, to
 		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
 	}
 	for _, o := range selectDials(n.outcomes(""), false, from, to) {
-		if o.service == "" && nodes[n.nodeOf(o.log)] {
+		if o.service == "" && nodes[o.log.node.Name] {
 			failures = append(failures, o)
 		}
 	}
@@ -153,7 +153,7 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 func (n *Network) HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool) {
 	var all []*observation
 	for _, l := range n.orderedLogs {
-		if !l.steps["host"] || n.nodeOf(l) != node {
+		if !l.steps["host"] || l.node.Name != node {
 			continue
 		}
 		for _, o := range l.observations {
@@ -172,7 +172,7 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 
 // nodeTime returns the time of o on the clock that findings use. Unlike firstTime, it does not shift a log without
 // dates.
-func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.nodeOffset) }
+func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.node.Offset) }
 
 // Unrecovered returns a tally for each service whose last dials failed. Those failures must be within an hour of end,
 // the end of the logs, or must have lasted for minutes.
@@ -211,7 +211,7 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 			}
 			noRoute := o.step == "path" || o.reason == "no-router"
 			cutOff := noRoute || o.step == "client-login" || o.controllerUnreachable()
-			return !cutOff || !slices.Contains(nodes, n.nodeOf(o.log))
+			return !cutOff || !slices.Contains(nodes, o.log.node.Name)
 		})
 		if countDials(failures) >= minDials {
 			services = append(services, service)

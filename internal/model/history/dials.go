@@ -9,12 +9,12 @@ import (
 
 // attach gives the dials the names and clocks of the nodes, and the inventory the names that the dials show.
 func (hist *History) attach(
-	dials *dial.Network, set *rules.Set, replay func(connectionEvents) map[string]health.Spans,
+	lines *dial.Lines, set *rules.Set, replay func(connectionEvents) map[string]health.Spans,
 ) {
-	hist.Dials, hist.Wakings = dials, hist.findWakings(set)
+	hist.Wakings = hist.findWakings(set)
 	_, end := hist.Period()
-	dials.Attach(dial.Nodes{
-		NameOf: hist.NodeOf, OffsetOf: hist.OffsetOf, EndOf: hist.ObservedUntil(), Replay: replay,
+	hist.Dials = dial.New(lines, dial.Nodes{
+		EndOf: hist.ObservedUntil(), Replay: replay,
 		Wakings: hist.Wakings, End: end,
 	})
 	hist.completeInventory()

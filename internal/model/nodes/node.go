@@ -31,6 +31,9 @@ type Node struct {
 	Version   string
 	ClusterID string
 	Sources   []string
+	// Sequences divides its pieces into those that can be read one after the other, such as rotated files. The first
+	// is the log of the process. Each of the others overlaps with it, or is from a supervisor or a companion program.
+	Sequences [][]streams.Key
 	First     time.Time // time of its first line, on the common clock
 	Last      time.Time
 	Lifetimes []*process.Lifetime
