@@ -26,7 +26,7 @@ func (q inquiry) persists() bool {
 	}
 	last := q.lastFailure()
 	s := q.seriesOf(q.failing)
-	s.End = q.nodes.EndOf("")
-	logEnd := q.nodes.EndOf(last.log.node.Name)
+	s.End = q.around.EndOf("")
+	logEnd := q.around.EndOf(last.log.node.Name)
 	return s.Persists(health.Outage{From: q.Since(), Last: last.lastTime()}, logEnd)
 }

@@ -130,7 +130,7 @@ func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	l := n.logOf(m)
 	return diagnosis.Evidence{
 		Source: m.Source, Line: m.Quotable().Line,
-		Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Node: l.node.Label(), Signature: m.Signature, Text: m.Text, Count: m.Count,
 		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
 	}
 }
@@ -190,7 +190,7 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 		observations = d.successes
 	}
 	if d.client != nil {
-		set("intercept", n.nameOf(d.client))
+		set("intercept", d.client.node.Label())
 		observations = slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
 			return o.clientKey != n.names.Clients.Find(d.client.clientKey())
 		})
@@ -202,13 +202,13 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	for _, o := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
 		switch o.loggedBy {
 		case "client":
-			set("intercept", n.nameOf(o.log))
+			set("intercept", o.log.node.Label())
 			set("ingress-router", o.log.ingress)
 		case "host", "server":
-			set("host", n.nameOf(o.log))
+			set("host", o.log.node.Label())
 			set("server", o.server)
 		default:
-			set(o.loggedBy, n.nameOf(o.log))
+			set(o.loggedBy, o.log.node.Label())
 		}
 	}
 	set("intercept", n.failingClient(d))

@@ -45,7 +45,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.service))
 		c.description = subject + " was " + m.Capture("did")
 		if strings.HasSuffix(c.description, " from") {
-			c.description += " " + cmp.Or(r.zitiName(l), l.stream, "a tunneler")
+			c.description += " " + cmp.Or(l.client, l.stream, "a tunneler")
 		}
 		if by := m.Capture("by"); by != "" {
 			c.description += " by " + by
@@ -91,13 +91,13 @@ func (n *Network) findChanges(d *Dial) {
 		for _, key := range []string{"from", "to", "router", "egress"} {
 			routers[o.match.Capture(key)] = true
 		}
-		routers[o.log.router] = true
+		routers[o.log.node.RouterID] = true
 	}
 	delete(routers, "")
 	if d.Step == "egress-router" && d.Why != "misconfigured" { // the failures name only the initiating router
 		clear(routers)
 		if egress := d.captures["egress"]; egress != "" {
-			routers[cmp.Or(n.names.Routers.IDOf[egress], egress)] = true
+			routers[cmp.Or(n.routers.IDOf[egress], egress)] = true
 		}
 	}
 	for _, c := range n.changes {

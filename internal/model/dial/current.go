@@ -59,7 +59,7 @@ func (n *Network) isolatedAmong(dials []*observation) health.Periods {
 
 // isWaking reports whether a laptop logged the failure o as it woke from sleep.
 func (n *Network) isWaking(o *observation) bool {
-	return len(n.nodes.Wakings) > 0 && n.nodes.Wakings[o.log.node.Name].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
+	return len(n.around.Wakings) > 0 && n.around.Wakings[o.log.node.Name].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
 }
 
 // seriesOf converts some failed dials to the series in which package health looks for bursts.
@@ -70,7 +70,7 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 	}
 	var all []failureAt
 	s := &health.Series{
-		Source: health.Requests, End: event.Later(n.nodes.End, n.lastLine), OneUser: true,
+		Source: health.Requests, End: event.Later(n.around.End, n.lastLine), OneUser: true,
 		Successes: n.Successes,
 	}
 	for _, k := range failures {

@@ -48,7 +48,7 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 	} {
 		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
 		n := newNetwork(c.lines...)
-		n.nodes.Wakings = health.Wakings{"client": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
+		n.around.Wakings = health.Wakings{"client": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
 		d := n.AnalyzeService("wiki")
 		if got := d.Why + d.Since().Format(" since 15:04"); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
@@ -105,7 +105,7 @@ func TestAnalyzeService_FoldedFailuresWithoutDates(t *testing.T) {
 func TestAnalyzeService_LogsContinueAfterALateDial(t *testing.T) {
 	for end, want := range map[string]int{"09:01:00": 22, "09:30:00": 21} {
 		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", append(minuteRange(0, 20, 1), 60)...)...)
-		n.nodes.End = at(end)
+		n.around.End = at(end)
 		if got := len(n.AnalyzeService("wiki").failing); got != want {
 			t.Errorf("logs until %s: %d failures, want %d", end, got, want)
 		}

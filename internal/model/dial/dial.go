@@ -276,7 +276,7 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	case d.Why == "route-error", d.Why == "route-timeout":
 		d.Missing = append(
 			d.Missing,
-			routerLogRequest(n.names.Routers.Name(last.capture("egress")), "the terminating router"),
+			routerLogRequest(n.routers.Name(last.capture("egress")), "the terminating router"),
 		)
 	default:
 		router := routerLogRequest(last.log.ingress, "the client's edge router")
@@ -354,7 +354,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 		d.Step = "intercept"
 		d.Why = "not-caught"
 		d.originLines = append(d.originLines, d.client.intercepted[d.Service])
-		d.captures["client"] = n.nameOf(d.client)
+		d.captures["client"] = d.client.node.Label()
 	default:
 		d.Missing = append(
 			d.Missing,
@@ -372,7 +372,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 			d.Why = "not-logged-in"
 			d.client = l
 			d.originLines = append(d.originLines, l.authFailure)
-			d.captures["client"] = n.nameOf(l)
+			d.captures["client"] = l.node.Label()
 			return true
 		}
 	}
@@ -384,7 +384,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 			d.Step = "intercept"
 			d.Why = "not-offered"
 			d.client = l
-			d.captures["client"] = n.nameOf(l)
+			d.captures["client"] = l.node.Label()
 			if m := l.removed[d.Service]; m != nil {
 				d.originLines = append(d.originLines, m)
 				d.captures["withdrawn"] = n.timeOfDay(m)

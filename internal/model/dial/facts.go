@@ -170,7 +170,7 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 		}
 	})
 	f.Captures = sortedFields(map[string]string{
-		"client": n.nameOf(client), "service": strings.Join(lacks, ", "), "one": lacks[0],
+		"client": client.node.Label(), "service": strings.Join(lacks, ", "), "one": lacks[0],
 		"gets": strings.Join(offered, ", "),
 	})
 	return []*event.Match{f}
@@ -230,7 +230,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 	}
 	maps.Copy(all, d.captures)
 	for _, key := range []string{"router", "egress", "from", "to"} {
-		all[key] = n.routerName(all[key])
+		all[key] = n.routers.Label(all[key])
 	}
 	for _, o := range d.failing {
 		switch {
@@ -238,7 +238,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 			all["client"] = cmp.Or(all["client"], o.log.client)
 			all["ingress"] = cmp.Or(all["ingress"], o.log.ingress)
 		case o.loggedBy == "ingress-router" && all["router"] == "":
-			all["router"] = n.nameOf(o.log)
+			all["router"] = o.log.node.Label()
 		}
 	}
 	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
@@ -262,11 +262,11 @@ func (n *Network) captures(d *Dial) map[string]string {
 func (n *Network) hostName(d *Dial, egress string) string {
 	for _, o := range d.decisive {
 		if o.loggedBy == "host" {
-			return n.nameOf(o.log)
+			return o.log.node.Label()
 		}
 	}
 	if host := n.firstHostLog(d.Service); host != nil {
-		return n.nameOf(host)
+		return host.node.Label()
 	}
 	if d.Step == "server" {
 		return egress

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/clock"
-	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
 )
 
 const (
@@ -21,49 +21,41 @@ const (
 // A Network holds what a set of logs says about dials. Apart from its caches, it does not change.
 type Network struct {
 	logSet
-	nodes Nodes
+	routers *nodes.Routers
+	around  Surroundings
 
 	onlyClient *diagnosis.Subject              // see OfClient
 	others     map[string]*diagnosis.DialState // by service; see OfClient
 
-	byService  map[string][]*observation // in time order
-	hostedAt   map[string][]time.Time    // the times of registered, in order, by service
-	lastLine   time.Time                 // the time of the last line of any log
-	routerNode map[string]string         // the node of each router that has a log, by its name
-	linkEnds   map[string][2]string      // the IDs of the routers of each link
-	spans      map[string]health.Spans   // the connections of each node
+	byService map[string][]*observation // in time order
+	hostedAt  map[string][]time.Time    // the times of registered, in order, by service
+	lastLine  time.Time                 // the time of the last line of any log
 
 	successes         map[route][]time.Time     // cache for successesOn
 	outcomesOf        map[string][]*observation // cache for outcomes
 	isolatedInNetwork func() health.Periods     // isolatedAmong for all dials, computed once
 }
 
-// Nodes is what the history knows about the nodes that wrote the logs.
-type Nodes struct {
+// Surroundings is what the history knows besides the dials.
+type Surroundings struct {
+	Connections map[string]health.Spans // by node, including the links that a controller reports
+	Wakings     health.Wakings
 	// EndOf returns until when the log of a node would show a failure, or that of any node if its name is empty.
 	EndOf func(node string) time.Time
-	// Replay turns the events of each log into the periods, by node, in which its connections were up and down.
-	Replay  func(eventsOf func(source, stream string) []connection.Event) map[string]health.Spans
-	Wakings health.Wakings
-	End     time.Time // when most logs end, which may be long after their last dial; zero if there are too few
+	End   time.Time // when most logs end, which may be long after their last dial; zero if there are too few
 }
 
 // New returns the network of some correlated lines, which must not be used afterward.
-func New(lines *Lines, nodes Nodes) *Network {
-	n := &Network{logSet: lines.logSet, nodes: nodes, hostedAt: map[string][]time.Time{}, routerNode: map[string]string{}}
+func New(lines *Lines, routers *nodes.Routers, around Surroundings) *Network {
+	n := &Network{logSet: lines.logSet, routers: routers, around: around, hostedAt: map[string][]time.Time{}}
 	for _, l := range n.orderedLogs {
 		n.lastLine = event.Later(n.lastLine, l.commonTime(l.latest))
-		if l.router != "" {
-			n.routerNode[n.names.Routers.Name(l.router)] = l.node.Name
-		}
 	}
 	slices.SortFunc(n.registered, func(a, b *event.Match) int { return n.timeOf(a).Compare(n.timeOf(b)) })
 	for _, m := range n.registered {
 		n.hostedAt[m.Capture("service")] = append(n.hostedAt[m.Capture("service")], n.timeOf(m))
 	}
 	n.indexByService()
-	n.findLinkEnds()
-	n.spans = nodes.Replay(n.connections)
 	return n
 }
 

@@ -211,29 +211,6 @@ func TestServiceNames_LearnedFromDials(t *testing.T) {
 	}
 }
 
-func TestRouters_IdentifiedByTheirLinks(t *testing.T) {
-	closed := func(source, peer string) *event.Match {
-		return newMatch(source, 1, at("08:00:00"), effect.DialName, "connection-type link", "state down", "instance l1", "remote "+peer)
-	}
-	n := newNetwork(closed("a", "rb"), closed("b", "ra"))
-	if n.orderedLogs[0].router != "ra" || n.orderedLogs[1].router != "rb" {
-		t.Errorf("got %q and %q", n.orderedLogs[0].router, n.orderedLogs[1].router)
-	}
-}
-
-func TestRouters_DisconnectedRouterIsNotItsOwnPeer(t *testing.T) {
-	for peer, want := range map[string]string{"other": "lost", "lost": ""} {
-		n := newNetwork(
-			newMatch("router", 1, at("08:00:00"), effect.DialName, "connection-type link", "state down", "remote "+peer),
-			newMatch("ctrl", 1, at("08:00:00"), effect.DialName, "connection-type router", "state down", "remote lost"),
-			failedDial("router", 2, at("08:20:00"), "ingress-router", "controller no-answer"),
-		)
-		if n.orderedLogs[0].router != want {
-			t.Errorf("with a link to %s: identified as %q, want %q", peer, n.orderedLogs[0].router, want)
-		}
-	}
-}
-
 func TestDial_EarlierLoginFailureInALogOfWarnings(t *testing.T) {
 	for want, logins := range map[string][]string{"no-router": {"08:00:00"}, "not-logged-in 08:09": {"08:00:00", "08:09:00"}} {
 		var lines []*event.Match

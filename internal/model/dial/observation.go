@@ -62,7 +62,7 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 		o.match = line.Match(i)
 		r.failed = true
 	}
-	if o.ok || l.router == "" { // a router that is shutting down still logs failures
+	if o.ok || l.statedRouterID == "" { // a router that is shutting down still logs failures
 		l.exit = nil
 	}
 }
@@ -104,6 +104,11 @@ func (o *observation) firstTime() time.Time {
 		return time.Time{}
 	}
 	return o.log.commonTime(o.time)
+}
+
+// controllerUnreachable reports whether the dial failed because its router could not reach a controller.
+func (o *observation) controllerUnreachable() bool {
+	return o.step == "controller" && (o.reason == "no-answer" || o.reason == "no-controller")
 }
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it

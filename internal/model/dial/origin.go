@@ -37,7 +37,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// The hosting tunneler logs its shutdown at 09:00, and dials find no terminator from 09:01.
 	{Name: "host-stopped", Says: "The hosting tunneler had stopped.",
 		Try: inHostLogs(hostIsGone, func(q inquiry, l *processLog) *origin {
-			if l.router != "" || l.exit == nil || !q.stillApplies(q.Dial, l.exit) {
+			if l.node.RouterID != "" || l.exit == nil || !q.stillApplies(q.Dial, l.exit) {
 				return nil
 			}
 			return &origin{step: "host", why: "host-stopped", proof: []*event.Match{l.exit},
@@ -46,7 +46,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// The hosting tunneler has failed to authenticate since 09:00.
 	{Name: "host-logged-out", Says: "The hosting tunneler was not authenticated.",
 		Try: inHostLogs(hostIsGone, func(q inquiry, l *processLog) *origin {
-			return atHost("host-not-logged-in", l.authFailure, l.router == "" && q.isLoggedOut(q.Dial, l))
+			return atHost("host-not-logged-in", l.authFailure, l.node.RouterID == "" && q.isLoggedOut(q.Dial, l))
 		})},
 	// The only router with a terminator disconnects from the controllers at 09:00.
 	{Name: "terminating-routers-offline", Says: "The routers through which the service is hosted were offline.",
@@ -102,10 +102,10 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	{Name: "router-without-controller", Says: "The client's edge router could not reach a controller.",
 		Try: forReasons([]string{"no-answer", "no-controller"}, func(q inquiry) *origin {
 			k := q.decisive[0]
-			if !k.controllerUnreachable() || k.log.router == "" {
+			if !k.controllerUnreachable() || k.log.node.RouterID == "" {
 				return nil
 			}
-			o := q.outageOf(q.Dial, q.names.Routers.Name(k.log.router), []*processLog{k.log})
+			o := q.outageOf(q.Dial, q.routers.Name(k.log.node.RouterID), []*processLog{k.log})
 			return &origin{step: q.Step, why: q.Why, proof: o.disconnection()}
 		})},
 	// The client's router logs its shutdown at 09:00, and the client's dials get no answer.
@@ -154,7 +154,7 @@ func inAnyLog(reasons []string, find func(inquiry, *processLog) *origin) func(in
 func (q inquiry) firstOrigin(logs []*processLog, find func(inquiry, *processLog) *origin) *origin {
 	for _, l := range logs {
 		if o := find(q, l); o != nil {
-			q.Dial.captures["host"] = q.nameOf(l)
+			q.Dial.captures["host"] = l.node.Label()
 			return o
 		}
 	}
@@ -198,8 +198,8 @@ func (q inquiry) offlineTerminatingRouter() *origin {
 	}
 	for _, l := range q.orderedLogs {
 		terminates := func(k *observation) bool { return k.log == l && k.loggedBy == "egress-router" }
-		if l.router == "" && slices.ContainsFunc(q.all, terminates) { // a router whose ID is unknown
-			if o := q.outageOf(q.Dial, q.nameOf(l), []*processLog{l}); o.offline() {
+		if l.node.RouterID == "" && slices.ContainsFunc(q.all, terminates) { // a router whose ID is unknown
+			if o := q.outageOf(q.Dial, l.node.Label(), []*processLog{l}); o.offline() {
 				outages = append(outages, o)
 			}
 		}

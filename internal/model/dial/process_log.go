@@ -22,7 +22,7 @@ type processLog struct {
 	hasDates       bool            // the timestamps do not just count seconds since startup
 	steps          map[string]bool // the steps for which the log has observations
 	client         string          // a tunneler's identity
-	router         string          // a router's ID, or its name if only that is known
+	statedRouterID string          // the node's RouterID may also come from other logs
 	ingress        string          // the edge router that a tunneler last connected to
 	hasStartup     bool            // the log includes the startup, at which a tunneler lists all its services
 	intercepts     bool
@@ -91,7 +91,7 @@ func (r *reader) recordNamesAndState(l *processLog, m *event.Match) {
 	}
 	switch get("self") {
 	case "router":
-		l.router = cmp.Or(get("router-id"), l.router)
+		l.statedRouterID = cmp.Or(get("router-id"), l.statedRouterID)
 		l.exit = nil
 	case "client":
 		l.authFailure = nil

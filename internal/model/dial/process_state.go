@@ -48,7 +48,7 @@ func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkK
 	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.isPlaced()) {
 		at = last.lastTime().Add(l.offset())
 	}
-	return n.spans[l.node.Name].At(at.Add(-l.node.Offset)).OfKind(kind)
+	return n.around.Connections[l.node.Name].At(at.Add(-l.node.Offset)).OfKind(kind)
 }
 
 // lastLost returns the connection that was lost last, if every connection in all is down. Otherwise it returns nil.
@@ -79,7 +79,7 @@ func (n *Network) mayHaveHostLog(d *Dial) bool {
 // terminatingRouters returns the names of the routers through which a service was hosted.
 func (n *Network) terminatingRouters(d *Dial) []string {
 	all := map[string]bool{}
-	add := func(router string) { all[n.names.Routers.Name(router)] = true }
+	add := func(router string) { all[n.routers.Name(router)] = true }
 	for _, service := range []string{d.Service, n.names.Services.IDOf[d.Service]} {
 		for router := range n.terminators[service] {
 			add(router)
@@ -87,7 +87,7 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 	}
 	for _, o := range d.all {
 		if add(o.capture("egress")); o.loggedBy == "egress-router" {
-			add(o.log.router)
+			add(o.log.node.RouterID)
 		}
 	}
 	delete(all, "")
@@ -95,7 +95,7 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 		return slices.Sorted(maps.Keys(all))
 	}
 	for _, host := range n.hostLogs(d.Service) {
-		add(host.router)
+		add(host.node.RouterID)
 		for _, router := range host.connections.EdgeRouters() {
 			add(router)
 		}
@@ -105,9 +105,9 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 }
 
 // logsOfRouter returns the logs that a router wrote.
-func (s *logSet) logsOfRouter(name string) []*processLog {
-	return slices.DeleteFunc(slices.Clone(s.orderedLogs), func(l *processLog) bool {
-		return l.router == "" || s.names.Routers.Name(l.router) != name
+func (n *Network) logsOfRouter(name string) []*processLog {
+	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
+		return l.node.RouterID == "" || n.routers.Name(l.node.RouterID) != name
 	})
 }
 
@@ -127,7 +127,7 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o := routerOutage{name: name, logged: len(logs) > 0}
 	connected := false
-	node := n.nodeOfRouter(name)
+	node := n.routers.NodeName(name)
 	for _, l := range n.orderedLogs {
 		all := slices.DeleteFunc(n.connectionsDuring(d, l, diagnosis.ControlChannel),
 			func(s *health.Span) bool { return s.Peer != node || node == "" })

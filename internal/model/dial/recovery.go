@@ -120,7 +120,7 @@ func (n *Network) lastHostedBefore(failures []*observation) (last time.Time) {
 // routerReturn returns when a router that lost its control channel at about onset first reconnected, later than after.
 // It returns the zero time if none did.
 func (n *Network) routerReturn(onset, after time.Time) (at time.Time) {
-	for _, all := range n.spans {
+	for _, all := range n.around.Connections {
 		for _, s := range all.After(onset.Add(-propagationDelay)) {
 			if s.Time.Sub(onset) > propagationDelay {
 				break

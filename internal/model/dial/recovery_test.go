@@ -91,7 +91,7 @@ func TestRouterReturned(t *testing.T) {
 	n := newNetwork()
 	lost := &health.Span{Until: at("09:31:00"), Recovery: &health.Span{}}
 	lost.Time, lost.Kind = at("09:00:00"), diagnosis.ControlChannel
-	n.spans = map[string]health.Spans{"ctrl": {lost}}
+	n.around.Connections = map[string]health.Spans{"ctrl": {lost}}
 	for _, c := range []struct {
 		name, from, last string
 		want             bool

@@ -123,12 +123,12 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 		}
 		// With only one such log, all failures would seem to be its own.
 		logs := slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
-			return !l.steps[factor.step] && (factor.step != "ingress-router" || l.router == "")
+			return !l.steps[factor.step] && (factor.step != "ingress-router" || l.node.RouterID == "")
 		})
 		for _, l := range logs {
-			if own := countDials(byLog[l]); len(logs) > 1 && 10*own >= 9*total && n.nameOf(l) != "" {
+			if own := countDials(byLog[l]); len(logs) > 1 && 10*own >= 9*total && l.node.Label() != "" {
 				return fmt.Sprintf("%d of the %d failed dials %s %s, while %d other dials succeeded.",
-					own, total, factor.verb, n.nameOf(l), succeeded)
+					own, total, factor.verb, l.node.Label(), succeeded)
 			}
 		}
 	}

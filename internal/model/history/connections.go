@@ -12,29 +12,14 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// connectionEvents returns what a log says about the connections of its process.
-type connectionEvents = func(source, stream string) []connection.Event
-
 // replayConnections sets the connections of each node, and returns them by node together with those that it reports.
-func (hist *History) replayConnections(eventsOf connectionEvents) map[string]health.Spans {
+func (hist *History) replayConnections() map[string]health.Spans {
 	byNode := map[string]health.Spans{}
 	for _, n := range hist.Nodes {
-		var events []connection.Event
-		for _, p := range n.Pieces() {
-			if logged := eventsOf(p.Source, p.ID); events == nil {
-				events = logged
-			} else {
-				events = append(events, logged...)
-			}
-		}
+		events := slices.Clone(n.ConnectionEvents)
 		for i := range events {
-			e := &events[i]
-			e.Time = e.Time.Add(-n.Offset)
-			if e.Kind == connection.FromRouter {
-				e.Kind = diagnosis.ControlChannel
-			} else if e.Kind == diagnosis.ControlChannel && len(hist.parts) == 0 {
-				e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
-			}
+			events[i].Time = events[i].Time.Add(-n.Offset)
+			hist.namePeer(&events[i])
 		}
 		hist.nameControllersByAddress(events)
 		slices.SortStableFunc(events, func(a, b connection.Event) int { return a.Time.Compare(b.Time) })
@@ -50,6 +35,24 @@ func (hist *History) replayConnections(eventsOf connectionEvents) map[string]hea
 		})
 	}
 	return byNode
+}
+
+// namePeer replaces the peer of e by the name of its node, if its log was provided. The peer of a link that a controller
+// reports is the pair of its routers.
+func (hist *History) namePeer(e *connection.Event) {
+	switch routers := hist.routers; e.Kind {
+	case diagnosis.HostedService:
+	case diagnosis.ControlChannel:
+		e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
+	case connection.FromRouter:
+		e.Kind, e.Peer = diagnosis.ControlChannel, routers.NodeName(e.Peer)
+	case connection.ReportedLink:
+		ends := routers.LinkEnds[e.Instance]
+		a, b := routers.NodeName(ends[0]), routers.NodeName(ends[1])
+		e.Ends, e.Peer = [2]string{a, b}, min(a, b)+" "+max(a, b)
+	default:
+		e.Peer = routers.NodeName(e.Peer)
+	}
 }
 
 // closesAtShutdown reports whether e is a loss that follows the line with which its process began to exit.

@@ -1,26 +1,21 @@
 package history
 
 import (
+	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
 )
 
 // markQuietNodes marks the nodes whose logs have only warnings and errors. warnings counts those by stream.
 func (hist *History) markQuietNodes(warnings map[streams.Key]int) {
-	hist.Quiet = map[string]bool{}
-	for _, p := range hist.Plan.Pieces {
-		node := hist.NodeOf(p.Source, p.ID)
-		if soFar, seen := hist.Quiet[node]; p.Records > 0 {
-			hist.Quiet[node] = (soFar || !seen) && warnings[p.Key] >= p.Records
-		}
-	}
 	for _, n := range hist.Nodes {
-		n.Quiet = hist.Quiet[n.Name]
-	}
-	for _, p := range hist.parts {
-		p.Quiet = hist.Quiet
+		pieces := slices.DeleteFunc(n.Pieces(), func(p *streams.Piece) bool { return p.Records == 0 })
+		hasOnlyWarnings := func(p *streams.Piece) bool { return warnings[p.Key] >= p.Records }
+		n.Quiet = len(pieces) > 0 && generic.Every(pieces, hasOnlyWarnings)
+		hist.Quiet[n.Name] = n.Quiet
 	}
 }
 

@@ -1,6 +1,6 @@
 // Package nodes decides which controller, router or client wrote each stream, names them, and orders their lines.
 //
-//	streams ─► Identify ─► nodes ─► NewSet ─► Set
+//	streams ─► Group ─► AlignClocks ─► Identify ─► NewSet ─► Set
 package nodes
 
 import (
@@ -25,7 +25,9 @@ type Node struct {
 	clock.Log
 
 	Name      string
-	Alias     string // the name of its file or host, if Name is its router or identity name instead
+	ZitiName  string // its router or identity name, which OpenZiti's messages and commands use; "" if unknown
+	Alias     string // the name of its file or host, if Name is not that
+	RouterID  string // "" unless it is a router whose ID is known
 	Address   string
 	Addresses []string // every address at which it was seen, in order of appearance
 	Version   string
@@ -45,9 +47,11 @@ type Node struct {
 	Dropped       []*event.Match // the matches that report dropped log lines
 	Witnesses     []*Node        // the nodes that its log is compared with
 
+	ConnectionEvents []connection.Event // as logged
+
 	// These need more than the node's own log, and are set while the history is built.
 	Gaps        []Gap        // in time order; see coverage.FindGaps
-	Connections health.Spans // see history.History.AttachConnections
+	Connections health.Spans // the ConnectionEvents as periods on the common clock
 	// Quiet is set if its log has only warnings and errors, as packaged tunnelers before 1.6.0 write it. Such a log
 	// shows no successes, and ends with its last failure.
 	Quiet bool

@@ -1,0 +1,47 @@
+package dial
+
+import (
+	"cmp"
+
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/nodes"
+)
+
+// Identifiers returns what package nodes needs to identify the writer of each log, and the router names that the lines
+// show. The lines must already be correlated.
+func (lines *Lines) Identifiers() (all []*nodes.Identifiers, routerNames inventory.Pairs) {
+	for _, l := range lines.orderedLogs {
+		ids := &nodes.Identifiers{
+			Node: l.node, Connections: &l.connections,
+			RouterID: l.statedRouterID, Clients: map[string]bool{}, RouterAt: map[nodes.Hop]string{},
+			Identity: l.client, ClientKey: lines.names.Clients.Find(l.clientKey()), EdgeRouter: l.ingress,
+		}
+		for _, o := range l.observations {
+			o.addIdentifiers(ids)
+		}
+		all = append(all, ids)
+	}
+	return all, lines.names.Routers
+}
+
+// addIdentifiers adds what o shows of a router to the identifiers of its log.
+func (o *observation) addIdentifiers(ids *nodes.Identifiers) {
+	if o.loggedBy == "ingress-router" {
+		ids.Clients[o.clientKey] = true
+		ids.LacksController = ids.LacksController || o.controllerUnreachable()
+	}
+	if o.ok || o.circuit == 0 {
+		return
+	}
+	switch o.loggedBy {
+	case "ingress-router", "egress-router":
+		ids.FailedHops = append(ids.FailedHops, nodes.Hop{Circuit: o.circuit, IsTerminating: o.loggedBy == "egress-router"})
+	case "controller":
+		for capture, isTerminating := range map[string]bool{"router": false, "egress": true} {
+			hop := nodes.Hop{Circuit: o.circuit, IsTerminating: isTerminating}
+			if id := cmp.Or(ids.RouterAt[hop], o.capture(capture)); id != "" {
+				ids.RouterAt[hop] = id
+			}
+		}
+	}
+}

@@ -1,0 +1,144 @@
+package nodes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+)
+
+// Identifiers is what the lines of one log about dials and connections show of its writer and of other nodes.
+type Identifiers struct {
+	Node        *Node
+	Connections *connection.Log
+
+	// The log of a router.
+	RouterID        string          // as the log states it, usually at startup
+	FailedHops      []Hop           // the circuits that failed on this router, in order
+	Clients         map[string]bool // the ClientKey of each client whose dials entered through this router
+	LacksController bool            // a dial failed because no controller answered
+
+	// The log of a controller.
+	RouterAt map[Hop]string // the IDs of the routers on the circuits that failed
+
+	// The log of a tunneler.
+	Identity   string // its name
+	ClientKey  string
+	EdgeRouter string // the name of the router that it last connected to
+}
+
+// A Hop is one end of a circuit.
+type Hop struct {
+	Circuit       uint64
+	IsTerminating bool
+}
+
+// Identify gives the nodes of one cluster their router IDs, their connection events and their final names, and returns
+// what is then known about the routers. names holds the router names that lines show, and becomes part of the result.
+func Identify(nodes []*Node, logs []*Identifiers, names inventory.Pairs) *Routers {
+	for _, l := range logs {
+		l.Node.RouterID = cmp.Or(l.RouterID, l.Node.RouterID)
+		l.Node.ConnectionEvents = append(l.Node.ConnectionEvents, l.Connections.Events()...)
+	}
+	identifyRoutersByCircuits(logs)
+	identifyRoutersByLinks(logs)
+	identifyDisconnectedRouter(logs, names)
+	nameRoutersByClients(logs, names)
+	for _, l := range logs {
+		l.Node.ZitiName = cmp.Or(l.Node.ZitiName, names.NameOf[l.Node.RouterID], l.Identity)
+	}
+	useZitiNames(nodes)
+	for _, n := range nodes {
+		n.baseName = n.Name
+	}
+	return newRouters(logs, names)
+}
+
+// identifyRoutersByCircuits identifies the routers on which a circuit failed, from a controller's line about that
+// circuit. A circuit that succeeded may have done so on another router, after a retry.
+func identifyRoutersByCircuits(logs []*Identifiers) {
+	routerAt := map[Hop]string{}
+	for _, l := range slices.Backward(logs) { // the first log counts
+		maps.Copy(routerAt, l.RouterAt)
+	}
+	for _, l := range logs {
+		for _, hop := range l.FailedHops {
+			l.Node.RouterID = cmp.Or(l.Node.RouterID, routerAt[hop])
+		}
+	}
+}
+
+// identifyRoutersByLinks identifies the routers whose logs name only the other end of their links. The log of that
+// other router, or of a controller, names both ends.
+func identifyRoutersByLinks(logs []*Identifiers) {
+	ends := map[string]map[string]bool{} // by link ID
+	for _, l := range logs {
+		for _, e := range l.Connections.Events() {
+			if e.Instance == "" {
+				continue
+			}
+			if ends[e.Instance] == nil {
+				ends[e.Instance] = map[string]bool{}
+			}
+			for _, id := range []string{e.Origin, e.Peer, l.Node.RouterID} {
+				ends[e.Instance][id] = true
+			}
+			delete(ends[e.Instance], "")
+		}
+	}
+	for _, l := range logs {
+		for _, e := range l.Connections.Events() {
+			both := ends[e.Instance]
+			ownEndUnknown := l.Node.RouterID == "" && e.Kind == diagnosis.RouterLink
+			if ownEndUnknown && len(both) == 2 && both[e.Peer] {
+				ids := slices.Sorted(maps.Keys(both))
+				l.Node.RouterID = ids[1-slices.Index(ids, e.Peer)]
+			}
+		}
+	}
+}
+
+// identifyDisconnectedRouter identifies a router by elimination. If only one router's circuit requests get no response,
+// and the controllers have lost only one router, they are the same router, unless one has a link to the other.
+func identifyDisconnectedRouter(logs []*Identifiers, names inventory.Pairs) {
+	var unanswered []*Identifiers
+	offline := map[string]bool{}
+	for _, l := range logs {
+		if l.LacksController {
+			unanswered = append(unanswered, l)
+		}
+		for id, state := range l.Connections.LastStates(connection.FromRouter) {
+			if state == connection.Down {
+				offline[id] = true
+			}
+		}
+	}
+	if len(unanswered) != 1 || len(offline) != 1 || unanswered[0].Node.RouterID != "" {
+		return
+	}
+	for id := range offline {
+		isPeer := func(e connection.Event) bool { return e.Kind == diagnosis.RouterLink && e.Peer == id }
+		isItsLog := func(l *Identifiers) bool { return names.Name(l.Node.RouterID) == names.Name(id) }
+		if !slices.ContainsFunc(logs, isItsLog) && !slices.ContainsFunc(unanswered[0].Connections.Events(), isPeer) {
+			unanswered[0].Node.RouterID = id
+		}
+	}
+}
+
+// nameRoutersByClients finds the names of routers of which only the ID is known. A client that has a single edge router
+// logs its name.
+func nameRoutersByClients(logs []*Identifiers, names inventory.Pairs) {
+	for _, client := range logs {
+		if client.EdgeRouter == "" || names.IDOf[client.EdgeRouter] != "" || !client.Connections.HasOneEdgeRouter() {
+			continue
+		}
+		for _, router := range logs {
+			if id := router.Node.RouterID; names.NameOf[id] == "" && router.Clients[client.ClientKey] {
+				names.Add(client.EdgeRouter, id)
+			}
+		}
+	}
+}
