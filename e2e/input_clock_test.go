@@ -70,6 +70,24 @@ func TestClock_ControllersInThreeZones(t *testing.T) {
 	}
 }
 
+// Without Docker's timestamps, the hosting tunneler's lines only count the seconds since it started, two weeks ago.
+func TestClock_LogWithoutDatesIsPlacedByItsDials(t *testing.T) {
+	t.Parallel()
+	const dir, host = "networks/backend-stopped", "srv-brno.log"
+	files := rewriteFixture(t, dir, unchanged)
+	want := diagnoseFiles(t, files).Diagnoses[0]
+	files[host] = regexp.MustCompile(`(?m)^\S+Z `).ReplaceAllString(files[host], "")
+	got := diagnoseFiles(t, files)
+	// The router's log, by which the host's is placed, has only whole seconds.
+	if d := got.Diagnoses[0]; d.Headline != want.Headline || d.From.Sub(want.From.Time).Abs() > time.Second {
+		t.Errorf("got %q since %s, want %q since %s", d.Headline, d.From, want.Headline, want.From)
+	}
+	estimated := slices.DeleteFunc(got.Nodes, func(n diagnosis.Node) bool { return !n.HasEstimatedDates() })
+	if len(estimated) != 1 || estimated[0].Name != "srv-brno" {
+		t.Errorf("the nodes with estimated dates are %+v", estimated)
+	}
+}
+
 func TestClock_ZoneIsSuggestedWithoutSharedEvents(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder

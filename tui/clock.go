@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report/summary"
 )
 
 // clockOffset returns how far the clock that timed a record is ahead of the common clock.
@@ -18,10 +20,15 @@ func (m *Model) describeCorrection(id uint32) string {
 	offset, format := m.clockOffset(id), "Logged as %s, by a clock that is %s ahead of the others."
 	if offset == 0 {
 		return ""
-	} else if offset < 0 {
+	}
+	logged := m.opt.Log.Head(id).Time
+	if !summary.HasDate(diagnosis.Time{Time: logged}) {
+		return "Logged without a date. The time is estimated from shared events."
+	}
+	if offset < 0 {
 		format = "Logged as %s, by a clock that is %s behind the others."
 	}
-	return fmt.Sprintf(format, formatTimestamp(m.opt.Log.Head(id).Time), textutil.Duration(offset.Abs()))
+	return fmt.Sprintf(format, formatTimestamp(logged), textutil.Duration(offset.Abs()))
 }
 
 // onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for the methods of

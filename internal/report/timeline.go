@@ -38,7 +38,10 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 		t.writeColumns(moments)
 	}
 	for _, n := range all {
-		if offset := time.Duration(n.ClockOffsetMS) * time.Millisecond; offset != 0 {
+		if n.HasEstimatedDates() {
+			writeHanging(w, "", fmt.Sprintf("Times from %s are estimated, because its log has no dates.",
+				textutil.Escape(n.Name)), width)
+		} else if offset := time.Duration(n.ClockOffsetMS) * time.Millisecond; offset != 0 {
 			writeHanging(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.",
 				textutil.Escape(n.Name), offset), width)
 		}

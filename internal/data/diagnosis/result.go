@@ -222,6 +222,13 @@ func (n *Node) ClockCompared() bool {
 	return n.ClockOffsetMS != 0 || strings.HasPrefix(n.Clock, "in sync")
 }
 
+// HasEstimatedDates reports whether the log of n has no dates, and got them from events that other logs share. Its
+// timestamps then fall in 1970, and ClockOffsetMS is decades.
+func (n *Node) HasEstimatedDates() bool {
+	const decade = 10 * 365 * 24 * time.Hour
+	return n.ClockOffsetMS < -decade.Milliseconds()
+}
+
 // Role is the relation of a finding to the other findings in a report.
 type Role string
 

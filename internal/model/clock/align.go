@@ -90,7 +90,8 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 }
 
 // rebaseOnMajorityClock shifts all offsets so that the clock shared by the most nodes has offset zero. If
-// that clock differs by a time zone from one that is known to show UTC, the latter becomes the common clock.
+// that clock differs by a time zone from one that is known to show UTC, the latter becomes the common clock. So
+// does a clock with dates, if the majority has none.
 func rebaseOnMajorityClock(logs []*Log) {
 	all := make([]time.Duration, len(logs))
 	for i, log := range logs {
@@ -113,6 +114,9 @@ func rebaseOnMajorityClock(logs []*Log) {
 	utc := slices.IndexFunc(logs, func(log *Log) bool { return log.IsZoned() && IsTimeZone(log.Offset-best.Offset) })
 	if !confirmed && utc >= 0 {
 		best = logs[utc]
+	}
+	if dated := slices.IndexFunc(logs, (*Log).logsDates); dated >= 0 && !best.logsDates() {
+		best = logs[dated]
 	}
 	base := best.Offset
 	for i := range logs {

@@ -5,6 +5,7 @@ package clock
 import (
 	"fmt"
 	"iter"
+	"slices"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -17,10 +18,8 @@ type Log struct {
 	Offset time.Duration // its clock minus the common clock
 	Pairs  int           // number of Raft events that support Offset
 	Jump   Jump
-
-	// Placement is the Offset of those of its timestamps that have no date, if IsPlaced is set; see PlaceUndated.
-	Placement time.Duration
-	IsPlaced  bool
+	// IsUnplaced is set if the log has no dates, and its dials do not show where it lies on the common clock.
+	IsUnplaced bool
 
 	dialPairs int // number of circuits and links that support Offset
 }
@@ -32,9 +31,9 @@ type Witnesses map[*Log][]*Log
 func (log *Log) IsMeasured() bool { return log.Pairs+log.dialPairs > 0 }
 
 // IsSkewed reports whether the clock is off by more than two seconds. A time zone does not count, and neither does an
-// offset that only circuits and links support.
+// offset that only circuits and links support. A log without dates may count from its startup, so any offset is normal.
 func (log *Log) IsSkewed() bool {
-	return (log.Pairs > 0 || log.dialPairs == 0) && distanceFromTimeZone(log.Offset) > 2*time.Second
+	return (log.Pairs > 0 || log.dialPairs == 0) && distanceFromTimeZone(log.Offset) > 2*time.Second && log.logsDates()
 }
 
 // Applied yields the applied Raft entries of one stream after another, each with its time on the common clock.
@@ -57,6 +56,8 @@ func (log *Log) DescribeClock() string {
 	offset := log.Offset.Round(100 * time.Millisecond)
 	shared := textutil.Count(pairs, "shared event", "shared events")
 	switch {
+	case pairs > 0 && off != 0 && !log.logsDates():
+		return "without dates, and aligned by " + shared
 	case pairs == 0 && off != 0:
 		return fmt.Sprintf("assumed to be off by %s, as in later lines or another process with its ID",
 			offset)
@@ -76,6 +77,16 @@ func (log *Log) DescribeClock() string {
 func Comparable(a, b *Log) bool {
 	aligned := func(log *Log) bool { return log.Pairs > 0 && log.Jump.By == 0 }
 	return a != b && aligned(a) && aligned(b)
+}
+
+// logsDates reports whether any of the log's timestamps has a date.
+func (log *Log) logsDates() bool {
+	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return HasDate(st.Last) })
+}
+
+// isDated reports whether any of the log's times has a date once it is on the common clock.
+func (log *Log) isDated() bool {
+	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return HasDate(st.Last.Add(-log.Offset)) })
 }
 
 // HasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/base/panics"
 )
 
-// Many lines about a dial have no circuit ID, so any two with the same subject, such as a service, may be about the same
-// dial. Only at the true offset do many such pairs coincide.
+// Many lines about a dial have no circuit ID, so any two with the same subject, such as a service, may be about the
+// same dial. Only at the true offset do many such pairs coincide.
 //
 //	router   ·  x · · x x · · · · x
 //	host     ·  · · x · · x x · · · · x      two ahead
@@ -78,6 +78,9 @@ type pairing struct {
 	ahead  time.Duration // how far the first line is ahead of the line in other
 	weight int
 }
+
+// isAt reports whether the two lines coincide if their clocks differ by offset.
+func (p pairing) isAt(offset time.Duration) bool { return (p.ahead - offset).Abs() <= MaxLogDelay }
 
 // pair returns each way in which a line of t and a line of another log in the index could be about the same dial.
 func (index dialIndex) pair(t *Traffic) []pairing {
@@ -147,6 +150,13 @@ func bestOffset(pairs []pairing) (best time.Duration, most int) {
 	return best, most
 }
 
+// bestOffsetAndRival is bestOffset, and also returns the weight of the best offset among the remaining pairs.
+func bestOffsetAndRival(pairs []pairing) (best time.Duration, weight, rival int) {
+	best, weight = bestOffset(pairs)
+	_, rival = bestOffset(slices.DeleteFunc(slices.Clone(pairs), func(p pairing) bool { return p.isAt(best) }))
+	return best, weight, rival
+}
+
 // differencesBySeries compares the dials that a router and another node both logged without a circuit ID.
 func differencesBySeries(traffic []*Traffic) []difference {
 	routers := dialIndex{}
@@ -180,10 +190,7 @@ func matchSeries(t *Traffic, pairs []pairing) (all []difference) {
 		}
 	}
 	for _, router := range routers {
-		ahead, dials := bestOffset(byRouter[router])
-		_, rival := bestOffset(slices.DeleteFunc(byRouter[router], func(p pairing) bool {
-			return (p.ahead - ahead).Abs() <= MaxLogDelay
-		}))
+		ahead, dials, rival := bestOffsetAndRival(byRouter[router])
 		// Two dials suffice only for an offset as unlikely as a whole number of hours.
 		wholeHours := (ahead - ahead.Round(time.Hour)).Abs() <= time.Second
 		twoSuffice := dials == 2 && rival < 2 && wholeHours

@@ -8,7 +8,6 @@ import (
 // Traffic is what one log says about the dials and the router links that other nodes log too.
 type Traffic struct {
 	Log      *Log
-	HasDates bool // the timestamps do not just count seconds since startup
 	IsRouter bool
 	Events   []Event
 	Dials    []Dial // at most MaxDials, the latest first
@@ -39,7 +38,7 @@ func offsetsFromTraffic(rank map[*Log]int, traffic []*Traffic) (offsets []measur
 	exact := map[[2]*Log][]time.Duration{}
 	dated := slices.DeleteFunc(slices.Clone(traffic), func(t *Traffic) bool {
 		_, isRanked := rank[t.Log]
-		return !isRanked || !t.HasDates
+		return !isRanked || !t.Log.logsDates()
 	})
 	for _, d := range slices.Concat(differencesByID(dated), differencesBySeries(dated)) {
 		if d.a == d.b {

@@ -104,13 +104,16 @@ func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dia
 	if len(d.failing) == 0 || r.CurrentOutage(d.Service) != nil {
 		return d, false
 	}
-	past, last := r.ResolvedOutage(d.Service), d.lastFailure().lastTime()
+	past, failure := r.ResolvedOutage(d.Service), d.lastFailure()
+	last := failure.lastTime()
 	until := last.Add(1)
 	if past != nil {
 		until = past.Until.Add(routerWait)
 	}
-	follows := func(o *observation) bool { return o.lastTime().After(event.Earlier(last, until)) }
-	if !last.IsZero() && slices.ContainsFunc(d.successes, follows) {
+	follows := func(o *observation) bool {
+		return failure.isComparableWith(o.log) && o.lastTime().After(event.Earlier(last, until))
+	}
+	if slices.ContainsFunc(d.successes, follows) {
 		return n.analyzeSince(service, until), false
 	}
 	return d, past != nil && !last.IsZero() && last.Before(until)

@@ -7,23 +7,29 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
 )
 
 // currentFailures returns the failures of one service that belong to its outage at the end of the logs. Those come
 // after the last success of their client, after the time resolved, and after the last new terminator if they found
 // none. Isolated bursts are left out, unless there is nothing else.
 func (n *Network) currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
-	lastSuccess := map[string]time.Time{} // by client; "" is any client
+	type key struct {
+		client string // "" is any client
+		clock  *nodes.Node
+	}
+	lastSuccess := map[key]time.Time{}
 	for _, o := range successes {
 		for _, client := range []string{o.clientKey, ""} {
-			lastSuccess[client] = event.Later(lastSuccess[client], o.lastTime())
+			k := key{client, o.log.ownClock()}
+			lastSuccess[k] = event.Later(lastSuccess[k], o.lastTime())
 		}
 	}
 	hosted := n.lastHostedBefore(failures)
 	var since []*observation
 	for _, o := range failures {
-		from := event.Later(lastSuccess[o.route().client], resolved)
-		if isServiceWide(o.reason) {
+		from := event.Later(lastSuccess[key{o.route().client, o.log.ownClock()}], resolved)
+		if isServiceWide(o.reason) && !o.log.node.IsUnplaced {
 			from = event.Later(from, hosted)
 		}
 		if t := o.firstTime(); t.IsZero() || !t.Before(from) {
@@ -59,7 +65,7 @@ func (n *Network) isolatedAmong(dials []*observation) health.Periods {
 
 // isWaking reports whether a laptop logged the failure o as it woke from sleep.
 func (n *Network) isWaking(o *observation) bool {
-	return len(n.around.Wakings) > 0 && n.around.Wakings[o.log.node.Name].Contain(o.nodeTime(), o.nodeTime().Add(o.span))
+	return len(n.around.Wakings) > 0 && n.around.Wakings[o.log.node.Name].Contain(o.firstTime(), o.lastTime())
 }
 
 // seriesOf converts some failed dials to the series in which package health looks for bursts.

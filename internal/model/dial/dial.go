@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/table"
 	"zlog/internal/data/event"
+	"zlog/internal/model/clock"
 )
 
 // Steps are the stages of a dial, in order.
@@ -395,12 +396,13 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 	return false
 }
 
-// timeOfDay formats the time of a line, on the common clock.
+// timeOfDay formats the time of a line on the common clock. It returns "" if that time has no date, because it may then
+// count from a startup.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if l := n.logOf(m); m.Time.IsZero() || !l.isPlaced() {
-		return ""
+	if at := n.timeOf(m); !m.Time.IsZero() && clock.HasDate(at) {
+		return at.UTC().Format("15:04")
 	}
-	return n.timeOf(m).UTC().Format("15:04")
+	return ""
 }
 
 // Since returns when the current outage began, or the zero time if that is unknown.

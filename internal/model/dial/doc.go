@@ -5,10 +5,16 @@
 // The package contains none of OpenZiti's log messages. The effect of a match marks its line as being about a dial, and
 // its captures say how far the dial got; see pack/dial.
 //
-// Package history builds a Network in two steps. Trace reads the lines of each process (network.go), and finds the
-// service and the client of each line (correlate.go). Attach then supplies the names and the clocks of the nodes.
-// AnalyzeService finds the failing step (dial.go) and follows it back to its origin (origin.go), and Conclude passes
-// the result to the rules.
+// Package history builds a Network in three steps, between which it completes the nodes:
+//
+//   - Read reads the lines of each node (read.go). Their Traffic lets package clock align the logs.
+//   - Correlate finds the service and the client of each line (correlate.go). The Identifiers then let package nodes
+//     identify the routers.
+//   - New indexes the lines (network.go).
+//
+// The name, the router ID, the clock and the rotated files of a log are always those of its node. AnalyzeService finds
+// the failing step (dial.go) and follows it back to its origin (origin.go), and Conclude passes the result to the
+// rules.
 //
 // The package uses these terms:
 //
@@ -18,6 +24,6 @@
 //   - Old observations of one kind are folded into a run, which keeps only the time of each dial.
 //   - An observation is superseded if another shows that the dial ended differently, as when a retry succeeds.
 //   - A route is the dials to one service, from one client or from all.
-//   - The common clock is the time to which all logs are converted. A log whose timestamps only count seconds since
-//     startup is placed on that clock by the dials that it shares with other logs.
+//   - The common clock is the time to which all logs are converted. A log without dates is unplaced if package clock
+//     could not put it on that clock. Its times can then be compared only with each other.
 package dial

@@ -35,7 +35,8 @@ func (o *observation) addIdentifiers(ids *nodes.Identifiers) {
 	}
 	switch o.loggedBy {
 	case "ingress-router", "egress-router":
-		ids.FailedHops = append(ids.FailedHops, nodes.Hop{Circuit: o.circuit, IsTerminating: o.loggedBy == "egress-router"})
+		hop := nodes.Hop{Circuit: o.circuit, IsTerminating: o.loggedBy == "egress-router"}
+		ids.FailedHops = append(ids.FailedHops, hop)
 	case "controller":
 		for capture, isTerminating := range map[string]bool{"router": false, "egress": true} {
 			hop := nodes.Hop{Circuit: o.circuit, IsTerminating: isTerminating}

@@ -139,8 +139,8 @@ func TestAlignClocks_TheDurationOfADialIsNoOffset(t *testing.T) {
 	}
 	n := newNetwork(lines...)
 	for _, l := range n.orderedLogs {
-		if l.offset() != 0 || !l.isPlaced() {
-			t.Errorf("%s: offset %s, aligned %t", l.source, l.offset(), l.isPlaced())
+		if l.node.Offset != 0 {
+			t.Errorf("%s: offset %s", l.source, l.node.Offset)
 		}
 	}
 }

@@ -19,7 +19,7 @@ type observation struct {
 	service   string       // the name, or else the ID; it may come from another line
 	circuit   uint64       // see record.CircuitKey
 	match     *event.Match // nil for a success
-	clientKey string       // the client's canonical name across all logs; see Network.identifyClients
+	clientKey string       // the client's canonical name across all logs; see identifyClients
 
 	folded  bool            // the observation stands for several lines; see folder
 	refuted bool            // a host's next line, which may since have been folded, shows that the dial failed
@@ -97,13 +97,17 @@ func (r *reader) newKind(model *event.Match) *kind {
 	return k
 }
 
-// firstTime returns the time of the first dial of o on the common clock. It is zero if the log has no dates and could
-// not be placed.
+// firstTime returns the time of the first dial of o on the common clock, or the zero time if its line has none.
 func (o *observation) firstTime() time.Time {
-	if o.time.IsZero() || !o.log.isPlaced() {
-		return time.Time{}
+	if o.time.IsZero() {
+		return o.time
 	}
 	return o.log.commonTime(o.time)
+}
+
+// isComparableWith reports whether o has a time that can be compared with those in l.
+func (o *observation) isComparableWith(l *processLog) bool {
+	return !o.time.IsZero() && o.log.ownClock() == l.ownClock()
 }
 
 // controllerUnreachable reports whether the dial failed because its router could not reach a controller.

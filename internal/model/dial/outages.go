@@ -79,7 +79,7 @@ func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 // outagesOf returns the outages of one service that overlap a period.
 func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
 	dials := c.outcomes(service)
-	failures := timesOf(dials, false, (*observation).firstTime)
+	failures := timesOf(dials, false)
 	for len(failures) > 0 {
 		end := 1
 		for end < len(failures) && failures[end].Sub(failures[end-1]) <= maxOutagePause {

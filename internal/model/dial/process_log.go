@@ -19,7 +19,6 @@ type processLog struct {
 	observed       int             // how many observations there were before folding
 	failures       []*observation  // cache for failuresBefore
 	latest         time.Time       // the time of the last match
-	hasDates       bool            // the timestamps do not just count seconds since startup
 	steps          map[string]bool // the steps for which the log has observations
 	client         string          // a tunneler's identity
 	statedRouterID string          // the node's RouterID may also come from other logs
@@ -44,18 +43,17 @@ type processLog struct {
 	connections connection.Log
 }
 
-// offset returns how far the clock of l is ahead of the common clock.
-func (l *processLog) offset() time.Duration { return l.node.OffsetOf(l.hasDates) }
-
-// isPlaced reports whether the times in l can be compared with those in other logs.
-func (l *processLog) isPlaced() bool { return l.hasDates || l.node.IsPlaced }
+// ownClock returns the node of l if its times can be compared only with each other, and otherwise nil. The times of two
+// logs can be compared if this is the same for both.
+func (l *processLog) ownClock() *nodes.Node {
+	if l.node.IsUnplaced {
+		return l.node
+	}
+	return nil
+}
 
 // commonTime converts a time in l to the common clock.
-func (l *processLog) commonTime(t time.Time) time.Time { return t.Add(-l.offset()) }
-
-// datelessTimeCutoff separates timestamps without a date, which count from the epoch, from those that only lack the
-// year.
-var datelessTimeCutoff = time.Unix(0, 0).AddDate(0, 0, 2)
+func (l *processLog) commonTime(t time.Time) time.Time { return t.Add(-l.node.Offset) }
 
 // ensureLog returns the log that r reads, which it creates for the first match m about a dial.
 func (r *reader) ensureLog(m *event.Match) *processLog {
@@ -75,7 +73,6 @@ func (r *reader) ensureLog(m *event.Match) *processLog {
 	}
 	l := r.orderedLogs[0]
 	r.logs[streams.Key{Source: m.Source, Stream: m.Stream}] = l
-	l.hasDates = l.hasDates || m.Clock >= event.ClockLocal || !m.Time.Before(datelessTimeCutoff)
 	l.logsRecoveries = l.logsRecoveries || m.Level < event.LevelWarning
 	return l
 }

@@ -32,7 +32,7 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	last := d.lastFailure()
 	l := n.logOf(m)
-	if last.firstTime().IsZero() || l != last.log && !l.isPlaced() {
+	if !last.isComparableWith(l) {
 		return true
 	}
 	if !l.logsRecoveries && d.Since().Sub(n.timeOf(m)) > event.Settled {
@@ -44,11 +44,11 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 // connectionsDuring returns the connections of one kind that the process of l had at the last failure of d, or at the
 // end of its log if the two clocks cannot be compared.
 func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
-	at := l.latest
-	if last := d.lastFailure(); !last.firstTime().IsZero() && (l == last.log || l.isPlaced()) {
-		at = last.lastTime().Add(l.offset())
+	at := l.commonTime(l.latest)
+	if last := d.lastFailure(); last.isComparableWith(l) {
+		at = last.lastTime()
 	}
-	return n.around.Connections[l.node.Name].At(at.Add(-l.node.Offset)).OfKind(kind)
+	return n.around.Connections[l.node.Name].At(at).OfKind(kind)
 }
 
 // lastLost returns the connection that was lost last, if every connection in all is down. Otherwise it returns nil.

@@ -140,7 +140,7 @@ func firstKnown(a, b time.Time) time.Time { return event.Earlier(cmp.Or(a, b), c
 // nil if m is about none of them.
 func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observation {
 	l := n.logOf(m)
-	if l == nil || !l.hasDates {
+	if l == nil || l.node.IsUnplaced {
 		return nil
 	}
 	if l.failures == nil {
@@ -174,7 +174,7 @@ func (n *Network) successesOn(r route) []time.Time {
 	if !known {
 		dials := slices.DeleteFunc(slices.Clone(n.outcomes(r.service)),
 			func(o *observation) bool { return r.client != "" && o.clientKey != r.client })
-		times = timesOf(dials, true, (*observation).firstTime)
+		times = timesOf(dials, true)
 		n.successes[r] = times
 	}
 	return times

@@ -57,7 +57,7 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 			}
 		}
 		add(stranded, func(_, _ time.Time) []time.Time {
-			return timesOf(byClient()[stranded[0].clientKey], true, (*observation).firstTime)
+			return timesOf(byClient()[stranded[0].clientKey], true)
 		})
 	}
 	for _, router := range textutil.SortedKeys(byRouter) {
@@ -83,7 +83,7 @@ func (n *Network) networkPool() health.Pool {
 // poolOf returns the pool of the failures among some dials.
 func poolOf(dials []*observation) health.Pool {
 	return health.Pool{
-		Failures: timesOf(dials, false, (*observation).firstTime),
+		Failures: timesOf(dials, false),
 		Dials:    func(from, to time.Time) int { return countDials(selectDials(dials, false, from, to)) },
 	}
 }

@@ -117,7 +117,7 @@ func (n *Network) Successes(service string, from, to time.Time) (times []time.Ti
 }
 
 // timesOf returns the sorted times of the dials that succeeded, or of those that failed.
-func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) []time.Time {
+func timesOf(all []*observation, ok bool) []time.Time {
 	size := 0
 	for _, o := range all {
 		if o.ok == ok {
@@ -127,7 +127,7 @@ func timesOf(all []*observation, ok bool, timeOf func(*observation) time.Time) [
 	times := slices.Grow([]time.Time(nil), size)
 	for _, o := range all {
 		if o.ok == ok {
-			times = o.appendTimes(times, timeOf(o))
+			times = o.appendTimes(times, o.firstTime())
 		}
 	}
 	slices.SortFunc(times, time.Time.Compare)
@@ -165,14 +165,10 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 	}
 	superseded := supersededObservations(all)
 	all = slices.DeleteFunc(all, func(o *observation) bool {
-		return superseded[o] || end.Sub(o.nodeTime()) < routerWait // the dial may still have failed after the log ended
+		return superseded[o] || end.Sub(o.firstTime()) < routerWait // the dial may have failed after the log ended
 	})
-	return timesOf(all, true, (*observation).nodeTime), logged
+	return timesOf(all, true), logged
 }
-
-// nodeTime returns the time of o on the clock that findings use. Unlike firstTime, it does not shift a log without
-// dates.
-func (o *observation) nodeTime() time.Time { return o.time.Add(-o.log.node.Offset) }
 
 // Unrecovered returns a tally for each service whose last dials failed. Those failures must be within an hour of end,
 // the end of the logs, or must have lasted for minutes.

@@ -21,7 +21,7 @@ func (lines *Lines) Traffic() []*clock.Traffic {
 		return func(i int) {
 			l := lines.orderedLogs[i]
 			all[i] = &clock.Traffic{
-				Log: &l.node.Log, HasDates: l.hasDates, IsRouter: l.steps["ingress-router"] || l.steps["egress-router"],
+				Log: &l.node.Log, IsRouter: l.steps["ingress-router"] || l.steps["egress-router"],
 				Events: l.eventsWithIDs(), Dials: l.latestDials(),
 			}
 		}

@@ -37,7 +37,7 @@ func Empty() *History { return Build(intake.NewCollector(record.New(nil, record.
 // BuildWith is Build with further input.
 func BuildWith(c *intake.Collector, in Input) *History {
 	b := &builder{Input: in, collector: c, logs: c.Arrange(in.Overlaps)}
-	unnamed := nodes.Unnamed(c.Record.Logs(), b.logs.Streams)
+	unnamed := nodes.Unnamed(c.Record.Logs(), b.logs)
 	var hist *History
 	if groups, names := grouping.ByCluster(b.logs.Streams); len(groups) == 1 {
 		hist = b.buildCluster(b.findNodes(groups[0], unnamed), b.logs.Sources)

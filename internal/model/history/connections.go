@@ -37,8 +37,8 @@ func (hist *History) replayConnections() map[string]health.Spans {
 	return byNode
 }
 
-// namePeer replaces the peer of e by the name of its node, if its log was provided. The peer of a link that a controller
-// reports is the pair of its routers.
+// namePeer replaces the peer of e by the name of its node, if its log was provided. The peer of a link that a
+// controller reports is the pair of its routers.
 func (hist *History) namePeer(e *connection.Event) {
 	switch routers := hist.routers; e.Kind {
 	case diagnosis.HostedService:

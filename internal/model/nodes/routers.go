@@ -10,7 +10,7 @@ import (
 	"zlog/internal/model/connection"
 )
 
-// Routers holds the names and the IDs of the routers that the logs mention, whether or not their own logs were provided.
+// Routers holds the names and the IDs of the routers that the logs mention, with or without logs of their own.
 type Routers struct {
 	inventory.Pairs
 	LinkEnds map[string][2]string // the IDs of the dialing and the dialed router, by link ID

@@ -21,7 +21,7 @@ type Set struct {
 	Significant []*event.Match // the Matches that have an effect or a member list
 	Facts       []*event.Match // sorted like Matches once the history is built
 	Sources     []diagnosis.Source
-	// Inventory has the identifiers of the nodes and members. The analysis adds the other entities before deciding.
+	// Inventory has the identifiers of the nodes and members. The history adds the routers, services and clients.
 	Inventory *inventory.Inventory
 
 	// Indexes, because the analysis makes many passes and there may be thousands of nodes.

@@ -65,7 +65,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 
 // arrivalNotes says where the form of the input affects names and times, which any answer depends on.
 func arrivalNotes(r *diagnosis.Result) []string {
-	var out, shifted []string
+	var out, shifted, estimated []string
 	capitalizeUnlessName := capitalizer(r)
 	for _, u := range r.NotAssessable {
 		if u.ID == diagnosis.LinesUnattributed || u.ID == diagnosis.ZoneUnknown || u.ID == diagnosis.Unobserved {
@@ -73,13 +73,18 @@ func arrivalNotes(r *diagnosis.Result) []string {
 		}
 	}
 	for _, n := range r.Nodes {
-		if shift := (-time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(time.Second); shift != 0 {
+		if n.HasEstimatedDates() {
+			estimated = append(estimated, n.Name)
+		} else if shift := (-time.Duration(n.ClockOffsetMS) * time.Millisecond).Round(time.Second); shift != 0 {
 			sign := "+"
 			if shift < 0 {
 				sign = "-"
 			}
 			shifted = append(shifted, n.Name+" ("+sign+textutil.Duration(shift.Abs())+")")
 		}
+	}
+	if len(estimated) > 0 {
+		out = append(out, "Times on "+textutil.AndAtMost(estimated, 2, "others")+" were estimated from shared events.")
 	}
 	if len(shifted) > 0 {
 		out = append(out, "Times were shifted to match shared events: "+textutil.AndAtMost(shifted, 2, "others")+".")

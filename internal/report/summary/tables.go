@@ -58,7 +58,9 @@ func NodeTable(nodes []diagnosis.Node) Table {
 		if state == "unknown" {
 			state = "none"
 		}
-		if n.ClockCompared() {
+		if n.HasEstimatedDates() {
+			offset = "no dates"
+		} else if n.ClockCompared() {
 			offset = fmt.Sprintf("%d ms", n.ClockOffsetMS)
 		}
 		cells := []string{n.Name, state, n.Address, n.Version, textutil.Thousands(n.Starts), offset, n.ClusterID}
@@ -133,7 +135,10 @@ func (c *Citer) clockNotes() (out []string) {
 		if offset < 0 {
 			direction = "behind"
 		}
-		if offset.Abs() >= 500*time.Millisecond {
+		if n.HasEstimatedDates() {
+			out = append(out, "The log from "+n.Name+" has no dates. Its times were estimated, and the full evidence "+
+				"also gives them as logged.")
+		} else if offset.Abs() >= 500*time.Millisecond {
 			out = append(out, fmt.Sprintf(
 				"The clock of %s is %s %s the others. Its times were corrected, and the full evidence also "+
 					"gives them as logged.",
