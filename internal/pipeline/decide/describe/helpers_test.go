@@ -43,7 +43,7 @@ func each[T any](items []T, of func(T) any) (out []any) {
 	return out
 }
 
-var minute, parseLog, newHistory = logtest.Minute, logtest.ParseLog, logtest.Build
+var minute, newHistory = logtest.Minute, logtest.Build
 
 func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), log) }
 
