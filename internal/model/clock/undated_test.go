@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/history"
 	"zlog/internal/pipeline/logtest"
@@ -83,10 +84,12 @@ func TestPlaceUndated_ControllersThatCountFromStartup(t *testing.T) {
 	}
 }
 
-func TestPlaceUndated_OtherSuccessesDoNotEndUnplacedFailures(t *testing.T) {
-	log := []string{"dial@client 5 at=client went=failed why=host~nobody-hosts service=wiki", "dial@host 1 at=host went=ok service=wiki"}
-	h := buildUndated(map[string]time.Duration{"client": time.Hour}, log...)
-	if why := h.Dials.AnalyzeService("wiki").Why; why != "nobody-hosts" {
-		t.Errorf("the reason is %q, want nobody-hosts", why)
+func TestPlaceUndated_OtherSuccessesEndOnlyOldFailures(t *testing.T) {
+	const log = "dial@client 5 at=client went=failed why=host~nobody-hosts service=wiki; dial@host 1 at=host went=ok service=wiki"
+	for lastLine, want := range map[string]int{"other@client 30": 1, "other@client 90": 0} {
+		h := buildUndated(map[string]time.Duration{"client": time.Hour}, log, lastLine)
+		if got := h.Dials.ServiceReport("wiki", &diagnosis.Result{}).IncidentFailures; got != want {
+			t.Errorf("if the log ends with %q, %d dials are failing, want %d", lastLine, got, want)
+		}
 	}
 }

@@ -110,10 +110,12 @@ func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dia
 	if past != nil {
 		until = past.Until.Add(routerWait)
 	}
+	// If the clocks cannot be compared, the failure's own log must show that it is old.
+	isOld := failure.log.node.Last.Sub(last) > maxIncidentAge
 	follows := func(o *observation) bool {
-		return failure.isComparableWith(o.log) && o.lastTime().After(event.Earlier(last, until))
+		return (isOld || failure.isComparableWith(o.log)) && o.lastTime().After(event.Earlier(last, until))
 	}
-	if slices.ContainsFunc(d.successes, follows) {
+	if !last.IsZero() && slices.ContainsFunc(d.successes, follows) {
 		return n.analyzeSince(service, until), false
 	}
 	return d, past != nil && !last.IsZero() && last.Before(until)
