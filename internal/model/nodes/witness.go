@@ -3,8 +3,10 @@ package nodes
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
 	"zlog/internal/model/clock"
 )
 
@@ -77,6 +79,20 @@ func (n *Node) connectedPeers(ids map[string]*Node) []*Node {
 		}
 	}
 	return out
+}
+
+// AlignClocks gives the nodes of one cluster their clock offsets. offsets applies to the logs whose clocks cannot be
+// compared.
+func AlignClocks(nodes []*Node, traffic []*clock.Traffic, offsets map[streams.Key]time.Duration) {
+	selectWitnesses(nodes)
+	logs, witnesses := clockLogs(nodes, func(_, _ *Node) bool { return true })
+	clock.Align(logs, witnesses, traffic)
+	for _, n := range nodes {
+		if !n.IsMeasured() { // the evidence may lie after the time range
+			n.Offset = cmp.Or(n.Offset, offsets[n.Streams[0].Pieces[0].Key])
+		}
+	}
+	clock.PlaceUndated(logs, traffic)
 }
 
 // DetectClockJumps sets each node's Jump. Nodes that are in different clusters are not compared.
