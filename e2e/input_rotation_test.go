@@ -127,12 +127,15 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 	clock := []string{router(0, "info", "tick"), router(time.Minute, "info", "tick"), router(2*time.Minute, "info", "shutting down ziti router")}
 	clock = append(clock, router(setBack, "info", "starting ziti router"))
 	unknown := []string{router(0, "info", "tick")}
-	var desktop []string
+	var desktop, noisy []string
 	for after := time.Minute; after <= 12*time.Minute; after += time.Minute {
 		clock = append(clock, router(setBack+after, "info", "tick"))
 		unknown = append(unknown, router(time.Hour+after/3, "warning", "the widget is askew"))
 		desktop = append(desktop, "["+start.Add(after).Format("2006-01-02T15:04:05.000Z")+
 			"]   ERROR ziti-sdk:connect.c:524 process_connect() conn[0.1/x/Connecting](erp) ziti context is not authenticated, cannot connect to service[erp]\n")
+	}
+	for i := range 70 {
+		noisy = append(noisy, router(time.Duration(i)*15*time.Second, "warning", "the widget is askew"))
 	}
 	for _, tc := range []struct {
 		name, file, finding string
@@ -141,13 +144,15 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 	}{
 		{"a clock that was set back", "router.log", "router-restarted", clock, 3},
 		{"an unknown message that repeats", "router.log", "unknown-", unknown, 0},
+		{"warnings that look like a search result in each half", "router.log", "excerpt false",
+			append([]string{router(0, "info", "tick")}, noisy...), 0},
 		{"a log of Ziti Desktop Edge", "ziti-tunneler.log.202605200000.log", "ongoing", desktop, 0},
 	} {
 		decide := func(cut int) string {
 			dir := t.TempDir()
 			rotate(t, filepath.Join(dir, tc.file), tc.lines, cut)
 			r := diagnoseJSON(t, "", dir)
-			return fmt.Sprintf("%d node: %s", len(r.Nodes), describeDecision(r))
+			return fmt.Sprintf("%d node, excerpt %t: %s", len(r.Nodes), r.Excerpt != nil, describeDecision(r))
 		}
 		want := decide(0)
 		if !strings.Contains(want, tc.finding) {

@@ -6,6 +6,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/nodes"
 )
 
 const (
@@ -14,12 +15,16 @@ const (
 	minLogSpan        = 10 * time.Second
 )
 
-// detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
-func (sess *Session) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
+// detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise. writers are the
+// nodes that wrote the sources.
+func (sess *Session) detectExcerpt(sources []diagnosis.Source, writers []*nodes.Node) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
 	records := 0
 	warnings := 0
-	var span time.Duration
+	var span time.Duration // of the longest log, which may have been rotated
+	for _, n := range writers {
+		span = max(span, n.Last.Sub(n.First))
+	}
 	sessions := true // commands print little but errors, without any filter
 	for i := range sources {
 		s := &sources[i]

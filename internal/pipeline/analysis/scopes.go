@@ -60,7 +60,7 @@ func (sess *Session) newScope(
 			Missing: h.Coverage.IncompleteLogReason, End: h.ObservedUntil(), NodeName: h.Inventory.ControllerName,
 		}),
 		History: h, Inventory: h.Inventory, Sources: sources, Dials: dials, Since: sess.from,
-		Excerpt: sess.detectExcerpt(distinct), Quiet: h.Quiet, Pasted: sess.pasted, Wakings: h.Wakings,
+		Excerpt: sess.detectExcerpt(distinct, h.Nodes), Quiet: h.Quiet, Pasted: sess.pasted, Wakings: h.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
 	isCopy := func(s diagnosis.Source) bool { return s.Copy }
