@@ -165,3 +165,22 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 		}
 	}
 }
+
+// The newer file is read first, because its name sorts first. Timestamps in whole seconds then do not order the lines
+// on both sides of the cut, and an election would seem to be won before the leader was lost.
+func TestInput_RotationWithinOneSecond(t *testing.T) {
+	t.Parallel()
+	logs := logsIn(t, "testdata/logs/frozen-follower-text-v2.0.3")
+	want := diagnoseJSON(t, "", logs...)
+	rotated := t.TempDir()
+	for _, log := range logs {
+		name, data := readLog(t, log)
+		lines := strings.SplitAfter(string(data), "\n")
+		isElected := func(line string) bool { return strings.Contains(line, "entering leader state") }
+		rotate(t, filepath.Join(rotated, name), lines, max(0, slices.IndexFunc(lines, isElected)))
+	}
+	got := diagnoseJSON(t, "", rotated)
+	if a, b := describeDecision(got), describeDecision(want); a != b {
+		t.Errorf("got\n%s\nwant\n%s", a, b)
+	}
+}

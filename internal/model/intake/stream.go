@@ -127,3 +127,28 @@ func (s *Stream) ContinueFrom(last time.Time) {
 		m.Silence = s.First.Sub(last)
 	}
 }
+
+// OrderAfter makes the first lines of s follow the last lines of the piece before it that have the same time. Such
+// lines are ordered by arrival, and the newer of two rotated files is usually read first.
+func (s *Stream) OrderAfter(previous *Stream) {
+	from, to := len(previous.Matches), 0
+	if from == 0 || len(s.Matches) == 0 || previous.Matches[from-1].Seq < s.Matches[0].Seq {
+		return
+	}
+	at := s.Matches[0].Time
+	for from > 0 && previous.Matches[from-1].Time.Equal(at) {
+		from--
+	}
+	for from < len(previous.Matches) && to < len(s.Matches) && s.Matches[to].Time.Equal(at) {
+		to++
+	}
+	tied := slices.Concat(previous.Matches[from:], s.Matches[:to])
+	arrivals := make([]int, len(tied))
+	for i, m := range tied {
+		arrivals[i] = m.Seq
+	}
+	slices.Sort(arrivals)
+	for i, m := range tied {
+		m.Seq = arrivals[i]
+	}
+}
