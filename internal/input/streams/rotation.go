@@ -68,6 +68,9 @@ func (plan *Plan) sumClockSteps() {
 	}
 }
 
+// IsInOlderFile reports whether p and o are pieces of one log, and the name of p's file makes it the older one.
+func (p *Piece) IsInOlderFile(o *Piece) bool { return p.Log == o.Log && byRotation(p, o) < 0 }
+
 // byRotation orders the pieces of one log by the age of their files, oldest first.
 func byRotation(a, b *Piece) int {
 	return compareRotated(cmp.Or(a.File, a.Source), cmp.Or(b.File, b.Source))

@@ -88,16 +88,29 @@ func (s *Stream) SteadySpan() (first, last time.Time) {
 	return head.First.Add(head.SetBack), tail.Last.Add(tail.SetBack)
 }
 
-// SortStreams sorts streams by their first timestamp. Streams without one come last, and then companions.
-func SortStreams(streams []*Stream) {
-	sort.SliceStable(streams, func(i, j int) bool {
-		if streams[i].IsCompanion() != streams[j].IsCompanion() {
-			return streams[j].IsCompanion()
+// Precedes reports whether s ends before o begins, apart from jitter.
+func (s *Stream) Precedes(o *Stream) bool {
+	_, last := s.SteadySpan()
+	first, _ := o.SteadySpan()
+	return last.Sub(first) <= streams.Jitter
+}
+
+// SortStreams sorts streams by their first timestamp. Streams without one come last, and then companions. If a rotated
+// file is too short for its times to show its place in the log, its name does.
+func SortStreams(all []*Stream) {
+	sort.SliceStable(all, func(i, j int) bool {
+		if all[i].IsCompanion() != all[j].IsCompanion() {
+			return all[j].IsCompanion()
 		}
-		a, _ := streams[i].SteadySpan()
-		b, _ := streams[j].SteadySpan()
+		a, _ := all[i].SteadySpan()
+		b, _ := all[j].SteadySpan()
 		return !a.IsZero() && (b.IsZero() || a.Before(b))
 	})
+	for i := range all {
+		for ; i > 0 && all[i].Pieces[0].IsInOlderFile(all[i-1].Pieces[0]) && all[i].Precedes(all[i-1]); i-- {
+			all[i-1], all[i] = all[i], all[i-1]
+		}
+	}
 }
 
 // TrimFileSuffixes removes the rotation suffix and the extension from a file name.
