@@ -40,6 +40,8 @@ type Match struct {
 	Repeats []Repeat `json:"-"`
 	// Like is set if the text of this line was dropped. Text is then that of Like, which is the line to quote.
 	Like *Match `json:"-"`
+	// Rotation is the last line of the file that Source continues. It is nil unless the log was rotated.
+	Rotation *Position `json:"-"`
 }
 
 // A Repeat is a later occurrence of a match, or several within a minute.
@@ -148,15 +150,26 @@ func Sample(ms []*Match) []*Match {
 // Coincides reports whether two lines were logged at the same time or, without timestamps, close together.
 func (m *Match) Coincides(o *Match) bool {
 	if m.At.IsZero() || o.At.IsZero() {
-		return m.Source == o.Source && max(m.Line-o.Line, o.Line-m.Line) <= Adjacent
+		return m.isJustAfter(o) || o.isJustAfter(m) || m.Position() == o.Position()
 	}
 	return !m.At.After(o.LastAt.Add(Simultaneous)) && !m.LastAt.Before(o.At.Add(-Simultaneous))
 }
 
 // Follows reports whether m was logged directly after an earlier line of the same log.
 func (m *Match) Follows(earlier *Match) bool {
-	return m.Source == earlier.Source && earlier.Line < m.Line && m.Line-earlier.Line <= Adjacent &&
-		(m.At.IsZero() || earlier.At.IsZero() || m.Time.Sub(earlier.Time) <= Simultaneous)
+	return m.isJustAfter(earlier) && (m.At.IsZero() || earlier.At.IsZero() || m.Time.Sub(earlier.Time) <= Simultaneous)
+}
+
+// isJustAfter reports whether m is among the Adjacent lines after earlier, in the same file or the next one of its log.
+func (m *Match) isJustAfter(earlier *Match) bool {
+	distance := m.Line - earlier.Line
+	if m.Source != earlier.Source {
+		if m.Rotation == nil || m.Rotation.Source != earlier.Source {
+			return false
+		}
+		distance += m.Rotation.Line
+	}
+	return distance > 0 && distance <= Adjacent
 }
 
 // Clone returns a copy of m that shares no memory with the parser's buffers. All its text is in one allocation.

@@ -36,6 +36,8 @@ type Piece struct {
 	diagnosis.Stream
 	Key
 	Log Log
+	// SourceLines is the number of lines in its source.
+	SourceLines int
 	// Resumes is set if it continues the piece that it was cut from, although their times do not say so: the clock was
 	// set back, or the lines are out of order.
 	Resumes bool
@@ -59,6 +61,7 @@ func Arrange(sources []diagnosis.Source, overlaps Overlaps) *Plan {
 		src := &sources[i]
 		for _, s := range streamsOf(src) {
 			p := newPiece(src.Name, s)
+			p.SourceLines = src.Lines
 			plan.Pieces = append(plan.Pieces, p)
 			plan.byKey[p.Key] = p
 			plan.bySource[src.Name] = append(plan.bySource[src.Name], p)

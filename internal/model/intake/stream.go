@@ -122,9 +122,21 @@ func TrimFileSuffixes(file string) string {
 // minSilence is the shortest pause that the parser reports; see event.Event.Silence.
 const minSilence = 3 * time.Second
 
-// ContinueFrom gives the first lines of a stream what they would have had from the line before, which is in another
+// Continue makes s go on from the previous piece of its log, as if both were in one file.
+func (s *Stream) Continue(previous *Stream) {
+	s.continueTime(previous.Last)
+	s.orderAfter(previous)
+	if previous.Key.Source != s.Key.Source {
+		end := &event.Position{Source: previous.Key.Source, Line: previous.Pieces[0].SourceLines}
+		for _, m := range s.Matches {
+			m.Rotation = end
+		}
+	}
+}
+
+// continueTime gives the first lines of a stream what they would have had from the line before, which is in another
 // piece: its time if they have none, and the silence since.
-func (s *Stream) ContinueFrom(last time.Time) {
+func (s *Stream) continueTime(last time.Time) {
 	line := 0
 	for _, m := range s.Matches {
 		if m.Time.IsZero() {
@@ -141,9 +153,9 @@ func (s *Stream) ContinueFrom(last time.Time) {
 	}
 }
 
-// OrderAfter makes the first lines of s follow the last lines of the piece before it that have the same time. Such
+// orderAfter makes the first lines of s follow the last lines of the piece before it that have the same time. Such
 // lines are ordered by arrival, and the newer of two rotated files is usually read first.
-func (s *Stream) OrderAfter(previous *Stream) {
+func (s *Stream) orderAfter(previous *Stream) {
 	from, to := len(previous.Matches), 0
 	if from == 0 || len(s.Matches) == 0 || previous.Matches[from-1].Seq < s.Matches[0].Seq {
 		return
