@@ -171,7 +171,7 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			s.LastRun = p.earlierRun
 		}
 		if p.program.number > 0 {
-			s.Kind = programs[p.program.number-1].Kind
+			s.Program, s.Kind = programs[p.program.number-1].Name, programs[p.program.number-1].Kind
 		}
 		all = append(all, s)
 	}

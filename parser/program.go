@@ -27,6 +27,22 @@ type program struct {
 	version *regexp.Regexp
 }
 
+// mayBeEmbedded reports whether the program's code can also run as part of another program.
+func (p *program) mayBeEmbedded() bool {
+	return p.Kind != diagnosis.Controller && p.Kind != diagnosis.Router
+}
+
+// OuterProgram returns the program of a log that has lines of the programs a and b. Either may be empty.
+func OuterProgram(a, b string) string {
+	list, _ := loadPrograms()
+	for i := range list {
+		if list[i].Name == a || list[i].Name == b {
+			return list[i].Name
+		}
+	}
+	return ""
+}
+
 // loadPrograms returns the entries of programs.yaml, and a map from each source path element that identifies a program,
 // such as "router", to the index of its entry.
 var loadPrograms = sync.OnceValues(func() (list []program, places map[string]int) {
@@ -89,8 +105,10 @@ func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
 	if n > 0 && (isFirst || learn && n < st.program.number) {
 		st.program.number = n
 	}
+	ev.ProgramTentative = false
 	if n == 0 {
 		n = st.program.number
+		ev.ProgramTentative = n == 0 || list[n-1].mayBeEmbedded()
 	}
 	if ev.Program = ""; n > 0 {
 		ev.Program = list[n-1].Name

@@ -25,6 +25,7 @@ type Stream struct {
 
 	Cut         *Cut        `json:"cut,omitempty"`   // set if it was split from the lines before it
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
+	Program     string      `json:"-"`               // see parser/programs.yaml
 	Fingerprint Fingerprint `json:"-"`
 	Dump        DumpEnds    `json:"-"`
 	Device      Device      `json:"-"`

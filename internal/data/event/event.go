@@ -64,6 +64,9 @@ type Event struct {
 	// Program is the OpenZiti component that wrote the record, such as controller, router or tunnel. It is empty if
 	// unknown. See parser/programs.yaml.
 	Program string
+	// ProgramTentative reports that the record is from a shared library, and that the earlier lines of its source do
+	// not settle which program runs that library. An older file of the log may.
+	ProgramTentative bool
 }
 
 // Mark is an occurrence of a literal that the prefilter found in a block of raw lines.

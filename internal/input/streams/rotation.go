@@ -60,7 +60,7 @@ func (plan *Plan) sumClockSteps() {
 		return
 	}
 	total := map[Log]time.Duration{}
-	for _, p := range slices.SortedStableFunc(slices.Values(plan.Pieces), byRotation) {
+	for _, p := range plan.OldestFirst() {
 		if p.followsClockStep() && !p.Cut.Returns {
 			total[p.Log] += p.stepBack()
 		}
@@ -92,4 +92,9 @@ func compareRotated(a, b string) int {
 		return 0
 	}
 	return cmp.Or(age(b)-age(a), strings.Compare(a, b))
+}
+
+// OldestFirst returns the pieces in the order in which the files of each log were written.
+func (plan *Plan) OldestFirst() []*Piece {
+	return slices.SortedStableFunc(slices.Values(plan.Pieces), byRotation)
 }

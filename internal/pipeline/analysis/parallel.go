@@ -28,12 +28,13 @@ type readJob struct {
 	done      chan struct{}
 	err       error // set if reading panicked
 
-	forks    []*sessionFork // one for each rule set
-	stats    []diagnosis.Source
-	evidence []parser.EvidenceFile
-	commands map[string][]parser.Command
-	edges    streams.Edges
-	recorder smallInputRecorder
+	forks     []*sessionFork // one for each rule set
+	stats     []diagnosis.Source
+	evidence  []parser.EvidenceFile
+	commands  map[string][]parser.Command
+	edges     streams.Edges
+	recorder  smallInputRecorder
+	tentative tentativeSample
 }
 
 // sessionFork collects the matches of one source until they are merged into the parent Session.
@@ -116,6 +117,7 @@ func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
 	j.stats = j.source.Read(ctx, options, func(e *event.Event) {
 		j.recorder.add(e)
 		j.edges.Add(e)
+		j.tentative.add(e)
 		for _, f := range j.forks {
 			f.AddEvent(e)
 		}
@@ -139,6 +141,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 // merge adds the results of a finished job to sess.
 func (sess *Session) merge(j *readJob) {
 	sess.edges.Merge(&j.edges)
+	sess.tentative = append(sess.tentative, j.tentative)
 	for _, f := range j.forks {
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)

@@ -18,6 +18,7 @@ import (
 type settled struct {
 	overlaps streams.Overlaps
 	dumps    streams.SplitDumps
+	programs inheritedPrograms
 	from, to time.Time                     // Since and Until; zero means unbounded
 	offsets  map[streams.Key]time.Duration // of the clocks that differ from the one that from and to refer to
 }
@@ -37,7 +38,7 @@ type pass struct {
 var errReadOnce = errors.New("this time range requires reading the pipe twice, but it is over 1 GiB or TMPDIR is " +
 	"not writable; save the logs to a file first")
 
-// read reads the sources, more than once if their dates, zones, overlaps or time range require it.
+// read reads the sources, more than once if their dates, zones, overlaps, rotation or time range require it.
 func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, error) {
 	var p *pass
 	run := func(s settled) {
@@ -68,11 +69,12 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	if a.Store == nil {
 		s.overlaps = streams.FindOverlaps(p.sources, &p.edges)
 		s.dumps = streams.FindSplitDumps(p.sources)
+		s.programs = findInheritedPrograms(p.sources)
 	}
 	endMoved := !s.to.Equal(assumed.to)
 	startMoved := a.ClipDials && !s.from.Equal(assumed.from)
 	clips := !s.to.IsZero() || a.ClipDials && !s.from.IsZero()
-	rejoins := s.overlaps.Any() || s.dumps.Any()
+	rejoins := s.overlaps.Any() || s.dumps.Any() || s.programs.changeMatches(a.Rules, p.tentative)
 	rangeMoved := endMoved || startMoved
 	clipsSkewedClocks := clips && len(s.offsets) > 0
 	switch again := rangeMoved || rejoins || clipsSkewedClocks; {

@@ -25,6 +25,11 @@ func (rec *smallInputRecorder) add(e *event.Event) {
 	if rec.overflow {
 		return
 	}
+	rec.events = append(rec.events, cloneEvent(e))
+}
+
+// cloneEvent returns a copy of e that shares no memory with the parser's buffers.
+func cloneEvent(e *event.Event) event.Event {
 	c := *e
 	c.Marks = nil
 	c.Marked = false
@@ -35,7 +40,7 @@ func (rec *smallInputRecorder) add(e *event.Event) {
 	for i, f := range c.Fields {
 		c.Fields[i] = event.Field{Key: strings.Clone(f.Key), Value: strings.Clone(f.Value)}
 	}
-	rec.events = append(rec.events, c)
+	return c
 }
 
 // merge appends the events of a later source.

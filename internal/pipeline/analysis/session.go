@@ -31,9 +31,10 @@ type Session struct {
 
 	analyzer *Analyzer
 	settled
-	edges   streams.Edges
-	unknown *rules.Unknowns
-	survey  survey.Survey
+	edges     streams.Edges
+	tentative []tentativeSample // one for each source
+	unknown   *rules.Unknowns
+	survey    survey.Survey
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
 	following  bool                    // the lines that were given up had been diagnosed before
@@ -136,6 +137,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 				e = parser.WithDump(e, text)
 			}
 		}
+		e.Program = sess.programs.of(e)
 		sess.survey.Add(e)
 		explained := false
 		traced = traced[:0]
