@@ -235,6 +235,9 @@ func (c *candidate) startsWithEndOf(earlier *candidate) int {
 	if !hasEnd || earlier.First.Sub(c.First) > Jitter || !isNamedAlike(c, earlier) {
 		return 0
 	}
+	if earlier.IsInOlderFile(c.Piece) && generation.MatchString(earlier.Source) && c.First.Equal(earlier.Last) {
+		return 0 // logrotate repeats no lines, but a process can log the same line twice in one instant
+	}
 	all := earlier.Fingerprint.Head
 	if len(all) == earlier.Records && !slices.Contains(all, head[0]) || diverge(all, head) {
 		return 0
