@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
+	"zlog/internal/input/streams"
 	"zlog/rules"
 )
 
@@ -65,22 +66,26 @@ func skipReasons(out *Outcome) map[string][]evidence.Reason {
 	return reasons
 }
 
+// maxBannerLines is how many lines of plain text a rotated file may consist of and still count as part of its log. A
+// program can print that many before its first record, and systemd after its last.
+const maxBannerLines = 5
+
 // unrecognizedSources returns the logs in which no format and no rule recognized a line. It returns nil if that is true
 // of the whole input, since the verdict then says so.
 func unrecognizedSources(out *Outcome) []string {
-	var names []string
-	usable := false
+	var unknown []*diagnosis.Source
+	usable := map[string]bool{} // by the name of the log, without a rotation suffix
 	for i := range out.Result.Sources {
 		s := &out.Result.Sources[i]
 		readAsLog := !s.Evidence && s.Error == "" && len(s.Skipped) == 0
 		switch {
 		case s.UsableEvents() > 0:
-			usable = true
+			usable[streams.RotationStem(s.Name)] = true
 		case readAsLog && s.Events+s.Unparsed > 0 && s.First.IsZero():
-			names = append(names, s.Name)
+			unknown = append(unknown, s)
 		}
 	}
-	if !usable || len(names) == 0 {
+	if len(usable) == 0 || len(unknown) == 0 {
 		return nil
 	}
 	matched := map[string]bool{}
@@ -88,7 +93,14 @@ func unrecognizedSources(out *Outcome) []string {
 		matched[m.Source] = true
 	}
 	out.Result.VisitCitations(func(source *string, _ *int) { matched[*source] = true })
-	return slices.DeleteFunc(names, func(name string) bool { return matched[name] })
+	var names []string
+	for _, s := range unknown {
+		isBanner := s.Lines-s.Blank <= maxBannerLines && usable[streams.RotationStem(s.Name)]
+		if !matched[s.Name] && !isBanner {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 // describeSkip returns the pack's wording for a reason: what was skipped and what to do.
