@@ -13,6 +13,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
 )
 
@@ -83,7 +84,7 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 		return nil
 	}
 	window := ""
-	if from, to := summary.LogTimeRange(r); from.Year() > 1970 {
+	if from, to := summary.LogTimeRange(r); event.HasDate(from) {
 		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
 			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 const stampWidth = len("15:04:05.000")
@@ -66,7 +67,7 @@ type timelineWriter struct {
 
 // writeDate writes the date of m if it differs from that of the previous event.
 func (t *timelineWriter) writeDate(m *diagnosis.Moment) {
-	if d := m.Time.UTC().Format(time.DateOnly); d != t.day && !m.Time.IsZero() && m.Time.UTC().Year() > 1970 {
+	if d := m.Time.UTC().Format(time.DateOnly); d != t.day && summary.HasDate(m.Time) {
 		t.day = d
 		fmt.Fprintln(t.w, d)
 	}

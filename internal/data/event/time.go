@@ -33,6 +33,10 @@ func ByTime(a, b *Match) int {
 	return cmp.Compare(a.Seq, b.Seq)
 }
 
+// HasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup, and their
+// times fall in 1970.
+func HasDate(t time.Time) bool { return t.UTC().Year() > 1970 }
+
 // Later returns the later of two times.
 func Later(a, b time.Time) time.Time {
 	if b.After(a) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 	"zlog/internal/model/intake"
 )
 
@@ -81,13 +82,10 @@ func Comparable(a, b *Log) bool {
 
 // logsDates reports whether any of the log's timestamps has a date.
 func (log *Log) logsDates() bool {
-	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return HasDate(st.Last) })
+	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return event.HasDate(st.Last) })
 }
 
 // isDated reports whether any of the log's times has a date once it is on the common clock.
 func (log *Log) isDated() bool {
-	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return HasDate(st.Last.Add(-log.Offset)) })
+	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return event.HasDate(st.Last.Add(-log.Offset)) })
 }
-
-// HasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup.
-func HasDate(t time.Time) bool { return t.Year() > 1970 }

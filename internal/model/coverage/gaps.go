@@ -30,8 +30,8 @@ func (c *Report) findGaps() {
 		if len(n.Lifetimes) == 0 {
 			continue
 		}
-		comparableTimes := !n.Last.IsZero() && clock.HasDate(n.First) == clock.HasDate(begin) &&
-			clock.HasDate(n.Last) == clock.HasDate(end)
+		comparableTimes := !n.Last.IsZero() && event.HasDate(n.First) == event.HasDate(begin) &&
+			event.HasDate(n.Last) == event.HasDate(end)
 		startupMissing := comparableTimes && startsMidProcess(n) && canRecognizeStartup(n)
 		if startupMissing && n.Lifetimes[0].FirstLine == nil && n.First.Sub(begin) > longSilence {
 			n.Gaps = append(n.Gaps, nodes.Gap{Kind: nodes.GapLate, Node: n, From: begin, To: n.First})

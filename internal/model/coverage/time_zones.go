@@ -18,7 +18,7 @@ const minDisplacement = 3 * clock.ZoneStep
 // timeZoneCaveats reports the logs for which a zone would change the answer. Such a log states no zone, shares no event
 // with another, and shows a sign of local time.
 func (c *Report) timeZoneCaveats(findings []diagnosis.Diagnosis) []diagnosis.Unassessed {
-	dated := slices.DeleteFunc(slices.Clone(c.set.Nodes), func(n *nodes.Node) bool { return !clock.HasDate(n.First) })
+	dated := slices.DeleteFunc(slices.Clone(c.set.Nodes), func(n *nodes.Node) bool { return !event.HasDate(n.First) })
 	if len(dated) < 2 || len(c.parts) > 0 {
 		return nil
 	}

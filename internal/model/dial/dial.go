@@ -8,7 +8,6 @@ import (
 
 	"zlog/internal/base/table"
 	"zlog/internal/data/event"
-	"zlog/internal/model/clock"
 )
 
 // Steps are the stages of a dial, in order.
@@ -399,7 +398,7 @@ func (n *Network) blameClientAccess(d *Dial) bool {
 // timeOfDay formats the time of a line on the common clock. It returns "" if that time has no date, because it may then
 // count from a startup.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if at := n.timeOf(m); !m.Time.IsZero() && clock.HasDate(at) {
+	if at := n.timeOf(m); !m.Time.IsZero() && event.HasDate(at) {
 		return at.UTC().Format("15:04")
 	}
 	return ""

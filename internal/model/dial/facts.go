@@ -10,7 +10,6 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/clock"
 	"zlog/internal/model/health"
 )
 
@@ -246,7 +245,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 	all["service"] = d.Service
 	all["step"] = d.Step
 	all["why"] = d.Why
-	if since := d.Since(); clock.HasDate(since) {
+	if since := d.Since(); event.HasDate(since) {
 		all["since"] = since.UTC().Format("15:04")
 	}
 	cause := ""

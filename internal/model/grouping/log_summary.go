@@ -11,7 +11,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
-	"zlog/internal/model/clock"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/intake"
 	"zlog/internal/model/raftlog"
@@ -126,7 +125,7 @@ func (l *logSummary) addEntryKeys(st *intake.Stream) {
 	const minIndex = 16        // clusters that one script creates together share their first entries
 	added := 0
 	for _, a := range st.Applied {
-		if a.Index >= minIndex && a.Index%every == 0 && added < limit && clock.HasDate(a.At()) {
+		if a.Index >= minIndex && a.Index%every == 0 && added < limit && event.HasDate(a.At()) {
 			l.addKey("entry ", fmt.Sprint(a.Index, a.Kind, a.At().Unix()/60))
 			added++
 		}

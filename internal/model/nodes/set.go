@@ -11,7 +11,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/streams"
-	"zlog/internal/model/clock"
 )
 
 // A Set holds the nodes of one cluster, or of several, and their lines on a common clock.
@@ -118,8 +117,8 @@ func isBetterBegin(t, begin time.Time) bool {
 		return false
 	case begin.IsZero():
 		return true
-	case clock.HasDate(t) != clock.HasDate(begin):
-		return clock.HasDate(t)
+	case event.HasDate(t) != event.HasDate(begin):
+		return event.HasDate(t)
 	}
 	return t.Before(begin)
 }

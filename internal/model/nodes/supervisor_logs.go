@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/data/event"
 	"zlog/internal/model/intake"
 )
 
@@ -29,7 +30,7 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 		}
 		var owners []*Node
 		for _, p := range processes {
-			if n.Streams[0].First.Year() == 1970 && p.Streams[0].First.Year() > 1970 {
+			if n.Streams[0].First.Year() == 1970 && event.HasDate(p.Streams[0].First) {
 				continue // the supervisor's timestamps have no year
 			}
 			if alone || hasWord(n.Streams[0].Log().Host, p.ID) || hasWord(n.Streams[0].Log().Host, fileName(p)) {

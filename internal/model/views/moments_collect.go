@@ -354,7 +354,7 @@ func describeRaftEvent(m *event.Match) (weight int, what string) {
 // timeSeenFrom formats t as a time of day, with its date unless that is the date of now.
 func timeSeenFrom(t, now time.Time) string {
 	t = t.UTC()
-	if t.Year() > 1970 && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
+	if event.HasDate(t) && t.Format(time.DateOnly) != now.UTC().Format(time.DateOnly) {
 		return t.Format("2 Jan ") + event.TimeOfDay(t)
 	}
 	return event.TimeOfDay(t)

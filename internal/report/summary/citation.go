@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // Citer assembles the parts of a report that refer to the logs: quotes, events, lists of messages and the table of
@@ -34,7 +35,7 @@ func NewCiter(r *diagnosis.Result) *Citer {
 		}
 	}
 	c.Clock = ClockOf(r)
-	if t := LogEnd(r); !c.Clock.Days && t.Year() > 1970 {
+	if t := LogEnd(r); !c.Clock.Days && event.HasDate(t) {
 		c.Date = t.UTC().Format(time.DateOnly)
 	}
 	return c

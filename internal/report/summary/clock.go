@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // Clock formats times in UTC as briefly as one result allows.
@@ -21,7 +22,7 @@ type Clock struct {
 }
 
 // HasDate reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
-func HasDate(t diagnosis.Time) bool { return t.UTC().Year() > 1970 }
+func HasDate(t diagnosis.Time) bool { return event.HasDate(t.Time) }
 
 // ClockOf returns the Clock that formats the times in r. It looks beyond the first and last time of each source,
 // because a host that boots in 1970 may set its clock in the middle of a log.

@@ -77,7 +77,7 @@ func explainedLines(s *finding.Scope, c *finding.Candidate) []*event.Match {
 func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
 	logs := evidence.Logs{Nodes: s.Nodes, Inventory: s.Inventory, Joining: joiningControllers(s, all)}
 	logs.DeniedByPosture = servicesDeniedByPosture(s, all)
-	if end := (&diagnosis.Result{Sources: s.Sources}).End(); end.Year() > 1970 { // relative times count from the epoch
+	if end := (&diagnosis.Result{Sources: s.Sources}).End(); event.HasDate(end) {
 		logs.End = end
 	}
 	for _, m := range s.Matches {

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -116,7 +117,7 @@ func affectedServices(c *finding.Linked) []string {
 
 // journalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
 func journalTime(t time.Time) string {
-	if t.Year() <= 1970 {
+	if !event.HasDate(t) {
 		return ""
 	}
 	return t.UTC().Format("2006-01-02 15:04 UTC")
