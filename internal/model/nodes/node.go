@@ -4,6 +4,7 @@
 package nodes
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -234,6 +235,7 @@ func (n *Node) collectMatches() {
 		all += len(st.Matches)
 	}
 	n.Matches = make([]*event.Match, 0, all)
+	isDated := slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return event.HasDate(st.First) })
 	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.Streams {
 		first, last := st.SteadySpan()
@@ -256,8 +258,9 @@ func (n *Node) collectMatches() {
 			}
 			breakLastMatchTieByText(n.Matches)
 		}
-		if f := st.First.Add(-n.Offset); !st.First.IsZero() && (n.First.IsZero() || f.Before(n.First)) {
-			n.First = f
+		// A rotated file may end before the line that dates its process, and then has only times since startup.
+		if f := st.First.Add(-n.Offset); !st.First.IsZero() && event.HasDate(st.First) == isDated {
+			n.First = event.Earlier(cmp.Or(n.First, f), f)
 		}
 		if l := st.Last.Add(-n.Offset); !st.Last.IsZero() && l.After(n.Last) {
 			n.Last = l
