@@ -176,14 +176,14 @@ func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (t
 	}
 	a.undated = a.undated || !own.hasDate() && wrapperTime.clock == event.ClockNone
 	if own.clock == event.ClockNone && wrapperTime.clock == event.ClockNone {
-		st.count(timestamp{}, a.wrapper)
+		st.count(a.source.Lines, timestamp{}, a.wrapper)
 		return at, 0
 	}
 	if dated.since(at) >= minStepBack && at.hasDate() && (inRun || hasAbsoluteTime(own, wrapperTime)) {
 		a.pieces.cutBefore(st, dated.time(), at.time())
 		a.inspectUntil = max(a.inspectUntil, a.source.Lines+inspectFirstLines)
 	}
-	st.count(at, a.wrapper)
+	st.count(a.source.Lines, at, a.wrapper)
 	a.times.add(at)
 	if d := at.since(before); before.clock == at.clock && d >= a.minSilence {
 		return at, d

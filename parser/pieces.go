@@ -31,6 +31,7 @@ type piece struct {
 	mixed       bool
 	wrapper     wrapperKind
 	records     int
+	firstLine   int // of the first record
 	times       timeRange
 	leap        timeRange // the longest step forward
 	earlier     timeRange // times without the last record
@@ -97,8 +98,10 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 }
 
 // count adds a record to the piece.
-func (p *piece) count(at timestamp, wrapper wrapperKind) {
-	p.records++
+func (p *piece) count(line int, at timestamp, wrapper wrapperKind) {
+	if p.records++; p.records == 1 {
+		p.firstLine = line
+	}
 	p.earlier = p.times
 	if last := p.times.last; at.sec-last.sec > p.leap.last.sec-p.leap.first.sec && last.hasDate() {
 		p.leap = timeRange{last, at}
@@ -122,7 +125,7 @@ func (a *recordAssembler) noteProcess(ev *event.Event, st *stream, process strin
 	st.times = st.earlier
 	st.records--
 	a.pieces.cutBefore(st, ev.Time.Add(-ev.Silence), ev.Time)
-	st.count(at, wrapper)
+	st.count(ev.Line, at, wrapper)
 	st.process, ev.Stream = process, st.id
 }
 
@@ -164,7 +167,7 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			ID: p.id, Host: p.key.host, File: p.key.file, Process: p.process, Version: p.program.version,
 			Wrapper: wrappers[p.wrapper].name, Records: p.records, Cut: p.cut, Mixed: p.mixed,
 			First: p.times.first.time(), Last: p.times.last.time(), Zoned: p.times.last.clock == event.ClockZoned,
-			YearAssumed: p.yearAssumed, Fingerprint: p.fingerprint.summary(),
+			YearAssumed: p.yearAssumed, FirstLine: p.firstLine, Fingerprint: p.fingerprint.summary(),
 			UndatedRun: p.undatedRun, LastRun: p.clock.run(), Dump: dump,
 		}
 		if p.wasCut {

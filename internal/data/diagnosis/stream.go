@@ -26,6 +26,7 @@ type Stream struct {
 	Cut         *Cut        `json:"cut,omitempty"`   // set if it was split from the lines before it
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
 	Program     string      `json:"-"`               // see parser/programs.yaml
+	FirstLine   int         `json:"-"`               // the line of its first record
 	Fingerprint Fingerprint `json:"-"`
 	Dump        DumpEnds    `json:"-"`
 	Device      Device      `json:"-"`
@@ -33,6 +34,15 @@ type Stream struct {
 	// These are set if its timestamps count from the start of a process.
 	UndatedRun *Run `json:"-"`                 // at its first line
 	LastRun    Run  `json:"last_run,omitzero"` // at its last line, if the start is known
+}
+
+// LastRecord returns the time of the last record, to the millisecond. Unlike Last, it ignores the lines of a supervisor
+// such as systemd, unless s was restored from saved state.
+func (s *Stream) LastRecord() time.Time {
+	if len(s.Fingerprint.Head) == 0 || s.Last.IsZero() {
+		return s.Last
+	}
+	return time.UnixMilli(s.Fingerprint.End.Time).UTC()
 }
 
 // DumpEnds holds the parts of crash dumps at the ends of a stream.

@@ -1,7 +1,6 @@
 package intake
 
 import (
-	"cmp"
 	"path"
 	"slices"
 	"sort"
@@ -125,6 +124,7 @@ const minSilence = 3 * time.Second
 // Continue makes s go on from the previous piece of its log, as if both were in one file.
 func (s *Stream) Continue(previous *Stream) {
 	s.continueTime(previous.Last)
+	s.continueSilence(previous)
 	s.orderAfter(previous)
 	if previous.Key.Source != s.Key.Source {
 		end := &event.Position{Source: previous.Key.Source, Line: previous.Pieces[0].SourceLines}
@@ -134,22 +134,28 @@ func (s *Stream) Continue(previous *Stream) {
 	}
 }
 
-// continueTime gives the first lines of a stream what they would have had from the line before, which is in another
-// piece: its time if they have none, and the silence since.
+// continueTime gives the first lines of s, if they have no time, that of the line before them.
 func (s *Stream) continueTime(last time.Time) {
-	line := 0
 	for _, m := range s.Matches {
-		if m.Time.IsZero() {
-			m.Time = last
-			m.Last = last
-			m.Untimed = !last.IsZero()
-			continue
-		}
-		line = cmp.Or(line, m.Line)
-		if m.Line != line || !m.Time.Equal(s.First) || s.First.Sub(last) < minSilence {
+		if !m.Time.IsZero() {
 			return
 		}
-		m.Silence = s.First.Sub(last)
+		m.Time = last
+		m.Last = last
+		m.Untimed = !last.IsZero()
+	}
+}
+
+// continueSilence gives the first record of s the silence since the last record of the previous piece. As within a
+// file, the lines of a supervisor do not end a silence.
+func (s *Stream) continueSilence(previous *Stream) {
+	first, last := s.Pieces[0], previous.Pieces[len(previous.Pieces)-1].LastRecord()
+	for _, m := range s.Matches {
+		isFirst := m.Line == first.FirstLine && m.Stream == first.ID
+		onOneClock := !last.IsZero() && event.HasDate(last) == event.HasDate(m.Time)
+		if silence := m.Time.Sub(last); isFirst && onOneClock && silence >= minSilence {
+			m.Silence = silence
+		}
 	}
 }
 
