@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
-	"zlog/internal/input/streams"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 )
@@ -72,7 +71,6 @@ func (r *reader) ensureLog(m *event.Match) *processLog {
 		}}
 	}
 	l := r.orderedLogs[0]
-	r.logs[streams.Key{Source: m.Source, Stream: m.Stream}] = l
 	l.logsRecoveries = l.logsRecoveries || m.Level < event.LevelWarning
 	return l
 }

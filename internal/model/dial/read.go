@@ -98,6 +98,11 @@ func (r *reader) read(f *folder, recent int) {
 		}
 	}
 	f.flush(len(f.pending))
+	for _, l := range r.orderedLogs { // at most one
+		for _, piece := range r.pieces {
+			r.logs[piece.Key] = l
+		}
+	}
 }
 
 // add adds the matches of one line. canFold says that its observations need not stay separate.
