@@ -147,6 +147,14 @@ func Sample(ms []*Match) []*Match {
 	return []*Match{ms[0], ms[1], ms[2], ms[len(ms)-1]}
 }
 
+// PreviousLine returns the position of the line before m, which may be in an older file of its log.
+func (m *Match) PreviousLine() Position {
+	if m.Line == 1 && m.Rotation != nil {
+		return *m.Rotation
+	}
+	return Position{Source: m.Source, Line: m.Line - 1}
+}
+
 // Coincides reports whether two lines were logged at the same time or, without timestamps, close together.
 func (m *Match) Coincides(o *Match) bool {
 	if m.At.IsZero() || o.At.IsZero() {

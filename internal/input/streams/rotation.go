@@ -98,3 +98,11 @@ func compareRotated(a, b string) int {
 func (plan *Plan) OldestFirst() []*Piece {
 	return slices.SortedStableFunc(slices.Values(plan.Pieces), byRotation)
 }
+
+// IsContinued reports whether a newer file has more lines of a log in the source.
+func (plan *Plan) IsContinued(source string) bool {
+	return slices.ContainsFunc(plan.Pieces, func(newer *Piece) bool {
+		isOlder := func(p *Piece) bool { return p.IsInOlderFile(newer) }
+		return newer.SourceLines > 0 && slices.ContainsFunc(plan.bySource[source], isOlder)
+	})
+}

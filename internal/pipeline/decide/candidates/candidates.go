@@ -86,14 +86,13 @@ func endsCommand(s *finding.Scope, m *event.Match) bool {
 	return len(s.Of(judge.CommandFact)) > 0 && rules.HasErrorPrefix(m.Text) && judge.IsCommandOutput(s, m)
 }
 
-// endsInput reports whether m is a command's error and the last line of its source, as when it was pasted without the
+// endsInput reports whether m is a command's error and the last line of its log, as when it was pasted without the
 // command line. "ERROR:" is not enough, because applications label their own log lines that way.
 func endsInput(s *finding.Scope, m *event.Match) bool {
 	if len(s.Of(judge.CommandFact)) > 0 || !rules.HasErrorPrefix(m.Text) || strings.HasPrefix(m.Text, "ERROR:") {
 		return false
 	}
-	source := s.Source(m.Source)
-	return m.Line >= source.Lines-source.Blank
+	return s.EndsLog(m.Position())
 }
 
 // bestSignatures returns the most specific signature of each line. A bug that its build cannot have comes last.
@@ -131,23 +130,23 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 // the trace's signature in best. A recovered panic is logged on a line of its own, which is better evidence than
 // "goroutine 7 [running]:".
 func stackHeaders(s *finding.Scope, best map[event.Position]*rules.Signature) map[event.Position]*event.Match {
-	by := map[event.Position]*rules.Signature{}
+	traces := map[event.Position]event.Position{} // by the line before
 	for _, m := range s.Matches {
 		if !rules.IsStackDump(m.Text) {
 			continue
 		}
 		if sig := best[m.Position()]; sig != nil && len(sig.Frames) > 0 {
-			by[event.Position{Source: m.Source, Line: m.Line - 1}] = sig
+			traces[m.PreviousLine()] = m.Position()
 		}
 	}
-	if len(by) == 0 {
+	if len(traces) == 0 {
 		return nil
 	}
 	heads := map[event.Position]*event.Match{}
 	for _, m := range s.Matches {
-		if sig := by[m.Position()]; sig != nil {
-			best[m.Position()] = sig
-			heads[event.Position{Source: m.Source, Line: m.Line + 1}] = m
+		if trace, ok := traces[m.Position()]; ok {
+			best[m.Position()] = best[trace]
+			heads[trace] = m
 		}
 	}
 	return heads

@@ -106,6 +106,12 @@ func (s *Scope) Source(name string) *diagnosis.Source {
 	return &diagnosis.Source{}
 }
 
+// EndsLog reports whether a line is the last of its log. That of a rotated file is not, unless the newer ones are empty.
+func (s *Scope) EndsLog(line event.Position) bool {
+	source := s.Source(line.Source)
+	return line.Line >= source.Lines-source.Blank && !s.History.Plan.IsContinued(line.Source)
+}
+
 // Parse parses a record again, since a match keeps only its text.
 func Parse(text string) *event.Event {
 	return rules.ParseRecord(text, func(text string, emit func(*event.Event)) {

@@ -47,7 +47,7 @@ func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 	last := j.Source(g.End.Source)
 	isOurPlainOutput := func() bool { return g.Loose && (last.UsableEvents() > 0 || j.Rules.ProgramIn(g.Text) != "") }
 	ours := g.Program != "" || isOurPlainOutput()
-	return ours && rules.HasErrorPrefix(g.Text) && g.End.Line >= last.Lines-last.Blank
+	return ours && rules.HasErrorPrefix(g.Text) && j.EndsLog(g.End)
 }
 
 // spanAround returns the start and the end of the log that has the message of g.
