@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // rotationSuffix matches what log rotation appends to a name: ctrl.log.1, ctrl.log.2.gz, ctrl.log.old,
@@ -105,4 +107,24 @@ func (plan *Plan) IsContinued(source string) bool {
 		isOlder := func(p *Piece) bool { return p.IsInOlderFile(newer) }
 		return newer.SourceLines > 0 && slices.ContainsFunc(plan.bySource[source], isOlder)
 	})
+}
+
+// CountByLog returns one source for the rotated files of each log, with the sums of their line counts. It has the name
+// of the first of them.
+func CountByLog(sources []diagnosis.Source) []diagnosis.Source {
+	var logs []diagnosis.Source
+	index := map[string]int{}
+	for i := range sources {
+		s, stem := &sources[i], RotationStem(sources[i].Name)
+		if _, ok := index[stem]; !ok {
+			index[stem] = len(logs)
+			logs = append(logs, diagnosis.Source{Name: s.Name})
+		}
+		sum := &logs[index[stem]]
+		sum.Lines += s.Lines
+		sum.Events += s.Events
+		sum.Continuation += s.Continuation
+		sum.Unparsed += s.Unparsed
+	}
+	return logs
 }

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
 	"zlog/internal/model/nodes"
 	"zlog/parser"
 )
@@ -46,7 +47,7 @@ func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches in
 func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var names []string
 	var unparsed, lines int
-	for _, s := range sources {
+	for _, s := range streams.CountByLog(sources) {
 		// A finding can also rest on a line that no format parses, so a long source counts without any records.
 		if s.MostlyUnparsed() || s.Events == 0 && s.Unparsed > max(s.Continuation, maxExcerptRecords) {
 			names = append(names, filepath.Base(s.Name))

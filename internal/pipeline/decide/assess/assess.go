@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
 )
@@ -109,7 +110,10 @@ func inputReason(r *diagnosis.Result) diagnosis.Reason {
 		lines += s.Lines
 		records += s.UsableEvents()
 		failed = failed || s.Error != ""
-		unreliable = unreliable || s.MostlyUnparsed() || slices.Contains(s.Lost, parser.IncompleteLine)
+		unreliable = unreliable || slices.Contains(s.Lost, parser.IncompleteLine)
+	}
+	for _, log := range streams.CountByLog(r.Sources) {
+		unreliable = unreliable || log.MostlyUnparsed()
 	}
 	isProblem := func(d diagnosis.Diagnosis) bool { return d.Severity.Rank() >= diagnosis.Warning.Rank() }
 	switch {
