@@ -147,6 +147,11 @@ func Sample(ms []*Match) []*Match {
 	return []*Match{ms[0], ms[1], ms[2], ms[len(ms)-1]}
 }
 
+// IsInFileAfter reports whether m is in the rotated file that continues that of earlier.
+func (m *Match) IsInFileAfter(earlier *Match) bool {
+	return m.Rotation != nil && m.Rotation.Source == earlier.Source
+}
+
 // PreviousLine returns the position of the line before m, which may be in an older file of its log.
 func (m *Match) PreviousLine() Position {
 	if m.Line == 1 && m.Rotation != nil {
@@ -172,7 +177,7 @@ func (m *Match) Follows(earlier *Match) bool {
 func (m *Match) isJustAfter(earlier *Match) bool {
 	distance := m.Line - earlier.Line
 	if m.Source != earlier.Source {
-		if m.Rotation == nil || m.Rotation.Source != earlier.Source {
+		if !m.IsInFileAfter(earlier) {
 			return false
 		}
 		distance += m.Rotation.Line

@@ -272,7 +272,7 @@ func (n *Node) collectMatches() {
 	n.Significant = filterSignificant(n.Matches)
 }
 
-// breakLastMatchTieByText moves the last match into text order among those with the same signature, source and time.
+// breakLastMatchTieByText moves the last match into text order among those with the same signature, log and time.
 // Log stores do not preserve the order of simultaneous lines, and the choice of evidence must not depend on it. Lines
 // with different signatures keep their order, as do lines with whole-second timestamps.
 func breakLastMatchTieByText(ms []*event.Match) {
@@ -282,7 +282,7 @@ func breakLastMatchTieByText(ms []*event.Match) {
 	}
 	for i := at - 1; i >= 0 && ms[i].At.Equal(ms[at].At); i-- {
 		a, b := ms[i], ms[at]
-		if a.Signature != b.Signature || a.Source != b.Source {
+		if a.Signature != b.Signature || a.Source != b.Source && !b.IsInFileAfter(a) {
 			continue
 		}
 		if a.Text <= b.Text {
@@ -290,8 +290,8 @@ func breakLastMatchTieByText(ms []*event.Match) {
 		}
 		if a.Seq < b.Seq { // already swapped if a history was built before
 			a.Seq, b.Seq = b.Seq, a.Seq
-			a.Silence, b.Silence = b.Silence, a.Silence // the silence precedes the first of them
 		}
+		a.Silence, b.Silence = 0, max(a.Silence, b.Silence) // the silence precedes the first of them
 		ms[i], ms[at] = b, a
 		at = i
 	}
