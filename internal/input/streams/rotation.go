@@ -70,6 +70,28 @@ func (plan *Plan) sumClockSteps() {
 	}
 }
 
+// spreadMixed marks all pieces of a rotated log as Mixed if the executable changes more than once in it, as in that of a
+// quickstart. One file alone may show a single change, which looks like two logs that were concatenated.
+func (plan *Plan) spreadMixed() {
+	previous, changes, isRotated := map[Log]*Piece{}, map[Log]int{}, map[Log]bool{}
+	for _, p := range plan.OldestFirst() {
+		if p.Host != "" || p.Process == "" {
+			continue
+		}
+		before := cmp.Or(previous[p.Log], p)
+		previous[p.Log] = p
+		isRotated[p.Log] = isRotated[p.Log] || before.Source != p.Source
+		if p.Mixed {
+			changes[p.Log] += 2
+		} else if before.Process != p.Process {
+			changes[p.Log]++
+		}
+	}
+	for _, p := range plan.Pieces {
+		p.Mixed = p.Mixed || isRotated[p.Log] && changes[p.Log] > 1
+	}
+}
+
 // IsInOlderFile reports whether p and o are pieces of one log, and the name of p's file makes it the older one.
 func (p *Piece) IsInOlderFile(o *Piece) bool { return p.Log == o.Log && byRotation(p, o) < 0 }
 

@@ -70,6 +70,7 @@ func Arrange(sources []diagnosis.Source, overlaps Overlaps) *Plan {
 	for _, p := range plan.Pieces {
 		overlaps.trim(p)
 	}
+	plan.spreadMixed()
 	for _, pieces := range plan.bySource {
 		plan.followCuts(pieces)
 	}
