@@ -48,6 +48,7 @@ type candidate struct {
 	source *diagnosis.Source
 	edge   *edge
 	rank   int
+	log    []*candidate // all streams of its log, in any source
 }
 
 // FindOverlaps compares the streams of the sources. Timestamps alone are not enough, since two nodes can be busy at the
@@ -144,8 +145,12 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 		})
 	}
 	all := slices.Concat(originals, copies)
+	byLog := map[Log][]*candidate{}
+	for _, c := range all {
+		byLog[c.Log] = append(byLog[c.Log], c)
+	}
 	for i, c := range all {
-		c.rank = i
+		c.rank, c.log = i, byLog[c.Log]
 	}
 	return all
 }
@@ -178,6 +183,9 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	mayBeCoincidence := shared == kept.Records && c.Fingerprint.Coarse
 	if !mostMatch && (shared == 0 || mayBeCoincidence) {
 		return
+	}
+	if !isNamedAlike(c, kept) && !c.comparesByTime(kept) && (c.differsFromRestOf(kept) || kept.differsFromRestOf(c)) {
+		return // peers log the same lines for a while, and one of their logs was rotated just then
 	}
 	// Two nodes that log the same lines do so over the same period.
 	staggered := isNamedAlike(c, kept) && !(c.First.Equal(kept.First) && c.Last.Equal(kept.Last))
@@ -220,6 +228,19 @@ func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bo
 		return true
 	}
 	return matching >= denser-1 && !diverge(a.Head, b.Head)
+}
+
+// differsFromRestOf reports whether another rotated file of the log of o covers some of the period of c with other lines.
+func (c *candidate) differsFromRestOf(o *candidate) bool {
+	return slices.ContainsFunc(o.log, func(rest *candidate) bool {
+		a, b := c.Fingerprint, rest.Fingerprint
+		if rest.Source == o.Source || !overlapInTime(c.Piece, rest.Piece) || min(len(a.Samples), len(b.Samples)) == 0 {
+			return false
+		}
+		sparser, _ := commonSeconds(a, b, 1)
+		matching, _ := compareSamples(a, b, 1)
+		return matching*100 < minMatchingPercent*sparser
+	})
 }
 
 func (c *candidate) isWithin(o *candidate) bool {
