@@ -166,21 +166,116 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 	}
 }
 
-// The newer file is read first, because its name sorts first. Timestamps in whole seconds then do not order the lines
-// on both sides of the cut, and an election would seem to be won before the leader was lost.
-func TestInput_RotationWithinOneSecond(t *testing.T) {
-	t.Parallel()
-	logs := logsIn(t, "testdata/logs/frozen-follower-text-v2.0.3")
-	want := diagnoseJSON(t, "", logs...)
-	rotated := t.TempDir()
-	for _, log := range logs {
-		name, data := readLog(t, log)
-		lines := strings.SplitAfter(string(data), "\n")
-		isElected := func(line string) bool { return strings.Contains(line, "entering leader state") }
-		rotate(t, filepath.Join(rotated, name), lines, max(0, slices.IndexFunc(lines, isElected)))
+// describeExactly returns what a rotation must not change: the verdict, and the headline, times and count of each finding.
+func describeExactly(r *diagnosis.Result) string {
+	text := describeDecision(r)
+	for _, d := range r.Diagnoses {
+		text += fmt.Sprintf("%s on %v from %v until %v, %d lines\n", d.Headline, d.Nodes, d.From.Time, d.Until.Time, d.Count)
 	}
-	got := diagnoseJSON(t, "", rotated)
-	if a, b := describeDecision(got), describeDecision(want); a != b {
-		t.Errorf("got\n%s\nwant\n%s", a, b)
+	return text
+}
+
+// In each case, the meaning of a line depends on the lines before it.
+func TestInput_RotationKeepsContextOfLine(t *testing.T) {
+	t.Parallel()
+	controller := func(at, level, file, msg string) string {
+		return fmt.Sprintf(`{"file":"github.com/openziti/ziti/%s:1","level":%q,"msg":%q,"time":"2026-05-20T09:%sZ"}`+"\n",
+			file, level, msg, at)
+	}
+	tick := func(at string) string { return controller(at, "info", "controller/network/network.go", "tick") }
+	tunneler := func(pid int, uptime float64, level, text string) string {
+		return fmt.Sprintf("(%d)[%13.3f] %7s %s\n", pid, uptime, level, text)
+	}
+	startup := func(pid int, at string) []string {
+		return []string{
+			"About to run tunnel service... ziti-edge-tunnel\n",
+			tunneler(pid, 0, "INFO", "ziti-sdk:utils.c:200 ziti_log_set_level() set log level: root=3/INFO"),
+			tunneler(pid, 0, "INFO", "ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @gabc980ea(HEAD) starting at (2026-05-20T09:"+at+")"),
+			tunneler(pid, 0, "INFO", "tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)"),
+		}
+	}
+	connected := tunneler(4100, 0.1, "INFO", "tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller")
+	healthy := append(startup(4100, "00:00.100"), connected)
+	aborted := append(startup(4100, "00:00.100"),
+		tunneler(4100, 0.1, "WARN", "ziti-sdk:ziti.c:2161 version_pre_auth_cb() ztx[1] failed to get controller version: CONTROLLER_UNAVAILABLE/software caused connection abort"),
+		tunneler(4100, 0.1, "INFO", "ziti-sdk:ziti_ctrl.c:182 ctrl_resp_cb() ctrl[https://ctrl.example:1280] attempting to switch endpoint"))
+	var restarts []string
+	for i := range 8 {
+		healthy = append(healthy, tunneler(4100, float64(100*(i+1)), "INFO", "ziti-edge-tunnel:ziti-edge-tunnel.c:467 on_event() ztx[anna.json] context event : status is OK"))
+		aborted = append(aborted, tunneler(4100, 0.1+float64(30*i), "WARN", "ziti-sdk:ziti_ctrl.c:604 ctrl_next_ep() ctrl[https://ctrl.example:1280] no controllers are online"))
+	}
+	for i := range 5 {
+		restarts = append(append(restarts, startup(4100+i, fmt.Sprintf("%02d:00.100", i))...),
+			tunneler(4100+i, 0.005, "WARN", "ziti-edge-tunnel:instance.c:53 find_tunnel_identity() Identity ztx[anna.json] is not loaded yet or already removed."))
+	}
+	failure := controller("00:02.500", "error", "controller/network/network.go", "the widget is askew")
+	for _, tc := range []struct {
+		name, want string
+		lines      []string
+	}{
+		{"a shared library's error that is a router's finding", "healthy\n", []string{
+			tick("00:00.100"), tick("00:01.100"),
+			controller("00:02.100", "error", "common/router_data_model.go", "could not apply change set"),
+			tick("00:03.100"), tick("20:00.100"),
+		}},
+		{"one line twice in a millisecond", "2 lines", []string{tick("00:00.100"), tick("00:01.100"), failure, failure, tick("00:03.100")}},
+		{"a banner before the first record", "healthy\n", healthy},
+		{"a cause in the line before the failure", "TLS handshake", aborted},
+		{"a record before the line with the date", "identity-never-loads", restarts},
+	} {
+		decide := func(cut int) string {
+			dir := t.TempDir()
+			rotate(t, filepath.Join(dir, "node.log"), tc.lines, cut)
+			return describeExactly(diagnoseJSON(t, "", dir))
+		}
+		want := decide(0)
+		if !strings.Contains(want, tc.want) {
+			t.Errorf("%s: %swant %s", tc.name, want, tc.want)
+		}
+		for cut := 1; cut < len(tc.lines); cut++ {
+			if got := decide(cut); got != want {
+				t.Errorf("%s, rotated after line %d:\n%swant:\n%s", tc.name, cut, got, want)
+			}
+		}
+	}
+}
+
+// Only a few lines of plain text count as a banner.
+func TestInput_UnrecognizedRotatedFileIsNotHealthy(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for _, log := range logsIn(t, "testdata/logs/healthy-join") {
+		name, data := readLog(t, log)
+		rotate(t, filepath.Join(dir, name), []string{strings.Repeat("lorem ipsum dolor\n", 6), string(data)}, 1)
+	}
+	if r := diagnoseJSON(t, "", dir); r.Verdict != diagnosis.NotAssessable {
+		t.Errorf("verdict %s, want %s", r.Verdict, diagnosis.NotAssessable)
+	}
+}
+
+func TestInput_RotationAtDecidingLine(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		name, dir string
+		text      string // each log is cut before its first line with this text
+		after     int    // or this many lines later
+	}{
+		// The newer file is read first, because its name sorts first. An election would seem to be won before the
+		// leader was lost.
+		{"within a timestamp in whole seconds", "logs/frozen-follower-text-v2.0.3", "entering leader state", 0},
+		{"after the first line", "logs/quorum-loss", "", 1},
+		{"before systemd's lines about a shutdown", "networks/partial-upgrade", "Deactivated successfully", 0},
+	} {
+		logs, rotated := logsIn(t, filepath.Join("testdata", tc.dir)), t.TempDir()
+		for _, log := range logs {
+			name, data := readLog(t, log)
+			lines := strings.SplitAfter(string(data), "\n")
+			cut := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, tc.text) })
+			rotate(t, filepath.Join(rotated, name), lines, max(0, cut+tc.after))
+		}
+		got, want := describeExactly(diagnoseJSON(t, "", rotated)), describeExactly(diagnoseJSON(t, "", logs...))
+		if got != want {
+			t.Errorf("%s:\n%swant:\n%s", tc.name, got, want)
+		}
 	}
 }

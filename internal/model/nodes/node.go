@@ -239,7 +239,7 @@ func (n *Node) collectMatches() {
 	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.Streams {
 		first, last := st.SteadySpan()
-		overlapping = overlapping || first.Before(latest)
+		overlapping = overlapping || latest.Sub(first) > streams.Jitter
 		latest = event.Later(latest, last)
 		for _, m := range st.Matches {
 			m.Node = n.Name
