@@ -230,6 +230,7 @@ func (n *Node) finalState() string {
 // can be logged about 100ms out of order, so a match moves ahead of earlier lines that are up to two seconds newer.
 func (n *Node) collectMatches() {
 	var latest time.Time
+	var times timeRefiner
 	all := 0
 	for _, st := range n.Streams {
 		all += len(st.Matches)
@@ -243,8 +244,9 @@ func (n *Node) collectMatches() {
 		latest = event.Later(latest, last)
 		for _, m := range st.Matches {
 			m.Node = n.Name
-			m.At = m.Time.Add(-n.Offset)
-			m.LastAt = m.Last.Add(-n.Offset)
+			at := times.refine(m.Time)
+			m.At = at.Add(-n.Offset)
+			m.LastAt = event.Later(at, m.Last).Add(-n.Offset)
 			if m.Effect == effect.LinesDropped {
 				n.Dropped = append(n.Dropped, m)
 			}
@@ -270,6 +272,21 @@ func (n *Node) collectMatches() {
 		slices.SortStableFunc(n.Matches, event.ByTime)
 	}
 	n.Significant = filterSignificant(n.Matches)
+}
+
+// A timeRefiner keeps lines in order although some have only whole seconds. In the journal, those are systemd's lines
+// and panics: an exit at 09:00:21 would otherwise precede the startup at 09:00:21.125.
+type timeRefiner struct{ lastPrecise time.Time }
+
+// refine returns the time of the next line. If that is a whole second, the line is no earlier than the last precise one
+// in that second.
+func (r *timeRefiner) refine(t time.Time) time.Time {
+	if t.Nanosecond() != 0 {
+		r.lastPrecise = t
+	} else if t.Equal(r.lastPrecise.Truncate(time.Second)) {
+		return r.lastPrecise
+	}
+	return t
 }
 
 // breakLastMatchTieByText moves the last match into text order among those with the same signature, log and time.
