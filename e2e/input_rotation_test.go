@@ -140,13 +140,12 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 	for _, tc := range []struct {
 		name, file, finding string
 		lines               []string
-		ambiguous           int // a cut at which no file has the step of the clock, so that only the times count
 	}{
-		{"a clock that was set back", "router.log", "router-restarted", clock, 3},
-		{"an unknown message that repeats", "router.log", "unknown-", unknown, 0},
+		{"a clock that was set back", "router.log", "router-restarted", clock},
+		{"an unknown message that repeats", "router.log", "unknown-", unknown},
 		{"warnings that look like a search result in each half", "router.log", "excerpt false",
-			append([]string{router(0, "info", "tick")}, noisy...), 0},
-		{"a log of Ziti Desktop Edge", "ziti-tunneler.log.202605200000.log", "ongoing", desktop, 0},
+			append([]string{router(0, "info", "tick")}, noisy...)},
+		{"a log of Ziti Desktop Edge", "ziti-tunneler.log.202605200000.log", "ongoing", desktop},
 	} {
 		decide := func(cut int) string {
 			dir := t.TempDir()
@@ -159,7 +158,7 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 			t.Errorf("%s: %swant %s", tc.name, want, tc.finding)
 		}
 		for cut := 1; cut < len(tc.lines); cut++ {
-			if got := decide(cut); got != want && cut != tc.ambiguous {
+			if got := decide(cut); got != want {
 				t.Errorf("%s, rotated after line %d:\n%swant:\n%s", tc.name, cut, got, want)
 			}
 		}

@@ -36,13 +36,13 @@ type Stream struct {
 	LastRun    Run  `json:"last_run,omitzero"` // at its last line, if the start is known
 }
 
-// LastRecord returns the time of the last record, to the millisecond. Unlike Last, it ignores the lines of a supervisor
-// such as systemd, unless s was restored from saved state.
-func (s *Stream) LastRecord() time.Time {
+// RecordSpan returns the times of the first and the last record, to the millisecond. Unlike First and Last, it ignores
+// the lines of a supervisor such as systemd, unless s was restored from saved state.
+func (s *Stream) RecordSpan() (first, last time.Time) {
 	if len(s.Fingerprint.Head) == 0 || s.Last.IsZero() {
-		return s.Last
+		return s.First, s.Last
 	}
-	return time.UnixMilli(s.Fingerprint.End.Time).UTC()
+	return time.UnixMilli(s.Fingerprint.Head[0].Time).UTC(), time.UnixMilli(s.Fingerprint.End.Time).UTC()
 }
 
 // DumpEnds holds the parts of crash dumps at the ends of a stream.

@@ -115,8 +115,5 @@ func coverSamePeriod(p, previous *Piece) bool {
 	return p.First.Sub(previous.First).Abs() <= tolerance || p.Last.Sub(previous.Last).Abs() <= tolerance
 }
 
-// followsClockStep reports whether the clock was set back by more than minReportedStep just before p.
-func (p *Piece) followsClockStep() bool { return p.Resumes && p.stepBack() > minReportedStep }
-
 // stepBack returns how far time steps back at the cut before p, which must have one.
 func (p *Piece) stepBack() time.Duration { return p.Cut.From.Sub(p.Cut.To) }

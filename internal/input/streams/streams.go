@@ -42,6 +42,8 @@ type Piece struct {
 	// set back, or the lines are out of order.
 	Resumes bool
 	Repeat  bool // other pieces have all of its lines
+	// Step is set if the clock was set back by more than minReportedStep just before the piece.
+	Step *diagnosis.Cut
 	// SetBack is how far the clock had been set back, in this file and the older files of the log, before the piece.
 	SetBack time.Duration
 }
@@ -76,7 +78,7 @@ func Arrange(sources []diagnosis.Source, overlaps Overlaps) *Plan {
 	}
 	plan.separateProcesses()
 	plan.joinOverlapping()
-	plan.sumClockSteps()
+	plan.findClockSteps()
 	return plan
 }
 
@@ -131,10 +133,10 @@ func (plan *Plan) Annotate(sources []diagnosis.Source) {
 					src.Repeats = cmp.Or(src.Repeats, o.kept.Source)
 				}
 			}
-			if p.followsClockStep() {
+			if step := p.Step; step != nil {
 				src.Gaps = append(slices.Clip(src.Gaps), diagnosis.Gap{
-					From: diagnosis.Time{Time: p.Cut.From}, To: diagnosis.Time{Time: p.Cut.To},
-					Reason: fmt.Sprintf("clock goes back by %s", p.stepBack().Round(time.Second)),
+					From: diagnosis.Time{Time: step.From}, To: diagnosis.Time{Time: step.To},
+					Reason: fmt.Sprintf("clock goes back by %s", step.From.Sub(step.To).Round(time.Second)),
 				})
 			}
 		}

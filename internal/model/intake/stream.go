@@ -149,7 +149,8 @@ func (s *Stream) continueTime(last time.Time) {
 // continueSilence gives the first record of s the silence since the last record of the previous piece. As within a
 // file, the lines of a supervisor do not end a silence.
 func (s *Stream) continueSilence(previous *Stream) {
-	first, last := s.Pieces[0], previous.Pieces[len(previous.Pieces)-1].LastRecord()
+	first := s.Pieces[0]
+	_, last := previous.Pieces[len(previous.Pieces)-1].RecordSpan()
 	for _, m := range s.Matches {
 		isFirst := m.Line == first.FirstLine && m.Stream == first.ID
 		onOneClock := !last.IsZero() && event.HasDate(last) == event.HasDate(m.Time)
