@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -161,6 +162,23 @@ func TestRotation_PeersWithSameLinesStayApart(t *testing.T) {
 	}
 	if r := diagnoseJSON(t, "", dir); len(r.Nodes) != 2 {
 		t.Errorf("%swant two nodes", describeExactly(r))
+	}
+}
+
+// A log is given twice: in rotated files, and whole under another name.
+func TestRotation_CopyStillCountsOnce(t *testing.T) {
+	t.Parallel()
+	logs, dir := logsIn(t, "testdata/logs/quorum-loss"), t.TempDir()
+	for i, log := range logs {
+		name, data := readLog(t, log)
+		lines := strings.SplitAfter(string(data), "\n")
+		rotate(t, filepath.Join(dir, name), lines, len(lines)/2)
+		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("export%d.log", i)), data, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, want := describeExactly(diagnoseJSON(t, "", dir)), describeExactly(diagnoseJSON(t, "", logs...)); got != want {
+		t.Errorf("%swant:\n%s", got, want)
 	}
 }
 

@@ -48,7 +48,7 @@ type candidate struct {
 	source *diagnosis.Source
 	edge   *edge
 	rank   int
-	log    []*candidate // all streams of its log, in any source
+	log    *rotatedLog
 }
 
 // FindOverlaps compares the streams of the sources. Timestamps alone are not enough, since two nodes can be busy at the
@@ -145,13 +145,10 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 		})
 	}
 	all := slices.Concat(originals, copies)
-	byLog := map[Log][]*candidate{}
-	for _, c := range all {
-		byLog[c.Log] = append(byLog[c.Log], c)
-	}
 	for i, c := range all {
-		c.rank, c.log = i, byLog[c.Log]
+		c.rank = i
 	}
+	groupRotated(all)
 	return all
 }
 
@@ -184,8 +181,8 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	if !mostMatch && (shared == 0 || mayBeCoincidence) {
 		return
 	}
-	if !isNamedAlike(c, kept) && !c.comparesByTime(kept) && (c.differsFromRestOf(kept) || kept.differsFromRestOf(c)) {
-		return // peers log the same lines for a while, and one of their logs was rotated just then
+	if !isNamedAlike(c, kept) && !c.comparesByTime(kept) && c.log.differsFrom(kept.log) {
+		return // peers log the same lines for a while, which may be all that two rotated files have in common
 	}
 	// Two nodes that log the same lines do so over the same period.
 	staggered := isNamedAlike(c, kept) && !(c.First.Equal(kept.First) && c.Last.Equal(kept.Last))
@@ -228,19 +225,6 @@ func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bo
 		return true
 	}
 	return matching >= denser-1 && !diverge(a.Head, b.Head)
-}
-
-// differsFromRestOf reports whether another rotated file of the log of o covers some of the period of c with other lines.
-func (c *candidate) differsFromRestOf(o *candidate) bool {
-	return slices.ContainsFunc(o.log, func(rest *candidate) bool {
-		a, b := c.Fingerprint, rest.Fingerprint
-		if rest.Source == o.Source || !overlapInTime(c.Piece, rest.Piece) || min(len(a.Samples), len(b.Samples)) == 0 {
-			return false
-		}
-		sparser, _ := commonSeconds(a, b, 1)
-		matching, _ := compareSamples(a, b, 1)
-		return matching*100 < minMatchingPercent*sparser
-	})
 }
 
 func (c *candidate) isWithin(o *candidate) bool {
