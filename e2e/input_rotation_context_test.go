@@ -165,6 +165,45 @@ func TestRotation_PeersWithSameLinesStayApart(t *testing.T) {
 	}
 }
 
+// The lines of the follower are also in the leader's log, where they were written in the same millisecond.
+func TestRotation_FollowerIsNoSelectionFromLeader(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		name     string
+		hasHosts bool
+		ownLine  string
+		nodes    int
+	}{
+		{"the lines name different hosts", true, "", 2},
+		{"the follower has a line of its own", false, controllerTick("09:30.100"), 2},
+		{"a search result", false, "", 1},
+	} {
+		var leader, follower []string
+		for i := range 20 {
+			at := fmt.Sprintf("%02d:00", i)
+			prefix := func(host string) string {
+				if !tc.hasHosts {
+					return ""
+				}
+				return "May 20 09:" + at + " " + host + " ziti[4100]: "
+			}
+			leader = append(leader, prefix("ctrl1")+controllerTick(at+".100"))
+			if i%2 == 1 {
+				follower = append(follower, prefix("ctrl2")+controllerTick(at+".100"))
+			}
+		}
+		follower = slices.Insert(follower, 5, tc.ownLine)
+		for _, cut := range []int{0, 7} {
+			dir := t.TempDir()
+			rotate(t, filepath.Join(dir, "ctrl1.log"), leader, 2*cut)
+			rotate(t, filepath.Join(dir, "ctrl2.log"), follower, cut)
+			if r := diagnoseJSON(t, "", dir); max(1, len(r.Nodes)) != tc.nodes {
+				t.Errorf("%s, rotated after line %d:\n%swant %d nodes", tc.name, cut, describeExactly(r), tc.nodes)
+			}
+		}
+	}
+}
+
 // A log is given twice: in rotated files, and whole under another name.
 func TestRotation_CopyStillCountsOnce(t *testing.T) {
 	t.Parallel()

@@ -48,7 +48,7 @@ type candidate struct {
 	source *diagnosis.Source
 	edge   *edge
 	rank   int
-	log    *rotatedLog
+	whole  *wholeLog
 }
 
 // FindOverlaps compares the streams of the sources. Timestamps alone are not enough, since two nodes can be busy at the
@@ -148,7 +148,7 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 	for i, c := range all {
 		c.rank = i
 	}
-	groupRotated(all)
+	joinRotated(all)
 	return all
 }
 
@@ -181,7 +181,7 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	if !mostMatch && (shared == 0 || mayBeCoincidence) {
 		return
 	}
-	if !isNamedAlike(c, kept) && !c.comparesByTime(kept) && c.log.differsFrom(kept.log) {
+	if !isNamedAlike(c, kept) && !c.comparesByTime(kept) && c.whole.differsFrom(kept.whole) {
 		return // peers log the same lines for a while, which may be all that two rotated files have in common
 	}
 	// Two nodes that log the same lines do so over the same period.
@@ -220,11 +220,29 @@ func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bo
 	if conflict || matching < required || matching*100 < minMatchingPercent*sparser {
 		return false
 	}
-	// Peers log many of the same lines. Only precise times can show that one log is a selection from the other.
-	if byTime || !a.Coarse && c.isWithin(kept) {
+	if byTime || c.mayBeSelectionFrom(kept) {
 		return true
 	}
 	return matching >= denser-1 && !diverge(a.Head, b.Head)
+}
+
+// mayBeSelectionFrom reports whether c can consist of lines of o, as a search result does. Most of a quiet follower's
+// lines are also in the log of its leader, so this needs precise times, and c must have no second that o lacks.
+func (c *candidate) mayBeSelectionFrom(o *candidate) bool {
+	if c.Fingerprint.Coarse || !c.isWithin(o) || c.namesOtherHostThan(o) {
+		return false
+	}
+	seconds := make(map[int64]bool, len(o.Fingerprint.Samples))
+	for _, s := range o.Fingerprint.Samples {
+		seconds[s.Time/1000] = true
+	}
+	return !slices.ContainsFunc(c.Fingerprint.Samples, func(s diagnosis.FingerprintSample) bool {
+		return s.Time/1000%o.Fingerprint.Stride == 0 && !seconds[s.Time/1000]
+	})
+}
+
+func (c *candidate) namesOtherHostThan(o *candidate) bool {
+	return c.Host != "" && o.Host != "" && c.Host != o.Host
 }
 
 func (c *candidate) isWithin(o *candidate) bool {
