@@ -258,7 +258,7 @@ func (c *candidate) startsWithEndOf(earlier *candidate) int {
 	if !hasEnd || earlier.First.Sub(c.First) > Jitter || !isNamedAlike(c, earlier) {
 		return 0
 	}
-	if earlier.IsInOlderFile(c.Piece) && generation.MatchString(earlier.Source) && c.First.Equal(earlier.Last) {
+	if earlier.IsInOlderFile(c.Piece) && earlier.age > 0 && c.First.Equal(earlier.Last) {
 		return 0 // logrotate repeats no lines, but a process can log the same line twice in one instant
 	}
 	all := earlier.Fingerprint.Head

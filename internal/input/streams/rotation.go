@@ -59,25 +59,20 @@ func (p *Piece) IsInOlderFile(o *Piece) bool { return p.Log == o.Log && byRotati
 
 // byRotation orders the pieces of one log by the age of their files, oldest first.
 func byRotation(a, b *Piece) int {
-	return compareRotated(cmp.Or(a.File, a.Source), cmp.Or(b.File, b.Source))
+	return cmp.Or(b.age-a.age, strings.Compare(cmp.Or(a.File, a.Source), cmp.Or(b.File, b.Source)))
 }
 
-// compareRotated orders the names of the files of one log, oldest first.
-func compareRotated(a, b string) int {
-	age := func(name string) int {
-		if m := generation.FindStringSubmatch(name); m != nil {
-			n, _ := strconv.Atoi(m[1])
-			return n
-		}
-		if name == RotationStem(name) {
-			return -1
-		}
-		return 0
+// ageOf returns the number that logrotate has given a file. Without one, it is 0 for a file with another rotation
+// suffix, such as a date, and -1 for the current file.
+func ageOf(name string) int {
+	if m := generation.FindStringSubmatch(name); m != nil {
+		n, _ := strconv.Atoi(m[1])
+		return n
 	}
-	if a == b {
-		return 0
+	if name == RotationStem(name) {
+		return -1
 	}
-	return cmp.Or(age(b)-age(a), strings.Compare(a, b))
+	return 0
 }
 
 // OldestFirst returns the pieces in the order in which the files of each log were written.

@@ -46,6 +46,8 @@ type Piece struct {
 	Step *diagnosis.Cut
 	// SetBack is how far the clock had been set back, in this file and the older files of the log, before the piece.
 	SetBack time.Duration
+
+	age int // of its file; see ageOf
 }
 
 // A Plan holds the pieces of some sources.
@@ -99,7 +101,7 @@ func newPiece(source string, s diagnosis.Stream) *Piece {
 		file = path.Base(file)
 	}
 	log := Log{Device: s.Device.Key, Host: s.Host, File: RotationStem(file)}
-	return &Piece{Stream: s, Key: Key{source, s.ID}, Log: log}
+	return &Piece{Stream: s, Key: Key{source, s.ID}, Log: log, age: ageOf(cmp.Or(s.File, source))}
 }
 
 // Piece returns the piece of a stream. Of a stream that no source lists, only the names are known.
