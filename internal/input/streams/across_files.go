@@ -35,8 +35,8 @@ func stepBetweenFiles(older, newer *Piece) *diagnosis.Cut {
 	return &diagnosis.Cut{From: last, To: newer.First}
 }
 
-// spreadMixed marks all pieces of a rotated log as Mixed if the executable changes more than once in it, as in that of a
-// quickstart. One file alone may show a single change, which looks like two logs that were concatenated.
+// spreadMixed marks all pieces of a rotated log as Mixed if the executable changes more than once in it, as in
+// that of a quickstart. One file alone may show a single change, which looks like two logs that were concatenated.
 func (plan *Plan) spreadMixed() {
 	previous, changes, isRotated := map[Log]*Piece{}, map[Log]int{}, map[Log]bool{}
 	for _, p := range plan.OldestFirst() {

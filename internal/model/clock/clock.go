@@ -87,5 +87,6 @@ func (log *Log) logsDates() bool {
 
 // isDated reports whether any of the log's times has a date once it is on the common clock.
 func (log *Log) isDated() bool {
-	return slices.ContainsFunc(log.Streams, func(st *intake.Stream) bool { return event.HasDate(st.Last.Add(-log.Offset)) })
+	isDated := func(st *intake.Stream) bool { return event.HasDate(st.Last.Add(-log.Offset)) }
+	return slices.ContainsFunc(log.Streams, isDated)
 }

@@ -106,7 +106,7 @@ func (s *Scope) Source(name string) *diagnosis.Source {
 	return &diagnosis.Source{}
 }
 
-// EndsLog reports whether a line is the last of its log. That of a rotated file is not, unless the newer ones are empty.
+// EndsLog reports whether a line is the last of its log, counting the newer files of a rotation.
 func (s *Scope) EndsLog(line event.Position) bool {
 	source := s.Source(line.Source)
 	return line.Line >= source.Lines-source.Blank && !s.History.Plan.IsContinued(line.Source)
