@@ -53,6 +53,27 @@ func TestStore_TimeoutIsNeverHealthy(t *testing.T) {
 	}
 }
 
+// lossyStore is a log store that never returns the lines after from, and reports no error.
+type lossyStore timeoutStore
+
+// Lines implements logstore.Store.
+func (s *lossyStore) Lines(ctx context.Context, sel logstore.Selection) ([]logstore.Line, error) {
+	lines, err := s.memoryStore.Lines(ctx, sel)
+	return slices.DeleteFunc(lines, func(l logstore.Line) bool { return l.Time > s.from.UnixNano() }), err
+}
+
+func TestStore_ShortResponseIsNeverHealthy(t *testing.T) {
+	t.Parallel()
+	h := newMemoryStore(t, fixtureLogs(t, "healthy-join"))
+	a, f := loadStore(t, &lossyStore{h, time.Unix(0, h.lines[len(h.lines)*3/4].Time)})
+	o, err := a.Analyze(t.Context(), f.Sources, nil)
+	must(t, err)
+	if s := o.Result.Sources[0]; o.Result.Verdict != diagnosis.NotAssessable || !o.ReadFailed || len(s.Gaps) == 0 ||
+		!strings.Contains(s.Error, "that it had counted") {
+		t.Errorf("%s, error %q, gaps %v", o.Result.Verdict, s.Error, s.Gaps)
+	}
+}
+
 // Possibly rejected lines add a gap to each source and a limitation to the result, but do not change the findings.
 func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
 	t.Parallel()

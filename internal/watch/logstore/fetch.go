@@ -18,7 +18,7 @@ import (
 //
 //	span ─► Histogram ─► chunks with a bounded number of lines ─► workers ─► in order ─► Emit
 //	                        ▲                                        │
-//	                        └── split in half if too large or slow ──┘
+//	                        └─ split if too large, slow or short ────┘
 type Fetch struct {
 	Store Store
 	Sel   Selection
@@ -63,6 +63,7 @@ type fetchRun struct {
 	nodes         map[string]*NodeStats
 	missing       []MissingRange
 	stopSplitting atomic.Bool  // even the smallest chunk failed
+	staysShort    atomic.Bool  // even the smallest chunk had fewer lines than the store counted
 	timeouts      atomic.Int32 // consecutive requests that timed out
 }
 
@@ -162,27 +163,44 @@ func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, 
 
 // chunk is the time range of one request, with the number of lines expected in it.
 type chunk struct {
-	span  Span
-	lines int64
+	span    Span
+	lines   int64
+	buckets []Bucket // those within span; nil for a part of a chunk that was split by time alone
 }
 
-// splitIntoChunks divides s into chunks of about maxLines lines each, according to the histogram.
+// splitIntoChunks divides s into chunks of about maxLines lines each, according to the histogram. It never divides
+// a bucket, so that the lines of each chunk can be compared with its counts.
 func splitIntoChunks(s Span, buckets []Bucket, maxLines int64) []chunk {
 	var out []chunk
 	c := chunk{span: Span{From: s.From}}
-	for _, b := range buckets {
-		if c.lines > 0 && c.lines+b.Count > maxLines && b.First.After(c.span.From) {
-			c.span.To = b.First
+	for len(buckets) > 0 {
+		n, lines := leadingOverlap(buckets)
+		start := buckets[0].First.Add(-buckets[0].Margin)
+		if c.lines > 0 && c.lines+lines > maxLines && start.After(c.span.From) {
+			c.span.To = start
 			out = append(out, c)
-			c = chunk{span: Span{From: b.First}}
+			c = chunk{span: Span{From: start}}
 		}
-		c.lines += b.Count
+		c.lines, c.buckets, buckets = c.lines+lines, append(c.buckets, buckets[:n]...), buckets[n:]
 	}
 	if c.lines == 0 {
 		return out
 	}
 	c.span.To = s.To
 	return append(out, c)
+}
+
+// leadingOverlap returns how many of the first buckets overlap in time, as those of several nodes do, and their number
+// of lines.
+func leadingOverlap(buckets []Bucket) (n int, lines int64) {
+	var end time.Time
+	for _, b := range buckets {
+		if n > 0 && b.First.Add(-b.Margin).After(end) {
+			break
+		}
+		n, lines, end = n+1, lines+b.Count, later(end, b.Last.Add(b.Margin))
+	}
+	return n, lines
 }
 
 // chunkResult is the outcome of fetching a chunk.
@@ -248,7 +266,7 @@ func (r *fetchRun) fetchCached(ctx context.Context, c chunk) chunkResult {
 	if ls, ok := r.Cache.load(c.span); ok {
 		return chunkResult{chunk: c, lines: ls}
 	}
-	g := r.fetchChunk(ctx, c)
+	g := r.fetchCounted(ctx, c)
 	if g.err == nil {
 		r.Cache.save(c.span, g.lines)
 	}
@@ -301,8 +319,8 @@ var queryTooLarge = regexp.MustCompile(`limit|[Tt]oo many buckets|too big time r
 
 func (r *fetchRun) fetchHalves(ctx context.Context, c chunk) chunkResult {
 	mid := c.span.From.Add(c.span.To.Sub(c.span.From) / 2)
-	a := r.fetchChunk(ctx, chunk{Span{c.span.From, mid}, c.lines / 2})
-	b := r.fetchChunk(ctx, chunk{Span{mid, c.span.To}, c.lines / 2})
+	a := r.fetchChunk(ctx, chunk{span: Span{c.span.From, mid}, lines: c.lines / 2})
+	b := r.fetchChunk(ctx, chunk{span: Span{mid, c.span.To}, lines: c.lines / 2})
 	return chunkResult{chunk: c, lines: append(a.lines, b.lines...), err: cmp.Or(a.err, b.err)}
 }
 

@@ -97,7 +97,7 @@ func (lo *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to 
 		err := lo.queryMetric(ctx, sel, query.q, step, from, to, func(at bucketKey, n float64) {
 			b := found[at]
 			if b == nil {
-				b = &Bucket{Node: at.node}
+				b = &Bucket{Node: at.node, Margin: time.Microsecond}
 				found[at] = b
 			}
 			query.set(b, n)
@@ -132,13 +132,15 @@ func (lo *loki) queryMetric(
 	})
 }
 
-// clipToSpan removes the buckets that start after the end of the span, and corrects Last in those that cross it.
+// clipToSpan removes the buckets that start after the end of the span, and corrects Last in those that cross it. It
+// marks the buckets that cross either end.
 func (lo *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]Bucket, error) {
 	out := all[:0]
 	for _, b := range all {
 		if !b.First.Before(sel.Span.To) {
 			continue
 		}
+		b.BeyondSpan = b.First.Add(-b.Margin).Before(sel.Span.From) || b.Last.Add(b.Margin).After(sel.Span.To)
 		if !b.Last.Before(sel.Span.To) {
 			sel.Node = b.Node
 			var last []Line

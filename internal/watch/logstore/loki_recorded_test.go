@@ -83,6 +83,12 @@ func TestLokiHistogram(t *testing.T) {
 	if last := (*requests)[len(*requests)-1]; err != nil || len(within) != 8 || !strings.HasPrefix(last, `{case="x", node="ctrl`) || !strings.HasSuffix(last, " 1795377219000000000") {
 		t.Errorf("%d buckets, requested %s, %v", len(within), last, err)
 	}
+	// Only the counts of buckets within the span can be compared with the lines.
+	sel.Span = Span{got[0].First.Add(time.Millisecond), sel.Span.To.Add(time.Second)}
+	late, err := k.Histogram(t.Context(), sel, 10*time.Second)
+	if err != nil || got[0].BeyondSpan || !late[0].BeyondSpan || late[len(late)-1].BeyondSpan {
+		t.Errorf("%v, %+v", err, late)
+	}
 }
 
 func TestLokiLines(t *testing.T) {

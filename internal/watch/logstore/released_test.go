@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -16,14 +17,17 @@ type halfAvailable struct {
 }
 
 func (a halfAvailable) Histogram(context.Context, Selection, time.Duration) ([]Bucket, error) {
-	return []Bucket{{"ctrl1", 9000, 1, a.first, a.first}, {"ctrl1", 9000, 1, a.second, a.second}}, nil
+	return []Bucket{
+		{Node: "ctrl1", Count: 9000, Bytes: 1, First: a.first, Last: a.first},
+		{Node: "ctrl1", Count: 9000, Bytes: 1, First: a.second, Last: a.second},
+	}, nil
 }
 
 func (a halfAvailable) Lines(_ context.Context, sel Selection) ([]Line, error) {
 	if !sel.Span.From.After(a.first) {
 		return nil, errors.New("this chunk must come from the cache")
 	}
-	return []Line{{"ctrl1", a.second.UnixNano(), "second"}}, nil
+	return slices.Repeat([]Line{{"ctrl1", a.second.UnixNano(), "second"}}, 9000), nil
 }
 
 func TestChunkCache_ReadsCacheOfEarlierRelease(t *testing.T) {
@@ -40,7 +44,7 @@ func TestChunkCache_ReadsCacheOfEarlierRelease(t *testing.T) {
 		Emit:  func(l Line) error { lines = append(lines, l.Text); return nil },
 	}
 	_, missing, err := fetch.Run(t.Context())
-	if err != nil || len(missing) > 0 || len(lines) != 2 || !strings.Contains(lines[0], "cust-123456") {
-		t.Errorf("lines %q, missing %v, error %v", lines, missing, err)
+	if err != nil || len(missing) > 0 || len(lines) != 9001 || !strings.Contains(lines[0], "cust-123456") {
+		t.Errorf("%d lines, missing %v, error %v", len(lines), missing, err)
 	}
 }

@@ -2,7 +2,7 @@
 //
 //	URL ─► Open ─► Store ◄─ client (credentials, TLS, retries, rate limit)
 //	                 │
-//	      Histogram ─┤ line counts by node and time, which distinguish silence from a failed download
+//	      Histogram ─┤ line counts by node and time, which distinguish silence from a failed or short download
 //	          Lines ─┘ the lines, chunk by chunk ─► Fetch ─► each node's lines in time order
 //
 // A store is queried only for lines and counts. The package knows query languages and the ways in which shippers store
@@ -59,6 +59,9 @@ type Bucket struct {
 	Count       int64
 	Bytes       int64     // total size of the lines; 0 if the store does not report it
 	First, Last time.Time // times of the first and last lines, at the store's precision
+
+	Margin     time.Duration // First and Last may be off by this much
+	BeyondSpan bool          // Count may include lines outside the selection's span
 }
 
 // Kinds lists the supported stores by their URL scheme prefix.

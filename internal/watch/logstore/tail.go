@@ -11,11 +11,12 @@ import (
 // Tail reads a selection from its start and then polls for new lines.
 //
 //	     ├────────── one request ──────────┤
-//	from ├─ MaxDelay ─┤ new lines           ► the next request starts MaxDelay before the last line
+//	from ├─ MaxDelay ─┤ new lines           ► later requests start MaxDelay before the last line
 //	     └ already emitted, except for lines that reached the store late
 //
 // It polls rather than using the store's streaming API. A stream silently loses lines if it is interrupted or the
-// client is slow, whereas a failed request can be repeated.
+// client is slow, whereas a failed request can be repeated. A poll has no count to reveal a short response, so every
+// line is requested by at least two polls.
 type Tail struct {
 	Store        Store
 	Sel          Selection // Span.To is ignored
@@ -41,6 +42,7 @@ func (t *Tail) Run(ctx context.Context) error {
 		return err
 	}
 	t.OnCaughtUp()
+	next := from // where polling starts once the following poll has repeated this one
 	for t.Sleep(ctx, t.Interval) == nil {
 		ls, err := t.poll(ctx, Span{from, t.Now().Add(t.MaxClockLead)})
 		if err != nil {
@@ -50,18 +52,18 @@ func (t *Tail) Run(ctx context.Context) error {
 			continue
 		}
 		ls = t.dedupe(ls)
-		before := emitted
-		emitted = map[Line]int{}
+		received := map[Line]int{}
 		for _, l := range ls {
+			if received[l]++; received[l] <= emitted[l] {
+				continue
+			}
 			emitted[l]++
-			if before[l] > 0 {
-				before[l]--
-			} else if err := t.Emit(l); err != nil {
+			if err := t.Emit(l); err != nil {
 				return err
 			}
 		}
-		if n := len(ls); n > 0 {
-			from = later(from, earlier(time.Unix(0, ls[n-1].Time), t.Now()).Add(-t.MaxDelay))
+		if from = next; len(ls) > 0 {
+			next = later(from, earlier(time.Unix(0, ls[len(ls)-1].Time), t.Now()).Add(-t.MaxDelay))
 		}
 		maps.DeleteFunc(emitted, func(l Line, _ int) bool { return l.Time < from.UnixNano() })
 	}

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/url"
 	"slices"
 	"strconv"
@@ -42,8 +43,13 @@ func (v *victoriaLogs) filter(sel Selection) string {
 	return q + " " + strconv.Quote(sel.Label) + ":*"
 }
 
-// Histogram implements Store.
+// Histogram implements Store. A response that ends after a whole row looks complete, so it is compared with the total
+// of each node. The totals are requested first, because lines may arrive in between.
 func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+	totals, err := v.countBy(ctx, v.filter(sel), sel.Label)
+	if err != nil {
+		return nil, err
+	}
 	q := fmt.Sprintf(
 		"%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi",
 		v.filter(sel),
@@ -51,17 +57,28 @@ func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.
 		strconv.Quote(sel.Label),
 	)
 	var out []Bucket
-	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
-		b := Bucket{
-			Node:  row.Get(escapeGJSON(sel.Label)).String(),
-			Count: row.Get("n").Int(),
-			Bytes: row.Get("b").Int(),
+	err = v.query(ctx, q, func(r io.Reader) error {
+		out = nil
+		uncounted := maps.Clone(totals)
+		err := scanRows(r, func(row gjson.Result) error {
+			b := Bucket{
+				Node:  row.Get(escapeGJSON(sel.Label)).String(),
+				Count: row.Get("n").Int(),
+				Bytes: row.Get("b").Int(),
+			}
+			var err1, err2 error
+			b.First, err1 = time.Parse(time.RFC3339Nano, row.Get("lo").String())
+			b.Last, err2 = time.Parse(time.RFC3339Nano, row.Get("hi").String())
+			out = append(out, b)
+			uncounted[b.Node] -= b.Count
+			return wrapIncomplete(err1, err2)
+		})
+		for _, n := range uncounted {
+			if n > 0 && err == nil {
+				return fmt.Errorf("%w: the line counts by time add up to less than the total", errIncomplete)
+			}
 		}
-		var err1, err2 error
-		b.First, err1 = time.Parse(time.RFC3339Nano, row.Get("lo").String())
-		b.Last, err2 = time.Parse(time.RFC3339Nano, row.Get("hi").String())
-		out = append(out, b)
-		return wrapIncomplete(err1, err2)
+		return err
 	})
 	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
 	return out, err
@@ -71,12 +88,15 @@ func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.
 func (v *victoriaLogs) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
 	q := v.filter(sel) + " | delete _stream, _stream_id"
-	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
-		l, err := v.parseRow(sel, row)
-		if err == nil {
-			out = append(out, l)
-		}
-		return err
+	err := v.query(ctx, q, func(r io.Reader) error {
+		out = nil
+		return scanRows(r, func(row gjson.Result) error {
+			l, err := v.parseRow(sel, row)
+			if err == nil {
+				out = append(out, l)
+			}
+			return err
+		})
 	})
 	return out, err
 }
@@ -97,14 +117,21 @@ func (v *victoriaLogs) parseRow(sel Selection, row gjson.Result) (Line, error) {
 
 // Values implements Store.
 func (v *victoriaLogs) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
-	var out []string
-	q := v.filter(sel) + " " + strconv.Quote(label) + ":* | stats by (" + strconv.Quote(label) + ") count() n"
-	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
-		out = append(out, row.Get(escapeGJSON(label)).String())
-		return nil
+	counts, err := v.countBy(ctx, v.filter(sel)+" "+strconv.Quote(label)+":*", label)
+	return slices.Sorted(maps.Keys(counts)), err
+}
+
+// countBy returns the number of lines that match filter, for each value of label.
+func (v *victoriaLogs) countBy(ctx context.Context, filter, label string) (map[string]int64, error) {
+	counts := map[string]int64{}
+	err := v.query(ctx, filter+" | stats by ("+strconv.Quote(label)+") count() n", func(r io.Reader) error {
+		clear(counts)
+		return scanRows(r, func(row gjson.Result) error {
+			counts[row.Get(escapeGJSON(label)).String()] = row.Get("n").Int()
+			return nil
+		})
 	})
-	slices.Sort(out)
-	return out, err
+	return counts, err
 }
 
 // AddFilter implements Store.
@@ -119,13 +146,10 @@ func (v *victoriaLogs) AddFilter(query, label, value string) string {
 // Explain implements Store.
 func (v *victoriaLogs) Explain(sel Selection) string { return v.filter(sel) }
 
-// queryRows runs a query and calls visit for each row. It calls reset before each attempt.
-func (v *victoriaLogs) queryRows(ctx context.Context, q string, reset func(), visit func(gjson.Result) error) error {
+// query runs a query and passes the response to read, once for each attempt.
+func (v *victoriaLogs) query(ctx context.Context, q string, read func(io.Reader) error) error {
 	form := url.Values{"query": {q}, "allow_partial_response": {"0"}}
-	err := v.c.do(ctx, request{path: victoriaLogsQueryPath, form: form}, func(r io.Reader) error {
-		reset()
-		return scanRows(r, visit)
-	})
+	err := v.c.do(ctx, request{path: victoriaLogsQueryPath, form: form}, read)
 	// --query is wrapped in parentheses, inside which the parser reports a pipe as "missing ')'".
 	if r, ok := errors.AsType[*statusError](err); ok && strings.Contains(r.text, "missing ')'") {
 		return fmt.Errorf("--query accepts only LogsQL filters, without pipes (|): %w", err)

@@ -1,6 +1,7 @@
 package logstore
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -58,8 +59,8 @@ func TestVictoriaLogsHistogram(t *testing.T) {
 		t.Errorf("%v", n)
 	}
 	want := `/select/logsql/query _time:[2026-11-22T19:00:00Z, 2026-11-22T20:00:00Z) ({case="x"}) "node":* | stats by (_time:10s, "node") count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi`
-	if (*requests)[0] != want {
-		t.Errorf("requested %s\nwant  %s", (*requests)[0], want)
+	if (*requests)[1] != want {
+		t.Errorf("requested %s\nwant  %s", (*requests)[1], want)
 	}
 }
 
@@ -128,5 +129,25 @@ func TestVictoriaLogsLines_JournalEntryStaysText(t *testing.T) {
 	got, requests := linesFromRow(t, `{"_time":"2026-11-27T12:31:25.929017Z","_stream_id":"000000000000000087d3fb4d2096f5d39cdb5fb9beb4d1fc","_stream":"{_HOSTNAME=\"ctrl2\",_SYSTEMD_UNIT=\"ziti-controller.service\"}","_msg":"goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:","PRIORITY":"6","SYSLOG_IDENTIFIER":"ziti","_HOSTNAME":"ctrl2","_SYSTEMD_UNIT":"ziti-controller.service","_TRANSPORT":"stdout","level":"info"}`)
 	if len(got) != 1 || got[0].Text != "goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:" {
 		t.Errorf("%+v, requested %q", got, requests)
+	}
+}
+
+func TestVictoriaLogsHistogram_ShortResponseIsAnError(t *testing.T) {
+	attempts := 0
+	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.Contains(r.FormValue("query"), "sum_len") {
+			fmt.Fprintln(w, `{"node":"a","n":"5"}`+"\n"+`{"node":"b","n":"1"}`)
+			return
+		}
+		attempts++
+		fmt.Fprintln(w, `{"node":"a","n":"6","b":"9","lo":"2026-11-22T19:00:01Z","hi":"2026-11-22T19:00:02Z"}`)
+	}))
+	defer srv.Close()
+	s, err := Open("victorialogs+"+srv.URL, (&fakeClock{}).options())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.Histogram(t.Context(), firstHour(), time.Minute); !errors.Is(err, errIncomplete) || attempts != 2 {
+		t.Errorf("%v after %d attempts", err, attempts)
 	}
 }
