@@ -20,6 +20,7 @@ import (
 // Size limits for decompression and format detection.
 const (
 	ratioExemptBytes = 64 << 20 // output up to this size is exempt from the compression ratio limit
+	minProbeBytes    = 1 << 20  // output up to this size is parsed whatever its ratio; see limitedDecompressor
 	headBytes        = 8 << 10  // bytes inspected to detect the type of an input
 	maxZstdWindow    = 32 << 20 // zstd -19 uses 8 MiB; --long asks for 128 MiB
 )
@@ -162,15 +163,65 @@ func (sr *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 }
 
 // limitedDecompressor wraps a decompressor and fails when its output exceeds the size or ratio limit.
+//
+// Parsing the exempt 64 MiB takes many seconds if the lines are tiny, whereas decompressing them takes milliseconds. So
+// output that nears the ratio limit is held back until it is known whether the limit will be exceeded.
 type limitedDecompressor struct {
-	name string
-	r    io.Reader
-	in   *int64
-	out  int64
-	lim  Limits
+	name     string
+	r        io.Reader
+	in       *int64 // compressed bytes: read so far or, in a zip archive, in total
+	out      int64
+	declared int64 // the size of the whole output according to a zip archive, or 0
+	lim      Limits
+	held     [][]byte // decompressed, but not yet returned
+	err      error    // follows held
 }
 
 func (d *limitedDecompressor) Read(p []byte) (int, error) {
+	if len(d.held) == 0 && d.err == nil && d.nearsRatioLimit() {
+		d.holdBack()
+	}
+	if len(d.held) > 0 {
+		n := copy(p, d.held[0])
+		if d.held[0] = d.held[0][n:]; len(d.held[0]) == 0 {
+			d.held[0], d.held = nil, d.held[1:]
+		}
+		return n, nil
+	}
+	if d.err != nil {
+		return 0, d.err
+	}
+	return d.decompress(p)
+}
+
+// holdBack decompresses for as long as the output nears the ratio limit. If it then exceeds the limit, what was held
+// back is dropped.
+func (d *limitedDecompressor) holdBack() {
+	var previous []byte
+	buf := make([]byte, 32<<10)
+	for d.err == nil && d.nearsRatioLimit() {
+		var n int
+		if n, d.err = d.decompress(buf); n == 0 {
+			continue
+		}
+		if !bytes.Equal(buf[:n], previous) { // such output mostly repeats, and then needs no more memory
+			previous = bytes.Clone(buf[:n])
+		}
+		d.held = append(d.held, previous)
+	}
+	if d.out > ratioExemptBytes && checkExpansion(d.name, d.out, *d.in, d.lim) != nil {
+		d.held = nil
+	}
+}
+
+// nearsRatioLimit reports whether the output is still exempt from the ratio limit, but exceeds half of it. The margin
+// is needed because a decompressor reads its input ahead.
+func (d *limitedDecompressor) nearsRatioLimit() bool {
+	return d.out >= minProbeBytes && d.out <= ratioExemptBytes && max(d.out, d.declared)/int64(d.lim.Ratio) > *d.in/2
+}
+
+// decompress reads from the decompressor and checks the limits.
+func (d *limitedDecompressor) decompress(p []byte) (int, error) {
 	n, err := d.r.Read(p)
 	d.out += int64(n)
 	if e := checkExpansion(d.name, d.out, *d.in, d.lim); e != nil {

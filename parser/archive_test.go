@@ -222,3 +222,29 @@ func TestExpand_AcceptsPipesRejectsDevices(t *testing.T) {
 		t.Errorf("%+v", summary)
 	}
 }
+
+// Millions of tiny lines take seconds to parse, so a file that will be refused must be refused first.
+func TestRead_RatioLimitIsCheckedBeforeParsing(t *testing.T) {
+	blank := bytes.Repeat([]byte("\n"), 66<<20)
+	for name, data := range map[string][]byte{
+		"a.log.gz":  bytes.Repeat(gzipBytes(blank[:33<<20]), 2),
+		"a.log.zst": zstdBytes(blank),
+		"a.zip":     zipOf(t, archiveMember{name: "a.log", text: string(blank)}),
+	} {
+		sources, _ := Expand([]string{"-"}, bytes.NewReader(data), Limits{Ratio: 700})
+		got := sources[0].ReadRaw(t.Context(), Limits{}, func(RawLine) {})[0]
+		if !strings.Contains(got.Error, "raise --max-ratio") || got.Lines > 3<<20 {
+			t.Errorf("%s: %d lines, error %q", name, got.Lines, got.Error)
+		}
+	}
+}
+
+func TestRead_RepetitiveOutputWithinLimitsIsComplete(t *testing.T) {
+	text := append(make([]byte, 6<<20), strings.Repeat(oneRecord, 3)...) // a log that was truncated while open
+	for name, data := range map[string][]byte{"a.log.gz": gzipBytes(text), "a.log.zst": zstdBytes(text)} {
+		_, got := readFile(t, name, data, Options{})
+		if got[0].Error != "" || got[0].Events != 3 || got[0].Bytes != int64(len(text)) {
+			t.Errorf("%s: %+v", name, got[0])
+		}
+	}
+}

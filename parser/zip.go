@@ -67,7 +67,9 @@ func (sr *sourceReader) readZipMember(name string, f *zip.File, entry, depth int
 		return
 	}
 	defer r.Close()
-	limited := &limitedDecompressor{name: name + "/" + f.Name, r: r, in: &in, lim: sr.opt.Limits}
+	limited := &limitedDecompressor{
+		name: name + "/" + f.Name, r: r, in: &in, declared: int64(min(f.UncompressedSize64, 1<<62)), lim: sr.opt.Limits,
+	}
 	sr.readMember(name, f.Name, entry, limited, depth)
 }
 
