@@ -274,3 +274,11 @@ func FuzzAdd(f *testing.F) {
 		_, _ = evidence.Scrub(kind, data)
 	})
 }
+
+func TestScrub_KindWithoutScrubberIsAnError(t *testing.T) {
+	for _, kind := range []evidence.Kind{"link-list", evidence.KindTunnelStatus, evidence.KindIdentityDump} {
+		if data, err := evidence.Scrub(kind, []byte("owner: anna\n")); err == nil || len(data) > 0 {
+			t.Errorf("%s: %q, %v", kind, data, err)
+		}
+	}
+}

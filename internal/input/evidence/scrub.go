@@ -17,7 +17,7 @@ const secretPlaceholder = "REMOVED"
 
 // Scrub returns the configurations, certificates and lists in a file, without their secrets and without the text around
 // them. Lines of configurations and lists keep their numbers, so a citation of the copy also applies to the original.
-// A file that cannot be parsed cannot be scrubbed.
+// A file that cannot be parsed cannot be scrubbed, and neither can a kind that scrubPart does not list.
 func Scrub(kind Kind, data []byte) ([]byte, error) {
 	if !kind.IsParsed() {
 		return nil, nil
@@ -60,12 +60,13 @@ func scrubPart(p part) ([]byte, error) {
 		return encodePEM(certificates), err
 	case KindTerminators, KindRouters:
 		return scrubList(p.text)
-	case KindMembers, KindEmptyList, KindCollection, KindSummary:
+	case KindMembers, KindEmptyList, KindCollection, KindSummary: // these have no place for a secret
 		if !bytes.HasSuffix(p.text, []byte("\n")) {
 			return slices.Concat(p.text, []byte("\n")), nil
 		}
+		return p.text, nil
 	}
-	return p.text, nil
+	return nil, fmt.Errorf("secrets cannot be removed from this type of file (%s); leave it out", p.kind)
 }
 
 var (
