@@ -11,13 +11,15 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/bundle"
+	"zlog/internal/share/redact"
+	"zlog/parser"
 )
 
 // fixtureDirs returns the fixture directories, and those in the directory that ZLOG_CORPUS names.
@@ -40,61 +42,57 @@ func fixtureDirs(t *testing.T) []string {
 	return out
 }
 
-// outlineCache holds the results of diagnosisOutline, since several tests use the same fixtures.
-var outlineCache sync.Map
-
-// diagnosisOutline diagnoses a path and returns the verdict, then a line for each finding and an indented line for each
-// piece of evidence.
-func diagnosisOutline(t *testing.T, path string) []string {
-	t.Helper()
-	if lines, ok := outlineCache.Load(path); ok {
-		return slices.Clone(lines.([]string))
-	}
-	var lines []string
-	out, errOut, _ := zlog(t, "", "diagnose", "-o", "json", path)
-	var r diagnosis.Result
-	if err := json.Unmarshal([]byte(out), &r); err != nil {
-		t.Fatalf("%s: %v\n%s", path, err, errOut)
-	}
-	lines = append(lines, string(r.Verdict))
+// diagnosisOutline returns the verdict, then a line for each finding and an indented line for each piece of evidence.
+func diagnosisOutline(r *diagnosis.Result) string {
+	lines := []string{string(r.Verdict)}
 	for _, d := range r.Diagnoses {
 		lines = append(lines, fmt.Sprintf("%s %s %s %s %v", d.ID, d.Role, d.Severity, d.Confidence, d.Nodes))
 		for _, e := range d.Evidence {
 			lines = append(lines, fmt.Sprintf("  %s:%04d %s", filepath.Base(e.Source), e.Line, e.Signature))
 		}
 	}
-	outlineCache.Store(path, slices.Clone(lines))
-	return lines
+	return strings.Join(lines, "\n")
 }
 
 // The verdict, findings, roles and cited lines must match, and so must node and file names once the map is applied.
+// Running the commands instead would take twice as long, because each loads the rules.
 func TestRedact_PreservesDiagnoses(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	field, _ := filepath.Glob("../testdata/logs/quorum-*")
-	for _, dir := range append(fixtureDirs(t), field...) {
-		for _, mode := range []string{"standard", "strict"} {
-			t.Run(filepath.Base(dir)+"/"+mode, func(t *testing.T) {
-				copies, key := filepath.Join(t.TempDir(), "redacted"), filepath.Join(t.TempDir(), "map.json")
-				if _, errOut, code := zlog(t, "", "redact", dir, "-o", copies, "--redact", mode, "--map", key); code != 0 {
-					t.Fatalf("exit code %d: %s", code, errOut)
+	raft, _ := filepath.Glob("../testdata/raft/*")
+	for _, dir := range append(fixtureDirs(t), raft...) {
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			normalize := func(outline string) string {
+				if slices.Contains(raft, dir) {
+					// A simulated leader logs about all its peers at one instant, and their addresses decide which line
+					// is cited. Copies are not compressed.
+					outline = citedLine.ReplaceAllString(outline, "")
 				}
-				want := strings.Join(sortOutline(diagnosisOutline(t, dir)), "\n")
-				got := strings.Join(restoreAliases(t, diagnosisOutline(t, copies), key), "\n")
-				if want != got {
-					t.Errorf("want\n%s\ngot\n%s", want, got)
+				return strings.Join(sortOutline(strings.Split(outline, "\n")), "\n")
+			}
+			in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
+				sources, _ := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
+				return sources
+			}}
+			original := analyzeFiles(t, []string{dir})
+			want := normalize(diagnosisOutline(original.Result))
+			for _, level := range []redact.Mode{redact.Secrets, redact.Standard, redact.Strict} {
+				r, err := bundle.NewRedactor(os.DirFS(".."), bundle.RedactOptions{Level: level})
+				must(t, err)
+				copies := t.TempDir()
+				_, err = bundle.CopyLogs(t.Context(), in, original, r, bundle.CopyOptions{Dir: copies})
+				must(t, err)
+				outline := diagnosisOutline(analyzeFiles(t, []string{copies}).Result)
+				if got := normalize(redact.Restore(outline, r.Map()).Text); got != want {
+					t.Errorf("level %s: want\n%s\ngot\n%s", level, want, got)
 				}
-			})
-		}
+			}
+		})
 	}
 }
 
-// restoreAliases replaces the aliases in an outline with their original values from a map file.
-func restoreAliases(t *testing.T, lines []string, key string) []string {
-	t.Helper()
-	out, _, _ := zlog(t, strings.Join(lines, "\n"), "redact", "--restore", "--map", key)
-	return sortOutline(strings.Split(out, "\n"))
-}
+// citedLine matches the line number in an outline, with any extension for compression.
+var citedLine = regexp.MustCompile(`(\.gz)?:\d{4}`)
 
 // sortOutline sorts the parts of an outline whose order depends on names: the nodes and the evidence of each finding.
 func sortOutline(lines []string) []string {

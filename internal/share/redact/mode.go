@@ -7,8 +7,8 @@
 //	Copy   replaces them, using field names, known log statements, patterns and the learned values
 //
 // Each value is replaced by an alias that shows its class, such as host-2 or identity-7. A value has the same alias
-// everywhere in a run. Aliases are numbered in order of appearance, so the same input produces the same output. Only
-// [Redactor.Map] reveals the original values.
+// everywhere in a run. Aliases are numbered in order of appearance, and those of servers by name, so the same input
+// produces the same output. Only [Redactor.Map] reveals the original values.
 package redact
 
 import "fmt"

@@ -38,7 +38,9 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 			}
 		}
 	}
-	for _, n := range res.Nodes {
+	// Servers are numbered in the order of their names, which also orders the lines that they logged at the same time.
+	byName := func(a, b diagnosis.Node) int { return strings.Compare(a.Name, b.Name) }
+	for _, n := range slices.SortedStableFunc(slices.Values(res.Nodes), byName) {
 		r.declareNode(&n, dir, ofServers)
 	}
 	for _, s := range res.Sources {
@@ -66,7 +68,7 @@ func (r *Redactor) declareNode(n *diagnosis.Node, dir string, ofServers map[stri
 	class, hasRole := roleClasses[n.Kind]
 	if isServer(n) {
 		if couldBeNodeName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) && !r.isCommonWord(n.Name) {
-			r.aliases.findOrInsert(class, n.Name)
+			r.aliases.reserveNumber(r.aliases.findOrInsert(class, n.Name))
 		}
 		return
 	}
