@@ -224,6 +224,9 @@ func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
 	if start > 0 && isWordByte(s[start-1]) && !followsEscape(s, start) { // "node:fd00::1": the run starts inside a word
 		start += strings.IndexByte(s[start:end], ':') + 1
 	}
+	if dot := strings.IndexByte(s[start:end], '.'); dot > 0 && strings.Count(s[start:end], ".") < 3 {
+		end = start + dot // a port or a file extension, rather than an embedded IPv4 address
+	}
 	if addr, err := netip.ParseAddr(s[start:end]); err == nil && addr.Is6() {
 		return addr, start, end
 	}

@@ -26,16 +26,12 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if from > 1 && s[from-1] == '\\' && strings.IndexByte("nrt", s[from]) >= 0 {
 			from++
 		}
-		name := s[from:to]
-		if len(name) < 4 || len(name) > 253 || !isDomain(name) && !isEC2Hostname(name) {
+		if to-from < 4 || to-from > 253 || to < len(s) && s[to] == '(' {
 			continue
 		}
-		if to < len(s) && (s[to] == '(' || s[to] == '_') {
+		name := r.leadingDomain(s[from:to])
+		if name == "" {
 			continue
-		}
-		tld := strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
-		if ambiguousTLDs[tld] && r.isCommonCompound(name) && !strings.ContainsAny(name, "0123456789") {
-			continue // pool.listener.link
 		}
 		out := name
 		if knownOnly {
@@ -48,9 +44,50 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if out == name {
 			continue
 		}
-		sp.replace(from, to, out)
+		sp.replace(from, from+len(name), out)
 	}
 	return sp.finish()
+}
+
+// leadingDomain returns name if it is a DNS name, or the DNS name with which the name of a file starts, as in
+// ctrl.example.com.chain.pem and ctrl.example.com-server.key. Otherwise it returns "".
+func (r *Redactor) leadingDomain(name string) string {
+	if strings.IndexByte(name, '.') < 0 {
+		if isEC2Hostname(name) {
+			return name
+		}
+		return ""
+	}
+	if isDomain(name) {
+		if tld := lastLabel(name); ambiguousTLDs[tld] && !hostOnlyTLDs[tld] && r.isCommonCompound(name) &&
+			!strings.ContainsAny(name, "0123456789") {
+			return "" // pool.listener.link
+		}
+		return name
+	}
+	inFileName := false
+	for end := len(name) - 1; end > 0; end-- {
+		if c := name[end]; c != '.' && c != '-' && c != '_' {
+			continue
+		}
+		extension := name[end+1 : lettersEnd(name, end+1)]
+		inFileName = inFileName || name[end] == '.' && fileExtensions[extension] && !programExtensions[extension]
+		// The names of files also have parts such as ca and dev: root.ca.cert, values.acme.dev.yaml.
+		if stem := name[:end]; inFileName && isDomain(stem) &&
+			(hostOnlyTLDs[lastLabel(stem)] || strings.Count(stem, ".") > 1 && !r.isCommonCompound(stem)) {
+			return stem
+		}
+	}
+	return ""
+}
+
+// lastLabel returns what follows the last dot of name, in lowercase.
+func lastLabel(name string) string { return strings.ToLower(name[strings.LastIndexByte(name, '.')+1:]) }
+
+// hasDomainSuffix reports whether name ends in a dot and a top-level domain. For a value that is known to be a host,
+// that is enough.
+func hasDomainSuffix(name string) bool {
+	return strings.Contains(name, ".") && topLevelDomains[lastLabel(name)]
 }
 
 // dottedNameEnd returns the end of the run of DNS label characters and dots that starts at s[i].
@@ -146,3 +183,6 @@ var topLevelDomains = newStringSet(`com net org io dev app cloud internal local 
 var ambiguousTLDs = newStringSet(`me is in no it at be us id name info link network services host cluster app
 	test group live run page email store local private internal home security domain media center zone int co so
 	mesh ziti space site global security works pro team ad dc invalid example my by de`)
+
+// hostOnlyTLDs holds the top-level domains that mark a hostname even among common words.
+var hostOnlyTLDs = newStringSet(`com net org io edu gov internal local lan corp svc`)

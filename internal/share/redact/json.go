@@ -205,7 +205,7 @@ func (r *Redactor) appendObject(dst []byte, s string, ctx objectContext, depth i
 			dst, last = append(dst, s[last:m.from]...), m.to
 			dst = r.appendObject(dst, s[m.from:m.to], objectContext{entityClass: inner}, depth+1)
 			continue
-		case m.info.harmless && s[m.from] == '"':
+		case m.info.harmless && m.unescaped && isRecordHeader(s[m.from+1:m.to-1]):
 			continue
 		}
 		if value := r.redactJSONValue(s[m.from:m.to], m.key, class, depth); value != s[m.from:m.to] {

@@ -107,6 +107,7 @@ func (r *Redactor) appendRecordArray(dst []byte, k *fieldInfo, s string, depth i
 
 // fieldInfo describes how to redact a record's field, based on the field's name.
 type fieldInfo struct {
+	name         string
 	holds        byte  // one of the holds constants
 	class        Class // class of the field's private values
 	isNodeName   bool  // the field holds the name of the node that wrote the record
@@ -121,11 +122,10 @@ type fieldInfo struct {
 var messageKeys = newStringSet(`msg message error err cause reason context details panic failure warning result
 	response body output`)
 
-// recordHeaderKeys holds the names of the fields that are never redacted: a record's time, level and source location.
+// recordHeaderKeys holds the names of the fields for a record's time, level and source location.
 var recordHeaderKeys = newStringSet(`file func level time timestamp caller`)
 
-// holdsHeader is the fieldInfo.holds value that marks a record's time, level and source location, which are never
-// redacted.
+// holdsHeader is the fieldInfo.holds value that marks a record's time, level and source location.
 const holdsHeader = 0
 
 // genericKeys holds the names of the fields that may contain anything, including a password.
@@ -137,7 +137,8 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 	if k, ok := r.fieldCache[name]; ok {
 		return k
 	}
-	f, k := normalizeKey(name), &fieldInfo{holds: holdsPrivate, class: ID} // by default, only generated IDs are kept
+	k := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: ID} // by default, only generated IDs are kept
+	f := normalizeKey(name)
 	c := r.classOf(name)
 	switch {
 	case c == Secret:
@@ -169,7 +170,7 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 	k.unknownName = r.configuredKeys[f] == "" && (!r.isCommonCompound(name) || strings.ContainsAny(name, "0123456789:"))
 	k.compoundName = r.configuredKeys[f] == "" && strings.ContainsAny(name, ".-")
 	if len(r.fieldCache) < maxCachedKeys {
-		r.fieldCache[strings.Clone(name)] = k
+		r.fieldCache[k.name] = k
 	}
 	return k
 }
@@ -179,7 +180,7 @@ const maxCachedKeys = 1 << 14
 
 // appendField appends v, the text of field k, in redacted form. It uses the field's cache where that is faster.
 func (r *Redactor) appendField(dst []byte, k *fieldInfo, v string, depth int) []byte {
-	if k.holds == holdsHeader && !k.isNodeName {
+	if k.holds == holdsHeader && !k.isNodeName && isRecordHeader(v) {
 		return append(dst, v...)
 	}
 	if k.holds == holdsPrivate && len(v) < minCachedValueBytes || r.current == nil || depth > maxCachedDepth {
@@ -204,6 +205,10 @@ func (r *Redactor) appendFieldUncached(dst []byte, k *fieldInfo, v string, depth
 	switch {
 	case k.isNodeName:
 		r.KeepNodeNames(v)
+	case k.holds == holdsHeader:
+		return append(dst, r.redactUntilStable(v, depth+1)...)
+	case k.holds == holdsHarmless && isVersionQuad(k.name, v):
+		return append(dst, v...)
 	case k.holds == holdsHarmless:
 		return r.redactKnownInTail(r.appendPresumedHarmless(dst, v), len(dst))
 	case k.holds == holdsMessage:

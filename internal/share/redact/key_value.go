@@ -153,10 +153,7 @@ var proseWords = newStringSet(`is was not the a an for must incorrect invalid re
 
 // keyBefore returns the key that precedes the separator at s[i], and whether the key is quoted.
 func keyBefore(s string, i int) (string, bool) {
-	end := i
-	for end > 0 && s[end-1] == ' ' && i-end < 3 {
-		end--
-	}
+	end := blanksStart(s, i)
 	quoted := false
 	if end > 0 && (s[end-1] == '"' || s[end-1] == '\'') {
 		quoted = true
@@ -187,8 +184,8 @@ func valueAfter(s string, i int, key string) (from, to int) {
 	if s[i] == '=' && from < len(s) && s[from] == '>' { // password => x
 		from++
 	}
-	for from < len(s) && s[from] == ' ' && (s[i] == ':' || s[i-1] == ' ' || key == "cn") && from-i < 4 {
-		from++
+	if s[i] == ':' || blanksStart(s, i) < i || key == "cn" {
+		from = blanksEnd(s, from)
 	}
 	if from >= len(s) {
 		return 0, 0
@@ -210,6 +207,33 @@ func valueAfter(s string, i int, key string) (from, to int) {
 		to = capitalizedWordsEnd(s, to)
 	}
 	return from, to
+}
+
+// maxBlanks is the widest padding that may align a value with those on other lines.
+const maxBlanks = 32
+
+// blanksEnd returns the end of the spaces and tabs that start at s[i]. Tabs may be escaped.
+func blanksEnd(s string, i int) int {
+	for limit := min(len(s), i+maxBlanks); i < limit; i++ {
+		if strings.HasPrefix(s[i:], `\t`) {
+			i++
+		} else if s[i] != ' ' && s[i] != '\t' {
+			break
+		}
+	}
+	return i
+}
+
+// blanksStart returns the start of the spaces and tabs that end before s[i]. Tabs may be escaped.
+func blanksStart(s string, i int) int {
+	for limit := max(0, i-maxBlanks); i > limit; i-- {
+		if s[i-1] == 't' && i > 1 && s[i-2] == '\\' {
+			i--
+		} else if s[i-1] != ' ' && s[i-1] != '\t' {
+			break
+		}
+	}
+	return i
 }
 
 // isInsideBraces reports whether the last brace before s[i] is an opening one.

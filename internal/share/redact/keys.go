@@ -31,7 +31,7 @@ func normalizeKey(key string) string {
 	return string(out)
 }
 
-// harmlessKeys holds the fields whose values are not private and may be needed for a diagnosis, such as source
+// harmlessKeys holds the fields whose values should not be private and may be needed for a diagnosis, such as source
 // locations, times, levels and versions.
 var harmlessKeys = newStringSet(`file func level time timestamp version goversion builddate revision
 	serverversion localversion remoteversion routerversion arch os eventtype namespace module pooltype logger caller
@@ -155,8 +155,11 @@ func (r *Redactor) redactField(key string, class Class, s string, depth int) str
 	if s == "" {
 		return s
 	}
-	if class == "" && r.lookupKey(key).harmless {
+	if class == "" && r.lookupKey(key).harmless && (isRecordHeader(s) || isVersionQuad(key, s)) {
 		return s
+	}
+	if class != "" && class.minMode() > r.mode { // the value is kept, but may contain a secret
+		return r.redactOnce(s, depth+1)
 	}
 	switch class {
 	case "":
@@ -194,7 +197,7 @@ func (r *Redactor) redactNameField(class Class, s string, depth int) string {
 		return r.redactOnce(s, depth+1)
 	}
 	if (class == Service || class == Router) && r.onlyCommonWords(v) {
-		return s
+		return r.searchCommonText(s)
 	}
 	if strings.Contains(v, "://") || strings.HasPrefix(v, "tls:") || strings.HasPrefix(v, "/") {
 		return r.redactOnce(s, depth+1)

@@ -15,6 +15,7 @@ var lookalikes = []string{
 	`{"msg":"remote has version 2.0.0.1, ours is 1.1.15"}`,
 	`{"msg":"peer ctrl2 has version v1.1.15-rc.3+build.7"}`,
 	`{"version":"1.2.3.4","msg":"x"}`,
+	`{"level":"info","msg":"defaulting to version 2.5.5.0","serverVersion":"2.5.5.0"}`,
 	`User-Agent: Mozilla/5.0 Chrome/120.0.0.0 Safari/537.36`,
 	`github.com/hashicorp/raft@v1.7.1/replication.go`,
 	`github.com/rcrowley/go-metrics@v0.0.0-20201227073835-cf1acfcdf475/registry.go:12`,
@@ -28,6 +29,7 @@ var lookalikes = []string{
 	`{"msg":"raft cluster bootstrap complete","index":1}`,
 	`cluster id 4c6f1f7e9b0d4c2e8f570a1b2c3d4e5f does not match`,
 	`{"clusterId":"6ba7b810-9dad-11d1-80b4-00c04fd430c8","msg":"cluster id initialised"}`,
+	`{"level":"info","msg":"updating configuration","command":"AddNonvoter","servers":"[{Suffrage:Nonvoter ID:ctrl1 Address:tls:127.0.0.1:6262}]"}`,
 	// hashes and IDs
 	`{"fingerprint":"fccb669cbc6da8fcde8e039c36a53007bfd1f715","msg":"unknown fingerprint"}`,
 	`sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855`,
@@ -61,6 +63,8 @@ var lookalikes = []string{
 	`k8s.io/client-go/tools/cache.(*Reflector).Run`,
 	`ctrl-ha.db, raft.db, ctrl.yml and main.go:42`,
 	`meta.json and state.bin in snapshots`,
+	`root.ca.cert, intermediate.ca.chain.pem, values.dev.yaml and java.net.ConnectException`,
+	`the proxy said &quot;password is required&quot;`,
 	// OpenZiti's vocabulary
 	`[edge.api.sessionTimeout] defaulted to 30m0s`,
 	`pool.router.messaging pool.listener.ctrl`,

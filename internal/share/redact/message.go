@@ -48,6 +48,9 @@ func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, boo
 	at := 0
 	for i := range stmt.placeholders {
 		from, to := r.offsets[begin+2*i], r.offsets[begin+2*i+1]
+		if stmt.placeholders[i].holds == holdsHarmless && isVersionQuad(text[:from], text[from:to]) {
+			continue
+		}
 		dst = append(dst, text[at:from]...)
 		dst = r.redactKnownInTail(r.appendPlaceholder(dst, &stmt.placeholders[i], text[from:to], depth+1), len(dst))
 		at = to
@@ -80,13 +83,16 @@ func holdsMessageText(v string) bool {
 // appendPresumedHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and
 // unknown words are still replaced, as a precaution.
 func (r *Redactor) appendPresumedHarmless(dst []byte, v string) []byte {
-	if isScalar(v) || r.isCommonText(v) || isGeneratedID(v) {
+	if isScalar(v) || isGeneratedID(v) {
 		return append(dst, v...)
+	}
+	if r.isCommonText(v) {
+		return append(dst, r.searchCommonText(v)...)
 	}
 	if out, ok := r.appendAddress(dst, v, false); ok {
 		return out
 	}
-	return append(dst, r.redactUnknownWords(v, true)...)
+	return append(dst, r.redactUnknownWords(r.redactAddresses(v, false), true)...)
 }
 
 // appendFreeText appends a redacted message or error, whether or not it matches a known log statement.

@@ -49,7 +49,7 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if out, ok := r.appendComposite(dst, c, v, depth); ok {
 		return out
 	}
-	if out, ok := r.appendAddress(dst, v, c == Host && !r.isCommonText(v)); ok {
+	if out, ok := r.appendAddress(dst, v, c == Host && (!r.isCommonText(v) || hasDomainSuffix(v))); ok {
 		return out
 	}
 	if v[0] == '/' || c == Path || isWindowsPath(v) { // the name of an identity file also names its client
@@ -98,13 +98,13 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	return dst, false
 }
 
-// appendName appends the alias for v. If v looks like a state or type, it appends v unchanged, unless class c marks it
-// as the name of a person, device or OpenZiti entity.
+// appendName appends the alias for v. If v looks like a state or type, it replaces only the addresses in v, unless class
+// c marks it as the name of a person, device or OpenZiti entity.
 func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
 	isConstant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
 	isEntityName := (c == Node || c == Service || c == Router || c == Name) && couldBeNodeName(v) && !isConstant
 	if !c.isPersonal() && !isEntityName && r.isStateOrType(v) {
-		return append(dst, v...)
+		return append(dst, r.searchCommonText(v)...)
 	}
 	if c == ID || c == Fingerprint || c == Path || c == Word { // not generated, so a person chose it
 		c = Name
@@ -209,7 +209,7 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 	}
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
 		if out := r.redactPodsIDsAndPaths(v); out != v {
-			return append(dst, out...)
+			return append(dst, r.redactAddresses(out, false)...)
 		}
 	}
 	for i := 0; i < len(v); {
@@ -225,8 +225,10 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 		switch {
 		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
 			dst = append(dst, r.replaceValue(User, part)...)
-		case part == "", r.isAllowed(part), r.isAlias(part), r.isCommonText(part), isScalar(part), isGeneratedID(part):
+		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part):
 			dst = append(dst, part...)
+		case r.isCommonText(part):
+			dst = append(dst, r.searchCommonText(part)...)
 		default:
 			c := Name
 			if hasAnySuffix(v[:i], "home/", "Users/") {

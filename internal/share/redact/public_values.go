@@ -3,7 +3,8 @@ package redact
 import "strings"
 
 // This file recognizes values that identify no one: numbers, times, versions, generated IDs, and common words from
-// English and from OpenZiti's log statements.
+// English and from OpenZiti's log statements. Addresses consist of common words and numbers too, so a value that is
+// kept for that reason must pass through searchCommonText.
 
 // isScalar reports whether v is a number, duration, timestamp, version, boolean or empty value. IP addresses, and
 // numbers that are as long as a phone number, do not count.
@@ -76,7 +77,7 @@ func isGeneratedID(v string) bool {
 	case len(v) >= 12 && isLowerHexWithDigit(v):
 		return true
 	}
-	return len(v) <= 24 && isRandomMixedCase(v)
+	return len(v) <= 24 && isRandomMixedCase(v) && (!isDomain(v) || v != strings.ToLower(v)) // not db01.eu2.net
 }
 
 func isLowerHexWithDigit(v string) bool {
@@ -215,4 +216,26 @@ func (r *Redactor) isStateOrType(v string) bool {
 	}
 	return !strings.ContainsAny(v, "0123456789") || strings.ContainsAny(v, "*/") ||
 		configTypePattern.get().MatchString(v)
+}
+
+// searchCommonText replaces the addresses in v, which consists of common words and numbers, as https://10.0.0.1/keys
+// and login.example.com do.
+func (r *Redactor) searchCommonText(v string) string {
+	if !strings.ContainsAny(v, ".:-@") {
+		return v
+	}
+	return r.redactAddresses(v, false)
+}
+
+// isVersionQuad reports whether v is a version or object ID that looks like an IPv4 address. before is the name of its
+// field, or the text that precedes it.
+func isVersionQuad(before, v string) bool {
+	return strings.Count(v, ".") == 3 && strings.Trim(v, "0123456789.") == "" && followsVersionWord(before, len(before))
+}
+
+// isRecordHeader reports whether v has the form of a record's time, level or source location. Such a value needs no
+// search, but the name of its field does not prove that: "file" may name a certificate, and "caller" a client.
+func isRecordHeader(v string) bool {
+	return lettersEnd(v, 0) == len(v) || isScalar(v) ||
+		v[0] != '*' && strings.IndexByte(v, ' ') < 0 && !strings.Contains(v, "://") && isSourceLocation(v)
 }

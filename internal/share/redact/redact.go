@@ -138,13 +138,13 @@ var builtinConfig = sync.OnceValues(func() (*Config, error) { return Load("built
 func (r *Redactor) Mode() Mode { return r.mode }
 
 // KeepNodeNames exempts short node names from redaction, except in mode Strict. A name is still replaced where it
-// appears as a secret, and DNS names are never exempted.
+// appears as a secret, and DNS names and IP addresses are never exempted.
 func (r *Redactor) KeepNodeNames(names ...string) {
 	if r.mode >= Strict || r.secretsPass {
 		return
 	}
 	for _, n := range names {
-		if couldBeNodeName(n) && !r.allowedValues[lowerASCII(n)] {
+		if _, isIP := parseIP(n); !isIP && couldBeNodeName(n) && !r.allowedValues[lowerASCII(n)] {
 			if r.aliases.readOnly {
 				r.aliases.missed = true
 				return

@@ -254,7 +254,7 @@ func (r *Redactor) redactID(id string) string {
 
 // redactScalar redacts a value that should be a number or a version.
 func (r *Redactor) redactScalar(s string) string {
-	if r.mode < Standard || s == "" {
+	if r.mode < Standard || s == "" || isVersionQuad("version", s) {
 		return s
 	}
 	return string(r.appendPresumedHarmless(nil, s))

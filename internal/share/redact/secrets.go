@@ -24,12 +24,24 @@ type secretPattern struct {
 	re        *lazyRegexp
 }
 
+// Fragments of secretPatterns. Tabs and quotes may be escaped any number of times, as in logrus text.
+const (
+	blankFragment     = `(?:[ \t]|\\+t)`
+	separatorFragment = `(?:[ \t:=]|\\+t)`
+	openingFragment   = `(?:[\[(]|\\*['"])`
+	// labelEndFragment follows a word such as "password".
+	labelEndFragment = `\b` + blankFragment + `*(?:is|was|of|=|:|->)?` + blankFragment + `*`
+	// enclosedFragment captures a word in brackets or quotes, and quotedFragment several words in quotes.
+	enclosedFragment = openingFragment + `((?:[^\s'"\])\\]|\\+[^\s'"\\]){3,})(?:[\])]|\\*['"])`
+	quotedFragment   = `(?:\\*"([^"\n\\= ][^"\n\\=]{2,80})\\*"|'([^'\n\\= ][^'\n\\=]{2,80})')`
+)
+
 // secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
 // if the lowercase text contains its keyword.
 var secretPatterns = []secretPattern{
 	// a whole or partial JWT: eyJhbGciOiJSUzI1NiIsImtpZCI6…
 	{"eyj", alwaysSecret, newLazyRegexp(`eyJ[A-Za-z0-9_\-]{8,}(?:\.[A-Za-z0-9_\-]*){0,4}={0,2}`)},
-	{"bearer", ifNotProse, newLazyRegexp(`(?i)\bbearer[ :=]+"?([A-Za-z0-9._~+/\-]{6,}=*)`)},
+	{"bearer", ifNotProse, newLazyRegexp(`(?i)\bbearer` + separatorFragment + `+(?:\\*")?([A-Za-z0-9._~+/\-]{6,}=*)`)},
 	{"basic", ifRandom, newLazyRegexp(`(?i)\bbasic ([A-Za-z0-9+/]{8,}={0,2})`)},
 	{"negotiate", alwaysSecret, newLazyRegexp(`(?i)\bnegotiate ([A-Za-z0-9+/]{16,}={0,2})`)},
 	{"digest ", alwaysSecret, newLazyRegexp(`(?i)\bdigest (username=[^\n]{8,})`)},
@@ -67,24 +79,24 @@ var secretPatterns = []secretPattern{
 			`(?:\\*"([^"\\\n]+)\\*"|'([^'\n]+)'|\\*['"]?((?:[^\s'",\]\\-]|-[^\s'",\]-]|\\[^\s"])[^\s'",\]]+))`)},
 	// "session token 0c7f0d3e-… not found", "with api key abc123…"
 	{"token", ifRandom, newLazyRegexp(
-		`(?i)\btokens?\b[ :=]*(?:is |was |of |for |value )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
+		`(?i)\btokens?\b` + separatorFragment + `*(?:is |was |of |for |value )?` + openingFragment +
+			`*([A-Za-z0-9+/=_.~\-]{12,})`)},
 	{"key", ifRandom, newLazyRegexp(
-		`(?i)(?:\b|_)(?:api|access|private|secret|shared|signing|encryption|session|account)[ _-]?key\b[ :=]*` +
-			`(?:is |was )?[\[('"]*([A-Za-z0-9+/=_.~\-]{12,})`)},
-	{"passw", ifNotProse, newLazyRegexp(`(?i)\bpassw(?:or)?d\b ?(?:is|was|of|=|:)? ?[\[('"]([^\s'"\])]{3,})[\])'"]`)},
-	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret\b ?(?:is|was|of|=|:)? ?[\[('"]([^\s'"\])]{3,})[\])'"]`)},
-	{"passw", ifNotProse, newLazyRegexp(`(?i)\bpassw(?:or)?d (?:is|was|of) ([^\s'"\]),;]{4,})`)},
-	{"pass", ifAlphanumeric, newLazyRegexp(`(?i)\bpass(?:w(?:or)?d|phrase|code) ([^\s'"\]),;:=]{5,})`)},
+		`(?i)(?:\b|_)(?:api|access|private|secret|shared|signing|encryption|session|account)[ _-]?key\b` +
+			separatorFragment + `*(?:is |was )?` + openingFragment + `*([A-Za-z0-9+/=_.~\-]{12,})`)},
+	{"passw", ifNotProse, newLazyRegexp(`(?i)\bpassw(?:or)?d` + labelEndFragment + enclosedFragment)},
+	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret` + labelEndFragment + enclosedFragment)},
+	{"passw", ifNotProse, newLazyRegexp(
+		`(?i)\bpassw(?:or)?d (?:is|was|of)` + blankFragment + `+((?:[^\s'"\]),;\\]|\\+[^\s'"\\]){4,})`)},
+	{"pass", ifAlphanumeric, newLazyRegexp(
+		`(?i)\bpass(?:w(?:or)?d|phrase|code)` + blankFragment + `+((?:[^\s'"\]),;:=\\]|\\+[^\s'"\\]){5,})`)},
 	// {Name:ZITI_PWD Value:…}, an environment variable printed by Go
 	{"value:", alwaysSecret, newLazyRegexp(
 		`(?i)\bname:[\w.\-]*(?:pwd|passw|secret|token|key)[\w.\-]* +value:([^\s}\]]+)`)},
-	{"pass", ifNotProse, newLazyRegexp(
-		`(?i)\bpass(?:word|wd|phrase)\b ?(?:is|was|of|=|:|->)? ?` +
-			`(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
-	{"secret", ifNotProse, newLazyRegexp(
-		`(?i)\bsecret\b ?(?:is|was|of|=|:|->)? ?` +
-			`(?:"([^"\n\\= ][^"\n\\=]{2,80})"|'([^'\n\\= ][^'\n\\=]{2,80})')`)},
-	{"secret", ifRandom, newLazyRegexp(`(?i)\bsecret[ :=]+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
+	{"pass", ifNotProse, newLazyRegexp(`(?i)\bpass(?:word|wd|phrase)` + labelEndFragment + quotedFragment)},
+	{"secret", ifNotProse, newLazyRegexp(`(?i)\bsecret` + labelEndFragment + quotedFragment)},
+	{"secret", ifRandom, newLazyRegexp(
+		`(?i)\bsecret` + separatorFragment + `+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
 	{"code", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
 	{"code=", alwaysSecret, newLazyRegexp(`[?&]code=([\w\-./~%]{8,})`)},
 	// openssl pkcs12 -passout pass:PASSWORD

@@ -32,6 +32,10 @@ func (r *Redactor) redactUncached(s string, depth int) string {
 		}
 	}
 	s = r.redactHexEscaped(r.redactSecretCommands(r.redactPEM(s)), depth)
+	s, done := r.redactHTMLQuoted(s, depth)
+	if done {
+		return s
+	}
 	s = r.redactCompoundNames(r.redactEncoded(s, depth))
 	s = r.redactPairs(s, depth)
 	return r.redactByPattern(s)

@@ -29,8 +29,10 @@ func (r *Redactor) appendURLPart(dst []byte, part string) []byte {
 	}
 	out := ""
 	switch {
-	case isScalar(plain) || r.isAlias(plain) || r.aliases.find(plain) == nil && r.isStateOrType(plain):
+	case isScalar(plain) || r.isAlias(plain):
 		return append(dst, part...)
+	case r.aliases.find(plain) == nil && r.isStateOrType(plain):
+		out = r.searchCommonText(plain)
 	case isGeneratedID(plain) || r.aliases.find(plain) != nil:
 		out = string(r.appendPrivate(nil, ID, plain, maxDepth))
 	default:
