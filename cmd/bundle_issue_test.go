@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -58,5 +59,29 @@ func TestBundle_ToStandardOutput(t *testing.T) {
 	}
 	if _, err := os.Stat("-"); err == nil {
 		t.Error("there is a file called -")
+	}
+}
+
+// The copy of ctrl1.log.gz is ctrl1.log, and the recipient has nothing else.
+func TestBundle_CitesLogsByTheNamesOfTheirCopies(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "ticket.tar.gz")
+	if _, errs, code := zlog(t, "", "bundle", "../testdata/raft/partition", "-o", file, "--issue"); code != exitOK {
+		t.Fatalf("exit status %d: %s", code, errs)
+	}
+	post, err := os.ReadFile(strings.Replace(file, ".tar.gz", ".md", 1))
+	must(t, err)
+	place := regexp.MustCompile(`ctrl\d\.log\S*:\d+`).Find(post)
+	for _, args := range [][]string{{"explain", string(place), file}, {"bundle", "verify", file}} {
+		if out, errs, code := zlog(t, "", args...); code == exitError || errs != "" {
+			t.Errorf("%v: exit status %d: %s%s", args, code, out, errs)
+		}
+	}
+	data, err := os.ReadFile(file)
+	must(t, err)
+	for name, text := range untar(t, data) {
+		if strings.Contains(text, ".log.gz") {
+			t.Errorf("%s names a log that is not in the bundle", name)
+		}
 	}
 }

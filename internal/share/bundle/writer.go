@@ -58,6 +58,7 @@ type Archive struct {
 // Call it once for each Report.
 func Build(ctx context.Context, rep *Report, opts Options) (*Archive, error) {
 	w := &writer{rep: rep, opts: opts, dials: dialFigures(rep.outcome)}
+	w.nameLogsAfterCopies()
 	a, err := w.buildReproducingArchive(ctx)
 	if err == nil && opts.MaxSize > 0 && a.Data.Size() > opts.MaxSize {
 		return w.shrink(ctx, a)
@@ -70,7 +71,35 @@ type writer struct {
 	rep   *Report
 	opts  Options
 	dials []string // see dialFigures
+
+	copyNames map[string][]string // the names below logs/, by source and member
+	renamed   map[string]string   // the same names, by the redacted name of the original log
 }
+
+// nameLogsAfterCopies makes the reports cite each log by the name of its copy, which is all that the recipient has. The
+// copy of ctrl1.log.gz is ctrl1.log.
+func (w *writer) nameLogsAfterCopies() {
+	rep := w.rep
+	sources := rep.input.Open()
+	w.copyNames, w.renamed = copyNames(sources, rep.logs.members, rep.logName, true), map[string]string{}
+	for _, src := range sources {
+		for i, name := range rep.logs.members[src.Name] {
+			w.renamed[rep.logName(name)] = w.copyNames[src.Name][i]
+		}
+	}
+	for _, s := range rep.original.Sources {
+		if s.Evidence || rep.unknown.omitsFile(s.Name) { // these have no copy
+			delete(w.renamed, rep.logName(s.Name))
+		}
+	}
+	rep.Page.Result.RenameSources(w.citedName)
+	for i := range rep.Page.Contexts {
+		rep.Page.Contexts[i].Source = w.citedName(rep.Page.Contexts[i].Source)
+	}
+}
+
+// citedName returns the name by which the bundle's reports cite the source with the given redacted name.
+func (w *writer) citedName(name string) string { return cmp.Or(w.renamed[name], name) }
 
 // file is one file of an archive.
 type file struct {
@@ -168,7 +197,11 @@ func (w *writer) assemble(ctx context.Context, keep lineSet) (*draft, error) {
 	if err := w.syncEvidenceWithCopies(ctx, logs); err != nil {
 		return nil, err
 	}
-	w.rep.Page.Result.Redaction = countRedactions(w.rep.Redactor)
+	counts := countRedactions(w.rep.Redactor)
+	for i := range counts.Sources {
+		counts.Sources[i].Name = w.citedName(counts.Sources[i].Name)
+	}
+	w.rep.Page.Result.Redaction = counts
 	m := w.manifest()
 	if keep == nil {
 		m.Logs = "whole"
@@ -303,11 +336,9 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 	}
 	rep, r := w.rep, w.rep.Redactor
 	r.ResetCounts()
-	sources := rep.input.Open()
-	fileNames := copyNames(sources, rep.logs.members, rep.logName, true)
 	var files []file
 	phase := startPass(ctx, "redacting logs", rep.original)
-	for _, src := range sources {
+	for _, src := range rep.input.Open() {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
 		var stream *redact.Stream
 		logs := rep.readShared(ctx, src, phase, func(l parser.RawLine) {
@@ -332,12 +363,12 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 		r.Flush()
 		for i, log := range logs {
 			c := copies[i]
-			if c == nil || i >= len(fileNames[src.Name]) {
+			if c == nil || i >= len(w.copyNames[src.Name]) {
 				continue
 			}
-			name := rep.logName(log.Name)
+			name := w.citedName(rep.logName(log.Name))
 			files = append(files, file{diagnosis.BundleFile{
-				Name: "logs/" + fileNames[src.Name][i], Size: c.size, SHA256: hex.EncodeToString(c.hash.Sum(nil)),
+				Name: "logs/" + w.copyNames[src.Name][i], Size: c.size, SHA256: hex.EncodeToString(c.hash.Sum(nil)),
 				Source: name, Node: nodeOf(rep.Page.Result, name), Lines: log.Lines, Kept: c.kept,
 			}, io.NewSectionReader(spool.File, c.offset, c.size)})
 		}
