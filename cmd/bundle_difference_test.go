@@ -3,6 +3,7 @@ package cmd
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -39,6 +40,20 @@ func TestBundle_SaysIfWholeLogsDiffer(t *testing.T) {
 		if strings.Contains(files["ticket/manifest.json"], "excerpts would change") {
 			t.Errorf("%s: the manifest blames the excerpts", flag)
 		}
+	}
+}
+
+func TestMCP_SaysIfRedactedLogsDiffer(t *testing.T) {
+	t.Parallel()
+	const logs = "../testdata/raft/only-voter-stopped"
+	config := filepath.Join(t.TempDir(), "redact.yaml")
+	must(t, os.WriteFile(config, []byte("version: 1\nkeys: {secret: [msg]}\n"), 0o600))
+	var same, changed struct{ Warning, Headline string }
+	must(t, json.Unmarshal([]byte(askAssistantTools(t, logs)["mcp diagnose"]), &same))
+	must(t, json.Unmarshal([]byte(askAssistantTools(t, logs, "--redact-config", config)["mcp diagnose"]), &changed))
+	if same.Warning != "" || !strings.Contains(changed.Warning, "quorum-loss") ||
+		!strings.Contains(changed.Warning, same.Headline) {
+		t.Errorf("by default: %+v\nwith the configuration: %+v", same, changed)
 	}
 }
 

@@ -15,20 +15,31 @@ func describeDifference(want *diagnosis.Result, wantDials []string, recipient *a
 	if want.Verdict != got.Verdict {
 		return fmt.Sprintf("%s instead of %s", got.Verdict, want.Verdict)
 	}
+	if diff := DescribeFindingDifference(want, got); diff != "" {
+		return diff
+	}
+	if !slices.Equal(wantDials, dialFigures(recipient)) {
+		return "the numbers of dials would differ"
+	}
+	return ""
+}
+
+// DescribeFindingDifference describes the first way in which the findings in got, a diagnosis of redacted logs, differ
+// from those in want. It returns "" if they agree.
+func DescribeFindingDifference(want, got *diagnosis.Result) string {
 	for i := range max(len(want.Diagnoses), len(got.Diagnoses)) {
 		switch {
 		case i >= len(got.Diagnoses):
 			return want.Diagnoses[i].ID + " would be missing"
 		case i >= len(want.Diagnoses):
 			return got.Diagnoses[i].ID + " would be added"
-		case want.Diagnoses[i].ID != got.Diagnoses[i].ID:
+		// The ID of an unknown error is derived from its text, which redaction may change.
+		case want.Diagnoses[i].ID != got.Diagnoses[i].ID &&
+			(!want.Diagnoses[i].Unmatched || !got.Diagnoses[i].Unmatched):
 			return fmt.Sprintf("%s instead of %s", got.Diagnoses[i].ID, want.Diagnoses[i].ID)
 		case !slices.Equal(findingFigures(&want.Diagnoses[i]), findingFigures(&got.Diagnoses[i])):
 			return "the times, counts or impact of " + want.Diagnoses[i].ID + " would differ"
 		}
-	}
-	if !slices.Equal(wantDials, dialFigures(recipient)) {
-		return "the numbers of dials would differ"
 	}
 	return ""
 }

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/share/bundle"
 	"zlog/rules"
 )
 
@@ -68,6 +69,7 @@ type diagnoseArgs struct {
 }
 
 type diagnoseResult struct {
+	Warning          string             `json:"warning,omitempty" jsonschema:"always tell the user this first"`
 	Verdict          string             `json:"verdict" jsonschema:"problem, healthy or not-assessable"`
 	Headline         string             `json:"headline"`
 	Findings         []finding          `json:"findings,omitempty"`
@@ -92,6 +94,11 @@ func (s *server) diagnose(_ context.Context, args diagnoseArgs) (out diagnoseRes
 	}
 	if r.Verdict != s.logs.original.Verdict && r.Verdict != diagnosis.Problem {
 		out.Verdict, out.Headline = string(s.logs.original.Verdict), original.Headline
+	}
+	if diff := bundle.DescribeFindingDifference(s.logs.original, r); diff != "" {
+		out.Warning = fmt.Sprintf("The redacted logs, which these tools use, give a different diagnosis: %s. "+
+			"The headline for the original logs is %q. Rely on that, and ask the user to run zlog on those logs.",
+			diff, original.Headline)
 	}
 	from := min(args.Offset, len(all))
 	to := min(from+findingsPerPage, len(all))
