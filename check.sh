@@ -99,6 +99,14 @@ do_lab() {
   lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
 }
 
+# Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree.
+do_agree() {
+  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || skip "agree: Python 3.11 is not installed"
+  do_generate
+  go build -o "$scratch/zlog" .
+  lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,logs,networks,raft,tunnelers}
+}
+
 # go_test runs go test without its built-in vet, which would repeat the work of go vet.
 go_test() { go test -vet=off "$@"; }
 
