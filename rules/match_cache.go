@@ -26,6 +26,7 @@ var digestSeed = maphash.MakeSeed()
 type cacheEntry struct {
 	key     string
 	matches []cachedMatch
+	words   uint32 // see hashWords; 0 until it is needed
 }
 
 // A cachedMatch is a signature and its captures. Captures that depend on the raw text, which includes the time, are not
@@ -84,6 +85,18 @@ func (c *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
 			of.captures[j].Value = strings.Clone(of.captures[j].Value)
 		}
 	}
+}
+
+// wordsOf returns hashWords(e). digest is that of e, which was last passed to lookup, or 0. c may be nil.
+func (c *matchCache) wordsOf(e *event.Event, digest uint64) uint32 {
+	if digest == 0 || c.entries[digest%maxCachedRecords].key != string(c.key) {
+		return hashWords(e)
+	}
+	x := &c.entries[digest%maxCachedRecords]
+	if x.words == 0 {
+		x.words = hashWords(e)
+	}
+	return x.words
 }
 
 // usesRawText reports whether one of the conditions tests a record's raw text.

@@ -50,8 +50,12 @@ func (m *Matcher) Match(e *event.Event) []*event.Match {
 		digest = m.cache.digest
 	}
 	m.out = m.out[:0]
+	words := uint32(0)
+	if n > 0 && !e.Loose && isWarningOrUnleveled(e) {
+		words = m.cache.wordsOf(e, digest)
+	}
 	for i := range n {
-		m.matches[i].Digest = digest
+		m.matches[i].Digest, m.matches[i].Words = digest, words
 		m.out = append(m.out, &m.matches[i])
 	}
 	return m.out

@@ -89,6 +89,9 @@ func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []
 		key = append(append(key, m.Signature...), 0)
 	}
 	n := len(key)
+	if level < subjectOnly && !IsTraced(line[0]) { // a flood of one message must not absorb the lines of another
+		key = binary.LittleEndian.AppendUint32(key, line[0].Words)
+	}
 	for _, m := range line {
 		key = binary.AppendVarint(append(key, byte(level)), int64(m.Wording))
 		traced := IsTraced(m)

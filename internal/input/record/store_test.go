@@ -125,3 +125,17 @@ func TestRestore_HasTheSameLines(t *testing.T) {
 		t.Error("a damaged log was accepted")
 	}
 }
+
+func TestStore_FloodDoesNotAbsorbAnotherMessage(t *testing.T) {
+	s := New(nil, BatchBudget)
+	for i := range 100 {
+		s.Add(&event.Match{Signature: "full", Source: "a.log", Line: i + 1, Time: start, Count: 1, Words: uint32(i / 90)})
+	}
+	var counts [2]int
+	for _, m := range s.Logs()[0].Matches() {
+		counts[m.Words] += m.Count
+	}
+	if counts != [2]int{90, 10} {
+		t.Errorf("got %v lines of the two messages, want 90 and 10", counts)
+	}
+}
