@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"encoding/binary"
 	"hash/fnv"
 	"strings"
 
@@ -12,8 +13,8 @@ type Reading struct {
 	References []Reference
 	Reason     *Reason // the innermost known error in its error capture or, without one, in the line; may be nil
 	Phrase     string  // the words that say what went wrong
-	// Two lines of a signature have the same Message if they are repeats: they contain the same text of the signature,
-	// and name the same entities.
+	// Two lines of a signature have the same Message if they are repeats: they have the same fixed words, contain the
+	// same text of the signature, and name the same entities.
 	Message uint64
 }
 
@@ -22,15 +23,18 @@ func (s *Set) Read(m *event.Match) Reading {
 	sig := s.Signature(m.Signature)
 	r, low := Reading{References: s.References(m.Text)}, strings.ToLower(m.Text)
 	r.Reason, _, _ = s.findReason(low)
-	r.Phrase, r.Message = errorPhrase(sig, r.Reason, m.Text, low), messageKey(sig, m.Text, r.References)
+	r.Phrase, r.Message = errorPhrase(sig, r.Reason, m.Text, low), messageKey(sig, m, r.References)
 	if captured := m.Capture("error"); captured != "" {
 		r.Reason = s.InnermostReason(captured)
 	}
 	return r
 }
 
+// subjectCaptures name what a line is about, although no Reference may.
+var subjectCaptures = []string{"member", "command", "leader", "version"}
+
 // messageKey returns Reading.Message for a line with some references. sig may be nil.
-func messageKey(sig *Signature, line string, refs []Reference) uint64 {
+func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {
 	var parts []string
 	for i := 0; sig != nil && i < len(sig.Texts); i++ {
 		parts = append(parts, sig.Texts[i].literalParts()...)
@@ -44,14 +48,17 @@ func messageKey(sig *Signature, line string, refs []Reference) uint64 {
 	}
 	longest := ""
 	for _, part := range parts {
-		if len(part) > len(longest) && strings.Contains(line, part) {
+		if len(part) > len(longest) && strings.Contains(m.Text, part) {
 			longest = part
 		}
 	}
 	key := fnv.New64a()
-	key.Write([]byte(longest))
+	key.Write(binary.LittleEndian.AppendUint32([]byte(longest), m.Words))
+	for _, name := range subjectCaptures {
+		key.Write([]byte("\x00" + m.Capture(name)))
+	}
 	for _, ref := range refs {
-		key.Write([]byte("\x00" + ref.Name + ref.ID + ref.Host + ref.Channel))
+		key.Write([]byte("\x00" + ref.Name + ref.ID + ref.Host + ref.Port + ref.Channel))
 	}
 	return key.Sum64()
 }

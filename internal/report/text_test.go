@@ -30,6 +30,15 @@ func loadResult(t *testing.T, name string) *diagnosis.Result {
 	if err := json.Unmarshal(data, r); err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}
+	for _, d := range r.Diagnoses { // JSON has no totals
+		for i, e := range d.Evidence {
+			for _, o := range d.Evidence {
+				if total := &d.Evidence[i].Total; o.Signature == e.Signature && o.Node == e.Node && o.Phrase == e.Phrase {
+					total.Count, total.Last = total.Count+o.Count, o.Last
+				}
+			}
+		}
+	}
 	return r
 }
 

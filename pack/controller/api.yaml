@@ -471,8 +471,8 @@ diagnoses:
     kind: client
     severity: info
     summary: >-
-      Clients failed to authenticate or to complete a TLS handshake. The controllers are not at fault. Failed attempts:
-      {count}.
+      Clients failed to authenticate or to complete a TLS handshake. The controllers are not at fault. {node} logged
+      {failed.count} such errors.
     cause: Typical sources are wrong passwords, stale tokens, scanners and health checks that use the wrong protocol.
     remedy:
       - do: If failures are frequent, identify the clients from the logged addresses.
@@ -487,4 +487,4 @@ diagnoses:
     when:
       - confidence: certain
         steps:
-          - {see: [cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, cert-auth-no-cert, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-token-without-issuer, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, tls-not-tls, login-cert-not-trusted, login-cert-other-pool-tried], at: node, times: 8, in: 5m}
+          - {see: [cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, cert-auth-no-cert, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-token-without-issuer, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, tls-not-tls, login-cert-not-trusted, login-cert-other-pool-tried], at: node, as: failed, times: 8, in: 5m}

@@ -407,7 +407,7 @@ diagnoses:
     title: API clients are creating entities with duplicate names
     kind: client
     severity: info
-    summary: 'Create requests rejected for a duplicate name: {count}.'
+    summary: '{node} logged {rejected.count} errors about a duplicate name.'
     cause: Clients are creating the same entity twice, or concurrently through different controllers.
     remedy:
       - do: Change the client to check whether the entity exists before creating it.
@@ -422,5 +422,5 @@ diagnoses:
     when:
       - confidence: likely
         steps:
-          - {see: [duplicate-name, duplicate-index], at: node, times: 2}
+          - {see: [duplicate-name, duplicate-index], at: node, as: rejected, times: 2}
           - {absent: controller-record-not-updated, where: {error: "~must be unique"}}

@@ -223,7 +223,7 @@ diagnoses:
     kind: fault
     severity: warning
     retried: {}
-    summary: '{node} rejected {count} data model updates because its queue was full.'
+    summary: '{node} rejected data model updates because its queue was full, and logged {rejected.count} such errors.'
     cause: Clients are writing faster than Raft can commit, because of a bulk job or a slow disk or quorum.
     remedy:
       - do: Check the disk latency, and reduce the clients' write rate.
@@ -253,4 +253,4 @@ diagnoses:
     when:
       - confidence: likely
         steps:
-          - {see: [too-many-updates, server-busy, command-queue-full], at: node, times: 5, in: 1m}
+          - {see: [too-many-updates, server-busy, command-queue-full], at: node, as: rejected, times: 5, in: 1m}

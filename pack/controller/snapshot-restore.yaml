@@ -143,7 +143,7 @@ diagnoses:
     kind: fault
     severity: error
     retried: {}
-    summary: '{node} received a snapshot {count} times without catching up.'
+    summary: '{node} received a snapshot {got.count} times without catching up.'
     cause: >-
       It exits after each install (silently, with status 0, in 1.1) and restarts with no progress, so the leader
       resends the snapshot. It may end up listed as connected while its database is closed.
@@ -170,11 +170,13 @@ diagnoses:
         steps:
           - {see: raft-snapshot-received, at: node, as: got, times: 3, in: 30m}
       - confidence: certain
+        summary: '{node} received a snapshot and failed to restore it.'
         steps:
           - {see: raft-snapshot-received, at: node, as: got}
           - {see: raft-restore-snapshot-failed, at: node, after: got}
       - name: seen by the leader
         confidence: possible
+        summary: '{leader} repeatedly failed to install a snapshot on a follower.'
         blame: [leader]
         steps:
           - {see: raft-install-snapshot-failed, at: leader, as: got, times: 6, in: 10m, where: {error: "!~dialing peer"}} # an unreachable member receives no snapshot

@@ -174,15 +174,15 @@ diagnoses:
           - {maybe: readonly-write-refused}
 
   - id: rolling-upgrade
-    title: Controllers went through a rolling upgrade
+    title: Controllers were upgraded or downgraded
     layer: raft
     resolved-headline: 'The cluster was read-only for {duration} during a rolling upgrade, while controller versions differed'
     kind: transient
     severity: info
     summary: '{node} was upgraded from {old.version} to {new.version}.'
-    cause: The cluster is read-only from the first controller's upgrade until the last.
+    cause: The cluster is read-only for as long as the versions of its controllers differ.
     remedy:
-      - do: Confirm that every controller runs the new version.
+      - do: Confirm that every controller runs the same version.
     confirm:
       - command: '@cluster list'
         expect: the same version on all members
@@ -193,13 +193,15 @@ diagnoses:
     suppresses: [version-mismatch-read-only]
     evidence: [readonly-write-refused, entering-readonly, exiting-readonly]
     when:
+      # The third step makes "new" the first start with its version, and not a later restart.
       - name: read-only until the last upgrade
         confidence: certain
         blame: [node]
         starts-at: new
         steps:
           - {see: start-controller, at: node, as: old}
-          - {see: start-controller, at: node, as: new, after: old, where: {version: "!$old.version"}}
+          - {see: start-controller, at: node, as: new, after: old, where: {version: ">$old.version"}}
+          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
           - {see: exiting-readonly, at: node, after: new}
           - {absent: fact:versions-differ, where: {over: "no"}}
       - name: last or disconnected controller
@@ -208,7 +210,32 @@ diagnoses:
         starts-at: new
         steps:
           - {see: start-controller, at: node, as: old}
-          - {see: start-controller, at: node, as: new, after: old, where: {version: "!$old.version"}}
+          - {see: start-controller, at: node, as: new, after: old, where: {version: ">$old.version"}}
+          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
+          - {absent: entering-readonly, at: node, after: new}
+          - {absent: fact:versions-differ, where: {over: "no"}}
+      - name: read-only until the last downgrade
+        confidence: certain
+        summary: '{node} was downgraded from {old.version} to {new.version}.'
+        headline: '{node} was downgraded from {old.version} to {new.version}'
+        blame: [node]
+        starts-at: new
+        steps:
+          - {see: start-controller, at: node, as: old}
+          - {see: start-controller, at: node, as: new, after: old, where: {version: "<$old.version"}}
+          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
+          - {see: exiting-readonly, at: node, after: new}
+          - {absent: fact:versions-differ, where: {over: "no"}}
+      - name: downgrade of the last or a disconnected controller
+        confidence: certain
+        summary: '{node} was downgraded from {old.version} to {new.version}.'
+        headline: '{node} was downgraded from {old.version} to {new.version}'
+        blame: [node]
+        starts-at: new
+        steps:
+          - {see: start-controller, at: node, as: old}
+          - {see: start-controller, at: node, as: new, after: old, where: {version: "<$old.version"}}
+          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
           - {absent: entering-readonly, at: node, after: new}
           - {absent: fact:versions-differ, where: {over: "no"}}
 

@@ -7,7 +7,7 @@ diagnoses:
     program: any
     kind: transient
     severity: info
-    summary: 'Edge router {gone.router} was deleted, or is no longer allowed for {nodes}.'
+    summary: 'Edge router {gone.router} was deleted, or is no longer allowed for {node}.'
     cause: Clients drop their connections to it, and use their other routers.
     remedy:
       - do: Confirm that the removal was planned.
@@ -262,7 +262,7 @@ diagnoses:
     kind: fault
     severity: warning
     retried: {}
-    summary: Router connections to {node} dropped {count} times.
+    summary: '{node} logged {broke.count} disconnects and replacements of router connections.'
     cause: >-
       Many routers dropping together points to the controller or its network. One router alternating between two
       addresses points to a cloned identity.
@@ -285,5 +285,5 @@ diagnoses:
     when:
       # At startup, a 2.0 router learns of more controllers and redials each: up to three disconnects in 3s.
       - {confidence: likely, steps: [{see: [router-disconnected, router-replaced], at: node, times: 8, in: 10s, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
-      - {name: duplicate router identity, confidence: likely, summary: '{node} rejected router {broke.router} {count} times because its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
-      - {confidence: possible, steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
+      - {name: duplicate router identity, confidence: likely, summary: '{node} repeatedly rejected router {broke.router} because its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
+      - {confidence: possible, summary: '{node} logged {broke.count} disconnects and replacements of the connection of router {broke.router}.', steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}

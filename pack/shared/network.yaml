@@ -229,7 +229,7 @@ network:
           run-on: '{place}'
     - id: outbound-blocked
       name: outbound-port-blocked
-      claim: 'a firewall blocked outbound traffic from {place}'
+      claim: 'only some outbound ports of {place} were blocked'
       headline: '{subject} cannot reach the {ports} of {others}: {error}'
       resolved-headline: '{subject} could not reach the {ports} of {others} for {duration}'
       summary: >-

@@ -271,7 +271,7 @@ func (er *exportedRule) fillSummary(st *rules.Step) {
 		switch name {
 		case st.At, "nodes":
 			return "{node}"
-		case "count":
+		case "count", st.As + ".count":
 			return "{count}"
 		}
 		return ""

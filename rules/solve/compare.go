@@ -1,6 +1,7 @@
 package solve
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -47,19 +48,25 @@ func (c *comparison) holds(got string) bool {
 	case "!~":
 		return !strings.Contains(got, c.want)
 	}
-	is, than := parseNumber(got), parseNumber(c.want)
+	order := cmp.Compare(parseNumber(got), parseNumber(c.want))
+	if isVersion(got) && isVersion(c.want) {
+		order = rules.CompareVersions(got, c.want)
+	}
 	switch c.op {
 	case ">":
-		return is > than
+		return order > 0
 	case ">=":
-		return is >= than
+		return order >= 0
 	case "<":
-		return is < than
+		return order < 0
 	case "<=":
-		return is <= than
+		return order <= 0
 	}
 	return false
 }
+
+// isVersion reports whether s starts like v1.6.8.
+func isVersion(s string) bool { return len(s) > 1 && s[0] == 'v' && '0' <= s[1] && s[1] <= '9' }
 
 // inPipeSeparatedList reports whether text is an element of a list separated by "|".
 func inPipeSeparatedList(text, list string) bool {

@@ -24,8 +24,12 @@ func (r *Result) Clone() *Result {
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
 		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer
+		c.SummaryAt = d.SummaryAt
 		for k, e := range d.Evidence {
-			c.Evidence[k].Message = e.Message
+			c.Evidence[k].Message, c.Evidence[k].Total = e.Message, e.Total
+		}
+		for k, e := range d.Clues {
+			c.Clues[k].Total = e.Total
 		}
 		for k, st := range d.Remediation {
 			to := &c.Remediation[k]

@@ -74,3 +74,31 @@ func AnyOverlaps(all []Occurrence, from, to time.Time) bool {
 
 // IsOnSchedule reports whether d keeps returning at a steady interval. From is then the start of its first occurrence.
 func (d *Diagnosis) IsOnSchedule() bool { return d.Pattern == Periodic && d.Status == Ongoing }
+
+// A Window is a closed interval. A zero time means no bound.
+type Window struct{ From, To time.Time }
+
+// Contains reports whether at is in w. An unknown time is in every window.
+func (w Window) Contains(at time.Time) bool {
+	return at.IsZero() || !at.Before(w.From) && (w.To.IsZero() || !at.After(w.To))
+}
+
+// ReportedWindow returns the period whose lines belong to the occurrence that d reports, as opposed to another one.
+func (d *Diagnosis) ReportedWindow() Window {
+	const slack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
+	end := d.Last.Time
+	for _, o := range d.Occurrences {
+		if o.From.Equal(d.From.Time) && (o.Status == Ongoing || d.IsOnSchedule()) {
+			return Window{From: o.From.Add(-slack)}
+		} else if o.From.Equal(d.From.Time) {
+			end = o.Last.Time
+		}
+	}
+	if d.Until.After(end) {
+		end = d.Until.Time
+	}
+	if end.IsZero() {
+		return Window{}
+	}
+	return Window{cmp.Or(d.From.Time, d.First.Time).Add(-slack), end.Add(slack)}
+}

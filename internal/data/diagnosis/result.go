@@ -301,6 +301,8 @@ type Diagnosis struct {
 
 	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
 	Headline string `json:"headline,omitempty"`
+	// SummaryAt is the time of the event that Summary describes. It is zero if Summary is about the whole finding.
+	SummaryAt Time `json:"-"`
 	// SharedTitle is Title without its error. It is set only if the occurrences have different errors.
 	SharedTitle string `json:"-"`
 	// PlacesDiffer is set if Headline names a fault or a place that is not that of every occurrence.
@@ -412,9 +414,17 @@ type Evidence struct {
 	Key    bool   `json:"key,omitempty"` // shows the cause or the recovery, rather than a symptom
 	// Untimed means that the line has no timestamp. Time is that of the line before it, and only a lower bound.
 	Untimed bool `json:"untimed,omitempty"`
-	// Message is the same for lines of one signature that come from one log statement and name the same entities.
-	// It is 0 if Count includes other messages.
+	// Message is the same for lines of one signature that have the same fixed words and name the same entities.
 	Message uint64 `json:"-"`
+	// Total covers all lines that the node logged with this message in this occurrence, whereas Count and Last cover
+	// those up to the next quote of it. Total is zero if the message was not counted in the record.
+	Total Repeats `json:"-"`
+}
+
+// Repeats says how often a message was logged, and when it was last.
+type Repeats struct {
+	Count int
+	Last  Time // as logged
 }
 
 // Qualify returns at, the formatted time of e, marked as a lower bound if the line has no timestamp.

@@ -20,12 +20,11 @@ type EvidenceLine struct {
 }
 
 const (
-	maxEvidence   = 5
-	minWeight     = 2                // lighter rows are shown only if there are hardly any others
-	keyWeight     = 3                // added for a line that the diagnosis rests on
-	silentWeight  = 6                // of an event without a line
-	fileWeight    = 8                // of a line from a configuration, certificate or list
-	incidentSlack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
+	maxEvidence  = 5
+	minWeight    = 2 // lighter rows are shown only if there are hardly any others
+	keyWeight    = 3 // added for a line that the diagnosis rests on
+	silentWeight = 6 // of an event without a line
+	fileWeight   = 8 // of a line from a configuration, certificate or list
 )
 
 // NodesWithLines returns the nodes of d, followed by the others that its evidence quotes in the reported occurrence.
@@ -41,7 +40,7 @@ func NodesWithLines(d *diagnosis.Diagnosis) []string {
 
 // selectEvidence returns the most informative lines of d in time order.
 func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
-	rows := dropSimilar(mergeRepeats(r, d), d)
+	rows := dropSimilar(firstOfEachMessage(r, d), d)
 	if heavy := slices.DeleteFunc(slices.Clone(rows),
 		func(l EvidenceLine) bool { return l.Weight < minWeight }); len(heavy) > 1 {
 		rows = heavy
@@ -72,7 +71,7 @@ func addClues(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 		rows[slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Weight == best.Weight })].Weight = lastToGo
 	}
 	for i, e := range d.Clues {
-		row := EvidenceLine{Evidence: e, Weight: silentWeight}
+		row := EvidenceLine{Evidence: withTotal(e), Weight: silentWeight}
 		if i == 0 {
 			row.Weight = lastToGo
 		}
@@ -86,18 +85,19 @@ func addClues(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 	return rows
 }
 
-// mergeRepeats returns one row for each message, node and error in the occurrence that d reports.
-func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
+// firstOfEachMessage returns one row for each message, node and error in the occurrence that d reports.
+func firstOfEachMessage(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 	w := newEvidenceRanker(r, d)
 	type key struct {
 		signature, node, source, phrase string
 		message                         uint64
 	}
 	rowOf := map[key]int{}
+	reported := d.ReportedWindow()
 	rows := silentExits(r, d)
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		if !InOccurrence(d, e.Time) && !InOccurrence(d, LineTime(r, e)) {
+		if !reported.Contains(e.Time.Time) && !reported.Contains(LineTime(r, e).Time) {
 			continue
 		}
 		if strings.HasPrefix(e.Signature, "evidence:") { // a setting, certificate or row, which decides the finding
@@ -108,21 +108,24 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []EvidenceLine {
 		if e.Node == "" {
 			k.source = e.Source
 		}
-		n, ok := rowOf[k]
-		if ok {
-			rows[n].Count, rows[n].Key = rows[n].Count+max(e.Count, 1), rows[n].Key || e.Key
+		if n, ok := rowOf[k]; ok {
+			rows[n].Key = rows[n].Key || e.Key
 			rows[n].Weight = max(rows[n].Weight, w.rankedLine(e).Weight)
 		} else {
-			n, rowOf[k] = len(rows), len(rows)
+			rowOf[k] = len(rows)
 			rows = append(rows, w.rankedLine(e))
-		}
-		for _, at := range []diagnosis.Time{e.Time, e.Last} {
-			if at.After(rows[n].Last.Time) {
-				rows[n].Last = at
-			}
 		}
 	}
 	return rows
+}
+
+// withTotal returns e as the only quote of its message, which stands for all its lines in the occurrence.
+func withTotal(e diagnosis.Evidence) diagnosis.Evidence {
+	if e.Total.Count > 0 {
+		e.Count, e.Last = e.Total.Count, e.Total.Last
+	}
+	e.Count = max(e.Count, 1)
+	return e
 }
 
 // dropSimilar keeps one row for each signature, node and error: the first, unless another is far more frequent. If the
@@ -144,7 +147,7 @@ func dropSimilar(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 		case len(d.Place) > 0 && !l.Key && l.Count == 1 && slices.ContainsFunc(rows, shownByKey):
 		case i < 0:
 			kept = append(kept, l)
-		case l.Count > dominant*kept[i].Count && kept[i].Note == "" && l.Message != 0:
+		case l.Count > dominant*kept[i].Count && kept[i].Note == "":
 			l.Weight = max(l.Weight, kept[i].Weight)
 			kept[i] = l
 		default:
@@ -185,8 +188,7 @@ func newEvidenceRanker(r *diagnosis.Result, d *diagnosis.Diagnosis) *evidenceRan
 }
 
 func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
-	l := EvidenceLine{Evidence: *e, Weight: r.severity[e.Signature]}
-	l.Count = max(e.Count, 1)
+	l := EvidenceLine{Evidence: withTotal(*e), Weight: r.severity[e.Signature]}
 	isSame := func(c diagnosis.Evidence) bool { return c.Key && c.Source == e.Source && c.Line == e.Line }
 	if slices.ContainsFunc(r.d.Changes, isSame) {
 		l.Weight += fileWeight
@@ -230,19 +232,7 @@ func (r *evidenceRanker) rankedLine(e *diagnosis.Evidence) EvidenceLine {
 
 // InOccurrence reports whether at belongs to the occurrence that d reports, as opposed to an earlier one.
 func InOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
-	end := d.Last
-	for _, o := range d.Occurrences {
-		if o.From.Equal(d.From.Time) && (o.Status == diagnosis.Ongoing || d.IsOnSchedule()) {
-			return at.IsZero() || !at.Before(o.From.Add(-incidentSlack))
-		} else if o.From.Equal(d.From.Time) {
-			end = o.Last
-		}
-	}
-	if d.Until.After(end.Time) {
-		end = d.Until
-	}
-	return at.IsZero() || end.IsZero() ||
-		!at.Before(startOf(d).Add(-incidentSlack)) && !at.After(end.Add(incidentSlack))
+	return d.ReportedWindow().Contains(at.Time)
 }
 
 // silentExits returns a row for each timeline event during d, or up to a minute before it, that has no log line, such

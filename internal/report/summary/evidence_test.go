@@ -11,9 +11,11 @@ func atHour(hour int) diagnosis.Time {
 	return diagnosis.Time{Time: time.Date(2026, 5, 4, hour, 0, 0, 0, time.UTC)}
 }
 
-func TestEvidence_OngoingIncidentCountsItsLatestLines(t *testing.T) {
+func TestEvidence_OneRowHasTheTotalOfItsMessage(t *testing.T) {
+	total := diagnosis.Repeats{Count: 259, Last: atHour(4)}
 	d := &diagnosis.Diagnosis{Evidence: []diagnosis.Evidence{
-		{Source: "a.log", Line: 1, Time: atHour(1), Count: 258}, {Source: "a.log", Line: 900, Time: atHour(4), Count: 1},
+		{Source: "a.log", Line: 1, Time: atHour(1), Count: 258, Total: total},
+		{Source: "a.log", Line: 900, Time: atHour(4), Count: 1, Total: total},
 	}}
 	setOccurrences(d, []diagnosis.Occurrence{{From: atHour(1), Last: atHour(1), Status: diagnosis.Ongoing}})
 	if got := selectEvidence(&diagnosis.Result{}, d); len(got) != 1 || got[0].Count != 259 {

@@ -130,13 +130,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 		case len(out) < maxEventNotes && len(plannedDowntimes(r, d)) > 1:
 			out = append(out, a.restartNote(d, plannedDowntimes(r, d)))
 		case len(out) < maxEventNotes:
-			note := strings.TrimSuffix(a.Clock.RewriteTimestamps(firstSentence(d.Summary)), ".")
-			if at := a.Clock.At(d.First); at != "" && len(d.Occurrences) > 1 {
-				note += fmt.Sprintf(" (%d times, starting %s)", len(d.Occurrences), at)
-			} else if at != "" {
-				note += " (" + at + ")"
-			}
-			out = append(out, note+".")
+			out = append(out, a.eventNote(d))
 		default:
 			more++
 		}
@@ -145,6 +139,24 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 		out = append(out, textutil.Count(more, "more routine event is", "more routine events are")+" not shown.")
 	}
 	return append(out, a.interruptionNote(r)...)
+}
+
+// eventNote returns the first sentence of a finding, with the time of the event that it describes.
+func (a *Answer) eventNote(d *diagnosis.Diagnosis) string {
+	note := strings.TrimSuffix(a.Clock.RewriteTimestamps(firstSentence(d.Summary)), ".")
+	at, first, n := a.Clock.At(d.SummaryAt), a.Clock.At(startOf(d)), len(d.Occurrences)
+	if n > 0 {
+		first = a.Clock.At(d.Occurrences[0].From)
+	}
+	switch {
+	case n > 1 && at != "":
+		return fmt.Sprintf("%s (%s; one of %d such events, starting %s).", note, at, n, first)
+	case n > 1 && first != "":
+		return fmt.Sprintf("%s (%d times, starting %s).", note, n, first)
+	case cmp.Or(at, first) != "":
+		return note + " (" + cmp.Or(at, first) + ")."
+	}
+	return note + "."
 }
 
 // plannedDowntimes returns, in time order, the periods in which the nodes of a finding about clean restarts were down.

@@ -66,3 +66,18 @@ func TestInterruptionNote_DoesNotClaimAnUnseenRecovery(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestEventNote_HasTheTimeOfItsEvent(t *testing.T) {
+	once, twice := []diagnosis.Occurrence{{From: atHour(2)}}, []diagnosis.Occurrence{{From: atHour(2)}, {From: atHour(4)}}
+	for want, d := range map[string]diagnosis.Diagnosis{
+		"Upgraded (03:00:00).": {Occurrences: once, SummaryAt: atHour(3)},
+		"Upgraded (02:00:00).": {Occurrences: once},
+		"Upgraded (04:00:00; one of 2 such events, starting 02:00:00).": {Occurrences: twice, SummaryAt: atHour(4)},
+		"Upgraded (2 times, starting 02:00:00).":                        {Occurrences: twice},
+	} {
+		d.Summary, d.First = "Upgraded.", atHour(1)
+		if got := (&Answer{}).eventNote(&d); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

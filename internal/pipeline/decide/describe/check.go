@@ -17,12 +17,12 @@ const maxQuotedLogLines = 3
 
 // describeCheck describes the failures of one evidence check. The steps address the first of them.
 func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
-	logged := buildEvidence(c.Scope, c.Supporting)
+	logged := quoteLines(c.Scope, nil, c.Supporting)
 	logged = logged[:min(len(logged), maxQuotedLogLines)]
 	if len(logged) == 0 {
-		logged = buildEvidence(c.Scope, c.Lines[max(0, len(c.Lines)-maxQuotedLogLines):])
+		logged = quoteLines(c.Scope, nil, c.Lines[max(0, len(c.Lines)-maxQuotedLogLines):])
 	}
-	d.Evidence = buildEvidence(c.Scope, event.Logged(c.Best.Evidence...)) // the values, for conditional steps
+	d.Evidence = quoteLines(c.Scope, nil, event.Logged(c.Best.Evidence...)) // the values, for conditional steps
 	first := *c
 	first.Nodes = c.Outcome.Nodes[:1]
 	describeRule(d, &first, nodes)

@@ -23,7 +23,8 @@ func Findings(
 	repaired := map[*finding.Linked]bool{}
 	for i, c := range found { // causes come before their consequences
 		d := &out[i]
-		*d = One(c, r.Nodes)
+		*d = describe(c, r.Nodes)
+		var otherSides []*finding.Linked
 		for _, effect := range found {
 			sameSubject := c.Kind == finding.Check || c.Scope.Subject == effect.Scope.Subject
 			if sameSubject && slices.Contains(c.Explains, effect.ID) && !slices.Contains(d.Explains, effect.ID) {
@@ -31,8 +32,10 @@ func Findings(
 			}
 			if effect.Origin == c && c.IsControllerSideOf(&effect.Candidate) && effect.Symptom {
 				addOtherSide(d, effect)
+				otherSides = append(otherSides, effect)
 			}
 		}
+		countRepeats(d, c, otherSides...)
 		d.Remediation = diagnosis.AskForBranch(d.Remediation,
 			func(st diagnosis.Step) diagnosis.Step { return adapter.addContextToPointers(st, d.Nodes) })
 		if h := c.Scope.History; h != nil {
@@ -69,13 +72,20 @@ func Alone(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 
 // One describes a candidate without regard to the others. nodes are those of all clusters.
 func One(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
+	d := describe(c, nodes)
+	countRepeats(&d, c)
+	return d
+}
+
+// describe is One without the counts of the evidence.
+func describe(c *finding.Linked, nodes []diagnosis.Node) diagnosis.Diagnosis {
 	d := *c.Outline()
 	d.Remediation = []diagnosis.Step{}
 	d.Confirm = []diagnosis.Confirm{}
 	d.Alternatives = []diagnosis.AlternativeCause{}
 	d.Explains = []string{}
 	d.References = []string{}
-	d.Evidence = buildEvidenceOf(c.Scope, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
+	d.Evidence = quoteLines(c.Scope, c.Occurrences, c.Lines, c.Recoveries, supportDuringIncident(c))
 	d.Role = cmp.Or(d.Role, diagnosis.Contributing)
 	switch c.Kind {
 	case finding.Rule:
@@ -133,7 +143,11 @@ func restartCanCause(c *finding.Linked) bool {
 
 // addOtherSide adds to a controller's finding the evidence and nodes of the failure that it causes in another program.
 func addOtherSide(d *diagnosis.Diagnosis, other *finding.Linked) {
-	d.Evidence = append(d.Evidence, buildEvidence(other.Scope, other.Lines)...)
+	for _, e := range quoteLines(other.Scope, nil, other.Lines) {
+		if !slices.ContainsFunc(d.Evidence, sameLineAs(e)) {
+			d.Evidence = append(d.Evidence, e)
+		}
+	}
 	slices.SortStableFunc(d.Evidence, func(a, b diagnosis.Evidence) int { return a.Time.Compare(b.Time.Time) })
 	d.Nodes = slices.Concat(d.Nodes, other.Nodes)
 	slices.Sort(d.Nodes)

@@ -248,7 +248,7 @@ func TestFindings_Checks(t *testing.T) {
 	}
 	passed := outcomes(false, "c1", "c2")
 	check(t, []row{
-		{"the file, and then the last three lines", failed("c1"), "c1 bootstraps. 101 3 4 5"},
+		{"the file, and then the last three lines", failed("c1"), "c1 bootstraps. 101 3x3 4 5"},
 		{"each sentence once, and the rest counted", failed("c2", "c2", "c3", "c4"), "c2 bootstraps. c3 bootstraps. The same check failed in 4 cases in total. 101 102 103 104"},
 		{"a passed check is ruled out", excluded("failed 0; failed@c2 0", passed), "[[c1 c2] c1.yaml]"},
 		{"also for a rule that it explains", excluded("failed@c2 0", passed, asRule("quorum")), "[[c2] c2.yaml]"},

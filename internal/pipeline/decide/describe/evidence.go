@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -16,59 +17,54 @@ import (
 // maxEvidence limits the evidence of one finding.
 const maxEvidence = 60
 
-// maxLinesCompared is the length of a list beyond which its lines are grouped without regard to their errors.
-const maxLinesCompared = 20_000
-
 // maxMessages is how many different messages of one signature, node and error are quoted.
 const maxMessages = 5
 
-// lineKind identifies the lines that one quotation can stand for.
+// lineKind is the message of a line, and its rank among the messages of its signature, node and error.
 type lineKind struct {
-	signature, node, phrase string
-	message                 uint64 // 0 if the messages were not compared
-	primary                 bool   // it is the first message of its signature, node and error
-	excess                  bool   // it comes after maxMessages others, and is neither quoted nor counted
+	message
+	primary bool // it is the first of them
+	excess  bool // it comes after maxMessages others, and is not quoted
 }
 
-// buildEvidence converts lists of matches to evidence. Earlier lists take precedence if there is too much. Of many
-// lines of one kind in a list, the first is kept, and of a primary kind also the next two and the last. The count of an
-// omitted line goes to the preceding one of its kind.
-func buildEvidence(s *finding.Scope, lists ...[]*event.Match) []diagnosis.Evidence {
-	return buildEvidenceOf(s, nil, lists...)
-}
-
-// buildEvidenceOf is buildEvidence for a finding that may have recurred. As far as there is room, it also keeps the
-// first line of each kind in each occurrence, so that a count stays within its occurrence.
-func buildEvidenceOf(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]*event.Match) []diagnosis.Evidence {
+// quoteLines quotes a sample of lists of matches; see countRepeats for their counts. Earlier lists take precedence if
+// there is too much. Of many lines of one kind in a list, the first is quoted, and of a primary kind also the next two
+// and the last. As far as there is room, so is the first line of each kind in each of some occurrences.
+func quoteLines(s *finding.Scope, times []diagnosis.Occurrence, lists ...[]*event.Match) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
-	index := map[event.Position]int{} // into out, of the line itself or the one that stands for it
-	compare := !slices.ContainsFunc(lists, func(list []*event.Match) bool { return len(list) > maxLinesCompared })
-	for _, list := range lists {
-		kinds := lineKinds(s, list, compare)
-		previous := map[lineKind]int{}
-		quoted := chooseLines(list, kinds, times, maxEvidence/2-len(out))
+	covered, quoted := map[event.Position]bool{}, map[event.Position]bool{}
+	for n, list := range lists {
+		kinds := lineKinds(s, list)
+		chosen := chooseLines(list, kinds, times, maxEvidence/2-len(out))
 		for i, m := range list {
-			at, seen := index[m.Position()]
-			switch {
-			case seen && out[at].Signature != m.Signature:
-				continue
-			case seen:
-			case len(out) < maxEvidence && quoted[m]:
-				at = len(out)
+			text := m.Quotable().Position() // lines whose text was dropped share that of another
+			isNew := chosen[m] && !covered[m.Position()] && !quoted[text] && len(out) < maxEvidence
+			if isNew && (n == 0 || !isRepeatUnderOtherSignature(s, m, out)) {
+				quoted[text] = true
 				out = append(out, newEvidence(s, m))
-				out[at].Message = kinds[i].message
-			default:
-				if at, seen = previous[kinds[i]]; !seen {
-					continue
-				}
-				out[at].Count += m.Count
-				out[at].Last.Time = event.Later(out[at].Last.Time, m.Last)
 			}
-			index[m.Position()] = at
-			previous[kinds[i]] = at
+			covered[m.Position()] = covered[m.Position()] || !kinds[i].excess
 		}
 	}
 	return out
+}
+
+// isRepeatUnderOtherSignature reports whether the line of m also matches the signature of one of some quotes, and
+// counts as a repeat of that quote.
+func isRepeatUnderOtherSignature(s *finding.Scope, m *event.Match, quotes []diagnosis.Evidence) bool {
+	return slices.ContainsFunc(quotes, func(e diagnosis.Evidence) bool {
+		if e.Signature == m.Signature || e.Node != m.Node {
+			return false
+		}
+		all := s.Of(e.Signature)
+		i := sort.Search(len(all), func(i int) bool { return !all[i].At.Before(m.At) })
+		for ; i < len(all) && all[i].At.Equal(m.At); i++ {
+			if all[i].Position() == m.Position() {
+				return messagesOf(s, all[i:i+1])[0] == quotedMessage(&e)
+			}
+		}
+		return false
+	})
 }
 
 // chooseLines returns a sample of the lines of each kind, and the latest of those that are the first of their kind in
@@ -102,28 +98,18 @@ func chooseLines(lines []*event.Match, kinds []lineKind, all []diagnosis.Occurre
 	return chosen
 }
 
-// lineKinds returns the kind of each line. Unless compare is set, only signatures and nodes tell them apart.
-func lineKinds(s *finding.Scope, lines []*event.Match, compare bool) []lineKind {
+// lineKinds returns the kind of each line.
+func lineKinds(s *finding.Scope, lines []*event.Match) []lineKind {
 	kinds := make([]lineKind, len(lines))
-	messages := map[lineKind][]uint64{}
-	if !compare {
-		for i, m := range lines {
-			kinds[i] = lineKind{signature: m.Signature, node: m.Node, primary: true}
+	keys := map[message][]uint64{} // by signature, node and error
+	for i, m := range messagesOf(s, lines) {
+		group := message{signature: m.signature, node: m.node, phrase: m.phrase}
+		known := keys[group]
+		if len(known) < maxMessages && !slices.Contains(known, m.key) {
+			known = append(known, m.key)
+			keys[group] = known
 		}
-		return kinds
-	}
-	for i, text := range s.Read(lines...) {
-		k := lineKind{signature: lines[i].Signature, node: lines[i].Node, phrase: text.Phrase}
-		message := text.Message
-		known := messages[k]
-		if len(known) < maxMessages && !slices.Contains(known, message) {
-			known = append(known, message)
-			messages[k] = known
-		}
-		k.message = message
-		k.primary = message == known[0]
-		k.excess = !slices.Contains(known, message)
-		kinds[i] = k
+		kinds[i] = lineKind{message: m, primary: m.key == known[0], excess: !slices.Contains(known, m.key)}
 	}
 	return kinds
 }
@@ -134,7 +120,7 @@ func newEvidence(s *finding.Scope, m *event.Match) diagnosis.Evidence {
 		Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
 		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last}, Untimed: m.Untimed,
 	}
-	text := s.Read(m)[0]
+	text := s.Read(m.Quotable())[0]
 	e.Phrase = text.Phrase
 	e.Message = text.Message
 	if sig := s.Rules.Signature(m.Signature); sig != nil {
@@ -174,16 +160,16 @@ func lineWithReason(inc *finding.Incident, edges []finding.Edge) *event.Match {
 func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	const maxObservers, maxLayers = 2, 3
 	add := func(m *event.Match, key bool) {
-		for _, line := range quoteWithRepeats(c, m) {
-			same := func(e diagnosis.Evidence) bool { return e.Source == line.Source && e.Line == line.Line }
-			if !slices.ContainsFunc(d.Evidence, same) {
-				d.Evidence = append(d.Evidence, line)
-			}
-			e := &d.Evidence[slices.IndexFunc(d.Evidence, same)]
-			e.Key = e.Key || key
-			e.Count = max(e.Count, line.Count)
-			e.Last.Time = event.Later(e.Last.Time, line.Last.Time)
+		logged := event.Logged(m)
+		if len(logged) == 0 {
+			return
 		}
+		line := newEvidence(c.Scope, logged[0])
+		i := slices.IndexFunc(d.Evidence, sameLineAs(line))
+		if i < 0 {
+			i, d.Evidence = len(d.Evidence), append(d.Evidence, line)
+		}
+		d.Evidence[i].Key = d.Evidence[i].Key || key
 	}
 	inc := c.Incident
 	if len(inc.Members) > 1 && c.Kind == finding.Signature {
@@ -215,32 +201,9 @@ func addIncidentEvidence(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 }
 
-// quoteWithRepeats returns the first logged line behind m, if there is one. It stands for its repeats in the incident,
-// except those that c has as evidence of its own.
-func quoteWithRepeats(c *finding.Linked, m *event.Match) []diagnosis.Evidence {
-	logged := event.Logged(m)
-	if len(logged) == 0 {
-		return nil
-	}
-	first := newEvidence(c.Scope, logged[0])
-	seen := map[event.Position]bool{logged[0].Position(): true}
-	for _, own := range slices.Concat(c.Lines, c.Supporting) {
-		seen[own.Position()] = true
-	}
-	var similar []*event.Match
-	for _, line := range c.Scope.Of(first.Signature) {
-		if line.Node == first.Node && !seen[line.Position()] && isDuring(line, c.Incident) {
-			seen[line.Position()] = true
-			similar = append(similar, line)
-		}
-	}
-	for i, text := range c.Scope.Read(similar...) {
-		if text.Phrase == first.Phrase && text.Message == first.Message {
-			first.Count += similar[i].Count
-			first.Last.Time = event.Later(first.Last.Time, similar[i].Last)
-		}
-	}
-	return []diagnosis.Evidence{first}
+// sameLineAs returns a function that reports whether a quote is of the same line as e.
+func sameLineAs(e diagnosis.Evidence) func(diagnosis.Evidence) bool {
+	return func(o diagnosis.Evidence) bool { return o.Source == e.Source && o.Line == e.Line }
 }
 
 // labelEvidence notes what the lines of some signatures prove. A label with an unknown value is left out.
@@ -303,12 +266,12 @@ func supportDuringIncident(c *finding.Linked) []*event.Match {
 
 // repeatsOf returns those of some lines that have the same message and error as a line of c.
 func repeatsOf(c *finding.Linked, lines []*event.Match) (repeats []*event.Match) {
-	known := map[lineKind]bool{}
-	for _, text := range c.Scope.Read(c.Lines...) {
-		known[lineKind{phrase: text.Phrase, message: text.Message}] = true
+	known := map[message]bool{}
+	for _, m := range messagesOf(c.Scope, c.Lines) {
+		known[message{phrase: m.phrase, key: m.key}] = true
 	}
-	for i, text := range c.Scope.Read(lines...) {
-		if known[lineKind{phrase: text.Phrase, message: text.Message}] {
+	for i, m := range messagesOf(c.Scope, lines) {
+		if known[message{phrase: m.phrase, key: m.key}] {
 			repeats = append(repeats, lines[i])
 		}
 	}

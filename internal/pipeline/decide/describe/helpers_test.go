@@ -104,6 +104,7 @@ signatures:
   - {id: up, INFO}
 diagnoses:
   - {id: plain, FAULT, SEE(failed), default-installation: docker, remedy: [{do: Repair., command: ctl restart}]}
+  - {id: counted, title: Counted, kind: fault, severity: error, summary: "{node} failed {it.count} times.", cause: Cause., SEE(failed)}
   - {id: api, FAULT, SEE(failed), layer: api, implies: [quorum]}
   - {id: quorum, RULE, kind: fault, severity: critical, SEE(failed), evidence: [notice], labels: {failed: "{by} lost {it.peer}"},
      headline: No quorum, resolved-headline: "No quorum for {duration}", resolved-summary: Recovered.,

@@ -97,7 +97,7 @@ func addConfigurationError(d *diagnosis.Diagnosis, c *finding.Linked, r *rules.R
 		}
 		d.Cause = m.Summary + " " + cause
 		d.Remediation = slices.Concat(first, then)
-		line := buildEvidence(c.Scope, lines[i:i+1])[0]
+		line := newEvidence(c.Scope, lines[i])
 		line.Key = true
 		d.Evidence = append(slices.DeleteFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 			return e.Source == line.Source && e.Line == line.Line

@@ -23,13 +23,19 @@ func describeRule(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.N
 	d.Prevention = strings.TrimSpace(rule.Prevention)
 	d.Alternatives = append(d.Alternatives, rule.Alternatives.Get()...)
 	d.References = append(d.References, rule.References...)
-	d.Summary = rules.Fill(cmp.Or(c.Best.Variant.Summary, rule.Summary), value)
+	summary := cmp.Or(c.Best.Variant.Summary, rule.Summary)
 	d.Cause = rules.Fill(strings.TrimSpace(rule.Cause), value)
 	if rule.ResolvedSummary != "" && d.Status == diagnosis.Resolved {
-		d.Summary = rules.Fill(rule.ResolvedSummary, value)
+		summary = rule.ResolvedSummary
 		d.Cause = ""
 		d.Alternatives = []diagnosis.AlternativeCause{} // without a cause, they would read as open questions
 	}
+	d.Summary = rules.Fill(summary, func(name string) string {
+		if name != "nodes" && name != "count" { // any other value is that of one solution
+			d.SummaryAt.Time, _ = c.Best.Span()
+		}
+		return value(name)
+	})
 	labelEvidence(d, rule.Labels, value)
 	d.Headline = fillComplete(cmp.Or(c.Best.Variant.Headline, pick(c, rule.Headline, rule.ResolvedHeadline)), value)
 	if c.Origin != nil && len(affectedServices(c)) > 1 { // the headline would name only one of them
@@ -98,8 +104,21 @@ func placeholderValues(c *finding.Linked) rules.ValueFunc {
 		case "count":
 			return strconv.Itoa(c.Count)
 		}
-		return c.Scope.Value(name, c.Best)
+		value := c.Scope.Value(name, c.Best)
+		if step, isCount := strings.CutSuffix(name, ".count"); isCount && value == "" {
+			return countLines(c, step)
+		}
+		return value
 	}
+}
+
+// countLines returns how many lines satisfy a named step in the occurrence that c describes, or "" if none does.
+func countLines(c *finding.Linked, step string) string {
+	from, to := c.Best.Span()
+	if n := c.Scope.CountLines(step, c.Best, diagnosis.Overlapping(c.Occurrences, from, to)); n > 0 {
+		return textutil.Thousands(n)
+	}
+	return ""
 }
 
 // affectedServices returns the services whose dials fail, over all solutions of a rule.

@@ -66,7 +66,7 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	}
 	noteFrame(d, c.Signature)
 	if c.Preceding != nil && c.Preceding.Signature != "" { // addPrecedingUnknown quotes an unknown one
-		line := buildEvidence(c.Scope, []*event.Match{c.Preceding})[0]
+		line := newEvidence(c.Scope, c.Preceding)
 		line.Key = true
 		d.Evidence[0].Key = true
 		d.Evidence = append(d.Evidence, line)

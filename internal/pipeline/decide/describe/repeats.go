@@ -1,0 +1,186 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// A message identifies the lines that one quotation can stand for.
+type message struct {
+	signature, node, phrase string
+	key                     uint64 // see rules.Reading.Message
+}
+
+func quotedMessage(e *diagnosis.Evidence) message {
+	return message{e.Signature, e.Node, e.Phrase, e.Message}
+}
+
+// messagesOf returns the message of each line. The work is bounded by the number of lines whose text the record keeps.
+func messagesOf(s *finding.Scope, lines []*event.Match) []message {
+	texts := make([]*event.Match, len(lines))
+	for i, m := range lines {
+		texts[i] = m.Quotable()
+	}
+	out := make([]message, len(lines))
+	for i, text := range s.Read(texts...) {
+		out[i] = message{lines[i].Signature, lines[i].Node, text.Phrase, text.Message}
+	}
+	return out
+}
+
+// A tick is one recorded line of a match, or several within a minute.
+type tick struct {
+	of *event.Match
+	event.Repeat
+}
+
+func (t tick) at() time.Time           { return t.of.At.Add(t.After) }
+func (t tick) lastAsLogged() time.Time { return t.of.Time.Add(t.After + t.Span) }
+func (t tick) position() event.Position {
+	return event.Position{Source: t.of.Source, Line: int(t.Line)}
+}
+
+func appendTicks(ticks []tick, m *event.Match) []tick {
+	first := len(ticks)
+	ticks = append(ticks, tick{m, event.Repeat{Span: m.Last.Sub(m.Time), Line: int32(m.Line), Count: int32(m.Count)}})
+	for _, r := range m.Repeats {
+		ticks[first].Count -= r.Count
+		ticks[first].Span = 0
+		ticks = append(ticks, tick{m, r})
+	}
+	return ticks
+}
+
+// A repeatCounter counts how often the messages that a finding quotes were logged.
+type repeatCounter struct {
+	d        *diagnosis.Diagnosis
+	c        *finding.Linked
+	reported diagnosis.Window
+	own      map[event.Position]bool // the lines that the finding rests on
+	logged   map[message][]tick      // in order
+}
+
+// countRepeats sets the counts of the evidence and the clues of d, which describes c. others are the findings whose
+// lines d also quotes. It counts in the record, because the lines of a finding may be a sample.
+func countRepeats(d *diagnosis.Diagnosis, c *finding.Linked, others ...*finding.Linked) {
+	lines := c.AllLines()
+	for _, other := range others {
+		lines = append(lines, other.Lines...)
+	}
+	r := repeatCounter{d: d, c: c, reported: d.ReportedWindow(), own: map[event.Position]bool{}}
+	for _, m := range lines {
+		r.own[m.Position()] = true
+	}
+	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
+		lines = append(lines, c.Incident.Members[i].Lines...)
+	}
+	r.logged = recordedTicks(c.Scope.Whole(), slices.Concat(d.Evidence, d.Clues), lines)
+	for _, rows := range [][]diagnosis.Evidence{d.Evidence, d.Clues} {
+		quotes := map[message]map[event.Position]*diagnosis.Evidence{}
+		for i := range rows {
+			e := &rows[i]
+			k := quotedMessage(e)
+			if quotes[k] == nil {
+				quotes[k] = map[event.Position]*diagnosis.Evidence{}
+			}
+			quotes[k][event.Position{Source: e.Source, Line: e.Line}] = e
+		}
+		for k, quoted := range quotes {
+			r.count(r.logged[k], quoted)
+		}
+	}
+}
+
+// recordedTicks returns the lines of each quoted message. A scope has no matches of the lines that trace a dial, so
+// those come from lines.
+func recordedTicks(s *finding.Scope, quotes []diagnosis.Evidence, lines []*event.Match) map[message][]tick {
+	ticks := map[message][]tick{}
+	writers := map[string]map[string]bool{} // the quoted nodes, by signature
+	var all []*event.Match
+	for i := range quotes {
+		e := &quotes[i]
+		ticks[quotedMessage(e)] = nil
+		if writers[e.Signature] == nil {
+			writers[e.Signature] = map[string]bool{}
+			all = append(all, s.Of(e.Signature)...)
+		}
+		writers[e.Signature][e.Node] = true
+	}
+	isUnquoted := func(m *event.Match) bool { return !writers[m.Signature][m.Node] }
+	traced := slices.DeleteFunc(lines, func(m *event.Match) bool { return isUnquoted(m) || len(s.Of(m.Signature)) > 0 })
+	all = append(slices.DeleteFunc(all, isUnquoted), event.Logged(traced...)...)
+	for i, k := range messagesOf(s, all) {
+		if list, isQuoted := ticks[k]; isQuoted {
+			ticks[k] = appendTicks(list, all[i])
+		}
+	}
+	for _, list := range ticks {
+		slices.SortStableFunc(list, func(a, b tick) int { return a.at().Compare(b.at()) })
+	}
+	return ticks
+}
+
+// count divides the lines of one message among its quotes. A line goes to the quote before it, or to the first quote of
+// its occurrence. A quote that is not among the lines, such as that of an unknown error, keeps its own count.
+func (r *repeatCounter) count(lines []tick, quotes map[event.Position]*diagnosis.Evidence) {
+	var current *diagnosis.Evidence
+	for len(lines) > 0 {
+		n, occurrence := 1, r.occurrenceOf(lines[0])
+		for n < len(lines) && r.occurrenceOf(lines[n]) == occurrence {
+			n++
+		}
+		during := r.trim(lines[:n], quotes)
+		lines = lines[n:]
+		var total diagnosis.Repeats
+		var shown []*diagnosis.Evidence
+		for _, t := range during {
+			total.Count += int(t.Count)
+			total.Last.Time = event.Later(total.Last.Time, t.lastAsLogged())
+			if e := quotes[t.position()]; e != nil {
+				shown = append(shown, e)
+			}
+		}
+		for _, e := range slices.Backward(shown) {
+			e.Count, e.Last, e.Total = 0, e.Time, total
+			current = e
+		}
+		for _, t := range during {
+			if current = cmp.Or(quotes[t.position()], current); current != nil {
+				current.Count += int(t.Count)
+				current.Last.Time = event.Later(current.Last.Time, t.lastAsLogged())
+			}
+		}
+	}
+}
+
+// occurrenceOf returns -1 for a line of the occurrence that the answer reports, and otherwise the index of the last
+// occurrence that began before it.
+func (r *repeatCounter) occurrenceOf(t tick) int {
+	if r.reported.Contains(t.at()) {
+		return -1
+	}
+	return occurrenceOf(r.d.Occurrences, &event.Match{At: t.at()})
+}
+
+// trim returns lines from the first to the last that is quoted, belongs to the finding or was logged while it lasted.
+func (r *repeatCounter) trim(lines []tick, quotes map[event.Position]*diagnosis.Evidence) []tick {
+	belongs := func(t tick) bool {
+		from, to := t.at(), t.at().Add(t.Span)
+		inc := r.c.Incident
+		return quotes[t.position()] != nil || r.own[t.position()] || from.IsZero() ||
+			len(diagnosis.Overlapping(r.d.Occurrences, from, to)) > 0 ||
+			inc != nil && !to.Before(inc.From.Time) && !from.After(inc.Last.Time)
+	}
+	for len(lines) > 0 && !belongs(lines[0]) {
+		lines = lines[1:]
+	}
+	for len(lines) > 0 && !belongs(lines[len(lines)-1]) {
+		lines = lines[:len(lines)-1]
+	}
+	return lines
+}

@@ -1,0 +1,30 @@
+package solve
+
+import (
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// CountLines returns how many lines satisfy the step that a solution names name, with the node and the values that the
+// solution has bound. Only lines in one of the occurrences count, unless there are none. It returns 0 if no step has
+// that name.
+func (l *Logs) CountLines(name string, a *Solution, during []diagnosis.Occurrence) (lines int) {
+	for i := range a.Variant.Steps {
+		st := &a.Variant.Steps[i]
+		if st.As != name {
+			continue
+		}
+		ids := st.See
+		if len(ids) == 0 {
+			ids = st.Maybe
+		}
+		seen := map[event.Position]bool{} // a line may match several of the step's signatures
+		for _, m := range newSolver(l).candidates(st, ids, a) {
+			if !seen[m.Position()] && (len(during) == 0 || len(diagnosis.Overlapping(during, m.At, m.LastAt)) > 0) {
+				seen[m.Position()] = true
+				lines += m.Count
+			}
+		}
+	}
+	return lines
+}
