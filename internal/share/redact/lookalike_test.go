@@ -64,7 +64,7 @@ var lookalikes = []string{
 	`ctrl-ha.db, raft.db, ctrl.yml and main.go:42`,
 	`meta.json and state.bin in snapshots`,
 	`root.ca.cert, intermediate.ca.chain.pem, values.dev.yaml and java.net.ConnectException`,
-	`the proxy said &quot;password is required&quot;`,
+	`{"level":"error","msg":"the proxy said &quot;password is required&quot;"}`,
 	// OpenZiti's vocabulary
 	`[edge.api.sessionTimeout] defaulted to 30m0s`,
 	`pool.router.messaging pool.listener.ctrl`,

@@ -98,8 +98,8 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	return dst, false
 }
 
-// appendName appends the alias for v. If v looks like a state or type, it replaces only the addresses in v, unless class
-// c marks it as the name of a person, device or OpenZiti entity.
+// appendName appends the alias for v. If v looks like a state or type, it replaces only the addresses in v, unless
+// class c marks it as the name of a person, device or OpenZiti entity.
 func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
 	isConstant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
 	isEntityName := (c == Node || c == Service || c == Router || c == Name) && couldBeNodeName(v) && !isConstant
