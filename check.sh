@@ -101,7 +101,8 @@ do_lab() {
 
 # Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree.
 do_agree() {
-  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || skip "agree: Python 3.11 is not installed"
+  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "agree: Python 3.11 is not installed"
   do_generate
   go build -o "$scratch/zlog" .
   lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,logs,networks,raft,tunnelers}

@@ -26,8 +26,8 @@ type Match struct {
 	Untimed   bool `json:",omitempty"` // see Event.Untimed
 	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
 	Wording int32 `json:"-"`
-	// Words is a hash of the fixed words in the message and the error of a warning, an error or a record without a level.
-	// It tells apart the messages that contain one text of a signature, and is 0 for any other line.
+	// Words is a hash of the fixed words in the message and the error of a record. It tells apart the messages that
+	// contain one text of a signature. It is 0 for a record below the warning level, and for unstructured text.
 	Words   uint32 `json:",omitempty"`
 	Text    string
 	Silence time.Duration
