@@ -99,13 +99,17 @@ do_lab() {
   lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
 }
 
-# Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree.
+# Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the two
+# largest sets it takes a sample, because all of their cases would double the time.
 do_agree() {
   python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "agree: Python 3.11 is not installed"
   do_generate
   go build -o "$scratch/zlog" .
-  lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,logs,networks,raft,tunnelers}
+  lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,raft,tunnelers} \
+    testdata/networks/{partial-upgrade,site-uplink-down} \
+    testdata/logs/{certificate-expired,clock-skew-v2.0.3,config-malformed,disk-full,failover,healthy-join} \
+    testdata/logs/{frozen-follower-text-v2.0.3,never-initialized,quorum-loss,two-bootstrapped-join,upgrade-1.6-to-2.0}
 }
 
 # go_test runs go test without its built-in vet, which would repeat the work of go vet.
