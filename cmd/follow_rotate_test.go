@@ -184,6 +184,16 @@ func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 			copied(t, log, "")
 			appendTo(t, log, plainLine(4), plainLine(5), plainLine(6), plainLine(7), plainLine(8))
 		}, "ctrl.log.1=3 ctrl.log=5", "ctrl.log.1=3 ctrl.log=5"},
+		"replaced by a longer copy": {func(t *testing.T, log string) {
+			data, err := os.ReadFile(log)
+			must(t, err)
+			must(t, os.WriteFile(log+".new", append(data, plainLine(3)...), 0o600))
+			must(t, os.Rename(log+".new", log))
+		}, "ctrl.log=4", "ctrl.log=4"},
+		"by rename, and a new log that begins alike": {func(t *testing.T, log string) {
+			must(t, os.Rename(log, log+".1"))
+			appendTo(t, log, plainLine(1), diskFullLine, plainLine(2), plainLine(3))
+		}, "ctrl.log.1=3 ctrl.log=4", "ctrl.log.1=3 ctrl.log=4"},
 		"by truncation without a copy": {func(t *testing.T, log string) {
 			must(t, os.Truncate(log, 0))
 			appendTo(t, log, plainLine(4))

@@ -168,8 +168,28 @@ func (f *Follower) poll(name string) (more bool) {
 	if err != nil || os.SameFile(info, x.Info) {
 		return false
 	}
-	f.startDrainingRotated(x, cmp.Or(f.currentName(x), name+".1")) // the name now refers to a different file
-	f.start(name, false)
+	renamed := f.currentName(x) // the name now refers to a different file
+	if renamed != "" || !x.switchToCopy() {
+		f.startDrainingRotated(x, cmp.Or(renamed, name+".1"))
+		f.start(name, false)
+	}
+	return true
+}
+
+// switchToCopy reports whether the file that now has the name of f is a copy of f, as rsync leaves one, and if so
+// continues to read there.
+func (f *File) switchToCopy() bool {
+	next, err := openFile(f.Name)
+	if err != nil {
+		return false
+	}
+	if next.realPath != f.realPath || next.Info.Size() < f.Offset || !bytes.Equal(next.Peek(len(f.Head)), f.Head) ||
+		len(f.Head) == 0 {
+		next.close()
+		return false
+	}
+	f.close()
+	f.f, f.Info = next.f, next.Info
 	return true
 }
 

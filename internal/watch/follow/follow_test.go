@@ -127,6 +127,29 @@ func TestFollower_RereadsOverwrittenFile(t *testing.T) {
 	}
 }
 
+func TestFollower_ContinuesInCopyThatReplacesFile(t *testing.T) {
+	for replacement, want := range map[string]string{
+		"one\ntwo\n":         "one\ntwo\n",
+		"one\ntwo\nthree\n":  "one\ntwo\nthree\n",
+		"one\n":              "one\ntwo\none\n",
+		"uno\ndos\ncuatro\n": "one\ntwo\nuno\ndos\ncuatro\n",
+	} {
+		log, staged := filepath.Join(t.TempDir(), "a.log"), filepath.Join(t.TempDir(), "staged")
+		appendToFile(t, log, "one\ntwo\n")
+		w := newRecorder(t, Options{})
+		w.names = []string{log}
+		w.read()
+		appendToFile(t, staged, replacement)
+		if err := os.Rename(staged, log); err != nil {
+			t.Fatal(err)
+		}
+		w.read()
+		if len(w.all()) != len(want) {
+			t.Errorf("replaced by %q: read %q, want %q", replacement, w.all(), want)
+		}
+	}
+}
+
 func TestFollower_ReportsErrorOnce(t *testing.T) {
 	dir := t.TempDir()
 	w := newRecorder(t, Options{})

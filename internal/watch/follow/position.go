@@ -13,8 +13,8 @@ import (
 	"zlog/parser"
 )
 
-// position records how far a source has been read. A file is identified by its inode and first bytes, so it is
-// recognized after a rename.
+// position records how far a source has been read. A file is recognized by its first bytes and its size, together with
+// its inode, which survives a rename, or its path, which survives a copy, a restore or a new device number.
 type position struct {
 	Path    string             `json:"path"`
 	Device  uint64             `json:"device"`
@@ -26,6 +26,8 @@ type position struct {
 	Done    bool               `json:"done"` // the source has ended
 	Summary diagnosis.Source   `json:"account"`
 	Streams []diagnosis.Stream `json:"streams,omitempty"` // those of Summary, which does not serialize them
+
+	isRestored bool // it had ended in an earlier run
 }
 
 // positions returns the current position of every source.
@@ -35,8 +37,9 @@ func (set *sourceSet) positions() []*position {
 		positions = append(positions, src.position())
 	}
 	positions = append(positions, set.restored...)
-	for _, summary := range set.finished {
-		positions = append(positions, &position{Done: true, Summary: summary})
+	for _, p := range set.finished {
+		saved := *p // it may be renamed before the state is written again
+		positions = append(positions, &saved)
 	}
 	for _, p := range positions {
 		p.Streams = p.Summary.Streams
@@ -72,7 +75,8 @@ func (set *sourceSet) restore(positions []*position) {
 		switch {
 		case p == nil:
 		case p.Done:
-			set.finished = append(set.finished, p.Summary)
+			p.isRestored = true
+			set.finished = append(set.finished, p)
 		default:
 			set.restored = append(set.restored, p)
 		}
@@ -81,14 +85,17 @@ func (set *sourceSet) restore(positions []*position) {
 
 // resumeOffset returns the offset at which to start reading src, which is 0 unless it has a restored position.
 func (set *sourceSet) resumeOffset(src *source) int64 {
-	i := set.findRestored(src)
+	from, i := &set.restored, set.findRestored(src)
+	if i < 0 {
+		from, i = &set.finished, set.findFinished(src.file)
+	}
 	if i < 0 {
 		set.renameRotated(src.name)
 		set.rotateSourceNamed(src.name)
 		return 0
 	}
-	p := set.restored[i]
-	set.restored = slices.Delete(set.restored, i, i+1)
+	p := (*from)[i]
+	*from = slices.Delete(*from, i, i+1)
 	set.rotateSourceNamed(src.name)
 	if p.Summary.Name != src.name {
 		set.reading.History.Rename(p.Summary.Name, src.name)
@@ -110,9 +117,19 @@ func (set *sourceSet) findRestored(src *source) int {
 		}
 	}
 	if best < 0 {
-		best = slices.IndexFunc(set.restored, func(p *position) bool { return p.wasCopiedTo(src.file) })
+		best = slices.IndexFunc(set.restored, func(p *position) bool {
+			wasEmpty := !p.Pipe && p.HeadLen == 0 && p.Path == absPath(src.name)
+			return wasEmpty || p.wasCopiedTo(src.file)
+		})
 	}
 	return best
+}
+
+// findFinished returns the index of the position for f if an earlier run read f to its end after a rotation, or -1.
+func (set *sourceSet) findFinished(f *File) int {
+	return slices.IndexFunc(set.finished, func(p *position) bool {
+		return p.isRestored && !p.Pipe && !f.Pipe && (p.isFile(f) || p.Path == absPath(f.Name) && p.matchesContent(f))
+	})
 }
 
 // renameRotated handles a new file that has the name of a restored one: the old file was rotated while zlog was not
@@ -143,7 +160,7 @@ func (set *sourceSet) drainUnfollowedFiles() {
 			_, _ = io.Copy(live, f)
 			f.Close()
 		}
-		set.finished = append(set.finished, live.End())
+		set.finish(live.End())
 	}
 	set.restored = nil
 }
@@ -157,7 +174,8 @@ func (p *position) isFile(f *File) bool {
 	return p.matchesContent(f)
 }
 
-// wasCopiedTo reports whether f is the copy that logrotate's copytruncate made of the file that p describes.
+// wasCopiedTo reports whether f is a copy that has taken the place of the file that p describes: at the same path, as
+// rsync leaves it, or beside it, as logrotate's copytruncate does.
 func (p *position) wasCopiedTo(f *File) bool {
 	name := absPath(f.Name)
 	return !p.Pipe && filepath.Dir(p.Path) == filepath.Dir(name) && p.matchesContent(f) && p.locate() == name
@@ -167,7 +185,8 @@ func (p *position) matchesContent(f *File) bool {
 	return p.HeadLen > 0 && f.Info.Size() >= p.Offset && checksum(f.Peek(p.HeadLen)) == p.Head
 }
 
-// locate searches the file's directory for the file itself or, failing that, a copy. It returns "" if there is neither.
+// locate searches the file's directory for the file itself or, failing that, a copy, preferably at the same path. It
+// returns "" if there is neither.
 func (p *position) locate() string {
 	if p.Pipe || p.HeadLen == 0 {
 		return ""
@@ -176,11 +195,14 @@ func (p *position) locate() string {
 	entries, _ := os.ReadDir(dir)
 	copied := ""
 	for _, entry := range entries {
+		name := filepath.Join(dir, entry.Name())
 		info, err := entry.Info()
+		if name == p.Path {
+			info, err = os.Stat(name) // the log may be followed through a symbolic link
+		}
 		if err != nil || !info.Mode().IsRegular() || info.Size() < p.Offset {
 			continue
 		}
-		name := filepath.Join(dir, entry.Name())
 		f := p.open(name)
 		if f == nil {
 			continue
@@ -189,7 +211,7 @@ func (p *position) locate() string {
 		if device, inode := fileio.Inode(info); inode != 0 && inode == p.Inode && device == p.Device {
 			return name
 		}
-		if copied == "" && name != p.Path {
+		if copied == "" || name == p.Path {
 			copied = name
 		}
 	}

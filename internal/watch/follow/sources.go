@@ -32,9 +32,9 @@ type sourceSet struct {
 
 	active   []*source
 	byFile   map[*File]*source
-	finished []diagnosis.Source // archives, closed pipes and rotated files
-	restored []*position        // from the state file, and not yet matched to an open file
-	errors   map[string]string  // by path
+	finished []*position       // archives, closed pipes and rotated files
+	restored []*position       // from the state file, and not yet matched to an open file
+	errors   map[string]string // by path
 
 	listed   bool      // listFiles has been called
 	lastData time.Time // when input last arrived
@@ -101,7 +101,7 @@ func (set *sourceSet) listFiles(ctx context.Context) []string {
 				names = append(names, s.Name)
 			case !set.listed && !archives[s.Name] && !set.isFinished(s.Name):
 				archives[s.Name] = true
-				set.finished = append(set.finished, s.Read(ctx, set.reading.Options, set.emit)...)
+				set.finish(s.Read(ctx, set.reading.Options, set.emit)...)
 			}
 		}
 	}
@@ -110,7 +110,14 @@ func (set *sourceSet) listFiles(ctx context.Context) []string {
 }
 
 func (set *sourceSet) isFinished(name string) bool {
-	return slices.ContainsFunc(set.finished, func(s diagnosis.Source) bool { return s.Name == name })
+	return slices.ContainsFunc(set.finished, func(p *position) bool { return p.Summary.Name == name })
+}
+
+// finish records sources that will not be opened again.
+func (set *sourceSet) finish(summaries ...diagnosis.Source) {
+	for _, summary := range summaries {
+		set.finished = append(set.finished, &position{Done: true, Summary: summary})
+	}
 }
 
 // reportUnavailable warns once about a path that cannot be used.
@@ -164,7 +171,9 @@ func (set *sourceSet) end(f *File) {
 	}
 	delete(set.byFile, f)
 	set.active = slices.DeleteFunc(set.active, func(s *source) bool { return s == src })
-	set.finished = append(set.finished, src.parser.End())
+	p := src.position() // the next run may find a rotated file again
+	p.Done, p.Offset, p.Summary = true, f.Offset, src.parser.End()
+	set.finished = append(set.finished, p)
 	if len(set.finished) > maxFinishedSources {
 		set.finished = slices.Delete(set.finished, 0, 1)
 	}
@@ -179,14 +188,9 @@ func (set *sourceSet) handleReadError(name string, err error) {
 // rotateSourceNamed renames the source that has the given name, if any, as log rotation would.
 func (set *sourceSet) rotateSourceNamed(name string) {
 	var rename func(to string)
-	for _, p := range set.restored {
+	for _, p := range slices.Concat(set.restored, set.finished) {
 		if p.Summary.Name == name {
 			rename = func(to string) { p.Summary.Name = to }
-		}
-	}
-	for i := range set.finished {
-		if s := &set.finished[i]; s.Name == name {
-			rename = func(to string) { s.Name = to }
 		}
 	}
 	for _, src := range set.active {
@@ -210,14 +214,17 @@ func (set *sourceSet) rotateSourceNamed(name string) {
 // endAll parses any unterminated last lines and finishes all sources.
 func (set *sourceSet) endAll() {
 	for _, src := range set.active {
-		set.finished = append(set.finished, src.parser.End())
+		set.finish(src.parser.End())
 	}
 	set.active = nil
 }
 
 // summaries returns the line counts and time ranges of all sources, in argument order.
 func (set *sourceSet) summaries() []diagnosis.Source {
-	all := append([]diagnosis.Source{}, set.finished...)
+	all := []diagnosis.Source{}
+	for _, p := range set.finished {
+		all = append(all, p.Summary)
+	}
 	for _, src := range set.active {
 		all = append(all, src.parser.Summary())
 	}

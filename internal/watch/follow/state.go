@@ -121,7 +121,7 @@ func (st *state) rewind(history *intake.Saved) (end time.Time) {
 			continue
 		}
 		end = later(end, p.Summary.Last.Time)
-		if p.locate() != "" {
+		if !p.Done && p.locate() != "" {
 			rewound[p.Summary.Name] = true
 			delete(history.Warnings, p.Summary.Name)
 			p.Offset, p.Summary, p.Streams = 0, diagnosis.Source{Name: p.Summary.Name}, nil
