@@ -1,12 +1,15 @@
 package cmd
 
 import (
+	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
 // resumeOnce follows a directory to its current end with --resume, and returns the events.
@@ -160,4 +163,42 @@ func TestFollow_StateOfAnotherVersionIsReadAgain(t *testing.T) {
 	if len(events) > 0 || len(report.Diagnoses) != 2 || report.Diagnoses[0].Count != 30 || report.Sources[0].Lines != 180 {
 		t.Errorf("events %q, findings %+v, sources %+v", formatEvents(events), report.Diagnoses, report.Sources)
 	}
+}
+
+func TestFollow_QuorumLossOpensAfterMemberDown(t *testing.T) {
+	t.Parallel()
+	const fixture = "../testdata/raft/dead-voter-then-stop/"
+	dir := t.TempDir()
+	var got []string
+	for _, until := range []string{"06:24:40", "23:59:59"} {
+		for _, name := range []string{"ctrl1.log", "ctrl2.log", "ctrl3.log", "ctrl4.log"} {
+			// Each run finds a new copy of every log, as after rsync.
+			appendTo(t, filepath.Join(dir, "staged"), linesBefore(t, fixture+name+".gz", until)...)
+			must(t, os.Rename(filepath.Join(dir, "staged"), filepath.Join(dir, name)))
+		}
+		got = append(got, resumeOnce(t, dir))
+	}
+	if got[0] != "open member-down" || !strings.HasPrefix(got[1], "open quorum-loss") || strings.Contains(got[1], "resolved") {
+		t.Errorf("events %q", got)
+	}
+}
+
+// linesBefore returns the lines of a compressed JSON log that precede a time of day.
+func linesBefore(t *testing.T, name, until string) (lines []string) {
+	f, err := os.Open(name)
+	must(t, err)
+	defer f.Close()
+	r, err := gzip.NewReader(f)
+	must(t, err)
+	data, err := io.ReadAll(r)
+	must(t, err)
+	for line := range strings.Lines(string(data)) {
+		var record struct{ Time time.Time }
+		must(t, json.Unmarshal([]byte(line), &record))
+		if record.Time.Format(time.TimeOnly) >= until {
+			break
+		}
+		lines = append(lines, line)
+	}
+	return lines
 }

@@ -64,6 +64,15 @@ func succeeds(was, d *diagnosis.Diagnosis) bool {
 	return related && d.Alarming() && (beganWithin || includesIt || d.From.Sub(was.From.Time).Abs() <= event.Related)
 }
 
+// isOutgrownBy reports whether d is another problem than inc, and more severe than inc was when it was opened. Hooks
+// decide whom to page by the ID and the severity of an opening, so d needs one of its own.
+//
+//	member-down (warning)  O────────────────────R
+//	quorum-loss (critical)         O──────R
+func (inc *Incident) isOutgrownBy(d *diagnosis.Diagnosis) bool {
+	return d.ID != inc.Last.ID && d.ID != inc.OpenedAs && d.Severity.Rank() > inc.OpenedWith.Rank()
+}
+
 // A pairing is an incident and a finding that may continue it.
 type pairing struct {
 	incident    *Incident
@@ -87,7 +96,7 @@ func pairings(incidents []*Incident, ds []diagnosis.Diagnosis) (all []pairing) {
 // An assignment says which incident each finding of one evaluation belongs to.
 type assignment struct {
 	owner  map[*diagnosis.Diagnosis]*Incident
-	merged map[*diagnosis.Diagnosis][]*Incident // open incidents that have turned out to be part of its owner
+	merged map[*diagnosis.Diagnosis][]*Incident // open incidents that have become part of it
 }
 
 // assign pairs the findings with the incidents that they continue, the open ones first.
@@ -101,17 +110,17 @@ func (l *Ledger) assign(ds []diagnosis.Diagnosis) assignment {
 	open, closed := l.list(true), l.list(false)
 	ongoing, past := pairings(open, ds), pairings(closed, ds)
 	for _, p := range ongoing {
-		if own[p.incident] == nil && a.owner[p.finding] == nil {
+		if own[p.incident] == nil && a.owner[p.finding] == nil && !p.incident.isOutgrownBy(p.finding) {
 			claim(p.incident, p.finding)
 		}
 	}
 	for _, x := range open {
-		if lead := leadOf(own[x], ds); lead != nil && lead.Alarming() && a.owner[lead] == nil {
+		if lead := leadOf(own[x], ds); lead != nil && lead.Alarming() && a.owner[lead] == nil && !x.isOutgrownBy(lead) {
 			claim(x, lead)
 		}
 	}
 	for _, p := range ongoing {
-		if own[p.incident] == nil && a.owner[p.finding] != nil {
+		if own[p.incident] == nil {
 			own[p.incident] = p.finding
 			a.merged[p.finding] = append(a.merged[p.finding], p.incident)
 		}

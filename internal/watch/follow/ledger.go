@@ -48,7 +48,8 @@ func (ev Event) forHook() Event {
 const retractionDelay = 250 * time.Millisecond
 
 // Ledger turns the results of successive evaluations into incidents. An incident is opened once, updated when something
-// significant changes, and resolved once, either because it recovered or because its diagnosis was retracted.
+// significant changes, and resolved once, either because it recovered or because its diagnosis was retracted. If it
+// grows into a more severe problem, that is opened as an incident of its own; see Incident.isOutgrownBy.
 //
 //	evaluations  d  d  d' d  -  -       d      d
 //	events       O     U     R          O      R
@@ -64,7 +65,8 @@ type Ledger struct {
 type Incident struct {
 	Last        diagnosis.Diagnosis `json:"last"`
 	OpenedAs    string              `json:"opened_as,omitempty"` // the ID of its first diagnosis
-	Key         string              `json:"key,omitempty"`       // see Event.Incident
+	OpenedWith  diagnosis.Severity  `json:"opened_with,omitempty"`
+	Key         string              `json:"key,omitempty"` // see Event.Incident
 	Open        bool                `json:"open"`
 	Newest      diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	CountDigits int                 `json:"tenfold"`
@@ -86,22 +88,30 @@ func (l *Ledger) Observe(
 	a := l.assign(ds)
 	due, recheckAfter := l.withholdProvisional(ds, a, now)
 	present := map[*Incident]bool{}
+	for _, merged := range a.merged { // even if their finding is still provisional
+		for _, x := range merged {
+			present[x], x.missingSince = true, time.Time{}
+		}
+	}
 	for _, d := range due {
 		x, why := a.owner[d], resolution(d)
 		if x == nil || !x.Open {
 			lead := leadOf(d, ds) // its direct cause may still be provisional
 			isExplained := slices.Contains(due, causeOf(d, ds)) || lead != d && slices.Contains(due, lead)
-			if x = l.reopen(x, d, isExplained, why != ""); x == nil {
-				continue
+			if x = l.reopen(x, d, isExplained, why != ""); x != nil {
+				events = append(events, x.event(Open, "", d))
 			}
-			events = append(events, x.event(Open, "", d))
 		} else if changes := x.describeChanges(d); changes != "" {
 			events = append(events, x.event(Update, changes, d))
 			x.update(d)
 		}
-		x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
-		for _, x := range append([]*Incident{x}, a.merged[d]...) {
+		incidents := a.merged[d]
+		if x != nil {
 			present[x], x.missingSince = true, time.Time{}
+			incidents = append([]*Incident{x}, incidents...)
+		}
+		for _, x := range incidents {
+			x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
 			if why != "" {
 				x.Open = false
 				x.update(d)
@@ -145,7 +155,7 @@ func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver
 	if !isNews {
 		return nil
 	}
-	x.OpenedAs, x.Key, x.Open = d.ID, l.unusedKey(d.ID), true
+	x.OpenedAs, x.OpenedWith, x.Key, x.Open = d.ID, d.Severity, l.unusedKey(d.ID), true
 	return x
 }
 
@@ -169,7 +179,7 @@ func (l *Ledger) migrate(currentID func(id string) string) {
 	maps.DeleteFunc(l.Incidents, func(_ string, x *Incident) bool { return x == nil })
 	for _, name := range textutil.SortedKeys(l.Incidents) {
 		x := l.Incidents[name]
-		x.OpenedAs = cmp.Or(x.OpenedAs, x.Last.ID)
+		x.OpenedAs, x.OpenedWith = cmp.Or(x.OpenedAs, x.Last.ID), cmp.Or(x.OpenedWith, x.Last.Severity)
 		x.Last.ID = currentID(x.Last.ID)
 		if x.Open && x.Key == "" {
 			x.Key = l.unusedKey(x.OpenedAs)

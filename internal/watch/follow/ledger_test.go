@@ -234,3 +234,44 @@ func TestLedger_RuleMovesOnToAnotherPlace(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+// Hooks page by the ID and the severity of an opening.
+func TestLedger_MoreSevereProblemIsOpened(t *testing.T) {
+	finding := func(id string, severity diagnosis.Severity, second int) diagnosis.Diagnosis {
+		d := diagnosisAt(id, second)
+		d.Severity, d.Place, d.From.Time = severity, []string{"ctrl4"}, at(second)
+		return d
+	}
+	down, lost := finding("down", diagnosis.Warning, 0), finding("lost", diagnosis.Critical, 60)
+	restored, unsure, symptom, worse, worseSoFar := lost, lost, down, down, down
+	restored.Status, unsure.ProvisionalAt = diagnosis.Resolved, at(60)
+	symptom.Role, symptom.ExplainedBy = diagnosis.Consequence, "lost"
+	worse.ID, worseSoFar.Severity = "off", diagnosis.Critical
+	type all = []diagnosis.Diagnosis
+	for name, c := range map[string]struct {
+		then []all
+		want string
+	}{
+		"it takes the place of the first": {[]all{{lost}, {lost}, {restored}}, "open lost, resolved lost, resolved down"},
+		"the first outlasts it":           {[]all{{lost}, {restored, down}, {restored, down}}, "open lost, resolved lost"},
+		"it explains the first":           {[]all{{lost, symptom}, {lost, symptom}}, "open lost, update down"},
+		"it is over when first seen":      {[]all{{restored}, {restored}}, "open lost, resolved lost, resolved down"},
+		"it is provisional at first":      {[]all{{unsure}, {unsure}, {lost}}, "open lost"},
+		"it proves harmless":              {[]all{{unsure}, {unsure}, {down}}, ""},
+		"the first had grown as severe":   {[]all{{worseSoFar}, {lost}}, "update down, open lost"},
+		"another rule is no more severe":  {[]all{{worse}}, "update down"},
+	} {
+		l := NewLedger()
+		l.Observe(one(down), whenOver, at(0))
+		var got []string
+		for i, ds := range c.then {
+			events, _ := l.Observe(ds, whenOver, at(60+i))
+			for _, e := range events {
+				got = append(got, e.Event+" "+e.Diagnosis.ID)
+			}
+		}
+		if strings.Join(got, ", ") != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
