@@ -2,6 +2,7 @@ package rules
 
 import (
 	"strings"
+	"unicode"
 
 	"zlog/internal/data/event"
 )
@@ -13,6 +14,8 @@ import (
 //	start.sh: line 24: source: /boot/zrok2-bootstrap.bash: is a directory        matches
 //	unable to create share (unable to load environment; did you 'zrok enable'?)  matches
 //	Does anybody know whether no route to host has to do with it?                does not match
+//
+// As in a record, a text may end inside a word: "Killed process %s (ziti" matches the kill of ziti-edge-tunne.
 
 // The characters that may precede and follow a standalone message: the end of a log prefix or a path, and the rest of
 // an error chain.
@@ -50,7 +53,13 @@ func (p *messagePattern) standsAlone(text string) bool {
 	if !ok {
 		return false
 	}
-	before, after := strings.TrimRight(text[:from], " "), strings.TrimLeft(text[to:], " ")
+	before := strings.TrimRight(text[:from], " ")
+	after := strings.TrimLeft(strings.TrimLeftFunc(text[to:], isWordRune), " ")
 	return (before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0) &&
 		(after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0)
+}
+
+// isWordRune reports whether r can be part of a word or a name, such as ziti-router or ZITI_HOME.
+func isWordRune(r rune) bool {
+	return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '-' || r == '_'
 }

@@ -267,7 +267,7 @@ signatures:
     severity: warning
     program: cli
     texts:
-      - unknown command "%s" for "ziti # github.com/spf13/cobra
+      - unknown command "%s" for "ziti%s" # github.com/spf13/cobra
     meaning: The installed CLI does not recognize the command.
     causes:
       - cause: The instructions were written for a different version.

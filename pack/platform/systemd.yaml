@@ -90,8 +90,9 @@ signatures:
     texts:
       - Failed with result 'exit-code' # systemd 252
       - Failed to start ziti-%s.service # systemd 252
-      - Failed to start OpenZiti # systemd before 249, with the units of the packages
-      - Failed to start Ziti # systemd before 249, with the units of the packages
+      - Failed to start ziti-%s.service - %s # systemd 252, with the unit's description
+      - Failed to start OpenZiti %s # systemd before 249, with the units of the packages
+      - Failed to start Ziti %s # systemd before 249, with the units of the packages
     harmless: # ziti-edge-tunnel exits with status 1 on a normal stop
       - {restart: 1m}
       - {stop: 10s}
@@ -222,6 +223,7 @@ signatures:
     program: deployment
     texts:
       - 'avc:  denied  { %s } for  pid=%s comm="ziti' # Linux audit
+      - 'AVC avc:  denied  { %s } for  pid=%s comm="ziti' # as journald records it
     harmless-note: With `permissive=1`, the denial is logged but not enforced.
     harmless:
       - {when: {text: permissive=1}}
@@ -255,6 +257,7 @@ signatures:
     program: deployment
     texts:
       - apparmor="DENIED" operation="%s" %s comm="ziti # Linux audit
+      - AVC apparmor="DENIED" operation="%s" %s comm="ziti # as journald records it
     harmless-note: Messages with `apparmor="ALLOWED"` are harmless.
     meaning: An AppArmor profile blocked the operation, which the process reports as `permission denied`.
     causes:
