@@ -252,23 +252,54 @@ diagnoses:
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     resolved-summary: The cluster kept dialing {change.member} at {change.old}, where it could no longer be reached.
     remedy:
-      - recipe: recipe-add-member
-        with: {do: "Add {change.member} again at its new address, which its certificate's SANs must include. It keeps its data.", address: '{change.new}', other: '{change.leader}'}
-        if: {known: change.leader}
+      - do: Restore the old address, {change.old}, and restart the controller.
+        run-on: '{change.member}'
+        warning: >-
+          do not add {change.member} again at its new address. It is the leader, so that fails and can shut down its
+          Raft. It cannot transfer leadership either, because no other voter can be elected without it.
+        if: {known: change.irreplaceable}
+      - do: >-
+          To move {change.member} later, first start or add voters until the others are a majority without it, which
+          takes at least three voters in all.
+        command: zlog rules show recipe-move-member
+        if: {known: change.irreplaceable}
+      - do: Transfer leadership to another voter, because a leader cannot add itself again.
+        command: '@cluster transfer-leadership'
+        run-on: '{change.member}, as root'
+        warning: writes fail for a few seconds.
+        if: {known: change.leads}
+      - recipe: recipe-move-member
+        with:
+          do: Add {change.member} again at its new address, which its certificate's SANs must include. It keeps its data.
+          node: '{change.member}'
+          address: '{change.new}'
+          other: '{change.other}'
+          voter: '{change.voter}'
+          non-voter: '{change.non-voter}'
+        if: {known: change.leader, unknown: change.irreplaceable}
       - do: If the move was a mistake, restore the old address instead.
         run-on: '{change.member}'
-        if: {known: change.leader}
+        if: {known: change.leader, unknown: change.irreplaceable}
       - do: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
         warning: >-
           if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
         if: {unknown: change.leader}
-      - recipe: recipe-add-member
-        with: {do: "If you want the new address, re-add the controller with it. The certificate's SANs must include that address. The controller keeps its data.", address: '{change.new}'}
+      - recipe: recipe-move-member
+        with:
+          do: >-
+            If you want the new address, add {change.member} again with it. The certificate's SANs must include that
+            address. The controller keeps its data.
+          node: '{change.member}'
+          address: '{change.new}'
+          other: '{change.other}'
+          voter: '{change.voter}'
+          non-voter: '{change.non-voter}'
         if: {unknown: change.leader}
       - recipe: recipe-agent
     after-recovery:
       - do: When you move a controller, add it again with its new address as soon as it has started.
+        command: zlog rules show recipe-move-member
     confirm:
       - command: '@cluster list'
         expect: the old address in the ADDRESS column

@@ -348,11 +348,11 @@ diagnoses:
         command: '@disable ziti-controller'
         run-on: the duplicate's host
         warning: >-
-          stopping the wrong controller can cause quorum loss. In a two-member cluster, do the next step first,
+          stopping the wrong controller can cause quorum loss. In a two-member cluster, re-add the other one first,
           because adding a member requires a leader.
         impact: stop
         member: '{.another}'
-      - recipe: recipe-add-member
+      - recipe: recipe-move-member
         with: {do: 'If the member list does not show the correct address for this ID, re-add the controller you kept. It retains its data.', address: '{swap.old}'}
       - recipe: recipe-agent
       - do: If you also need the second controller, reissue its certificates with a unique ID.
@@ -445,11 +445,11 @@ diagnoses:
         member: '{member}'
         if: {not-text: [did not supply advertise address]}
       - recipe: recipe-add-member
-        with: {do: Add the controller again., address: '{added.address}', other: '{leader}'}
+        with: {do: 'Add the controller again, with `--voter=false` if it is not to vote.', address: '{added.address}', other: '{leader}'}
         if: {text: [did not supply advertise address]}
       - recipe: recipe-add-member
         with:
-          do: Add the controller again with the correct address.
+          do: Add the controller again with the correct address, and with `--voter=false` if it is not to vote.
           address: "{right-address|its advertised address, such as tls:host:6262}"
         if: {not-text: [did not supply advertise address]}
       - recipe: recipe-agent

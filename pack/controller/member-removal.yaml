@@ -105,7 +105,7 @@ signatures:
       - do: Test the joining controller's advertised port, and open it if it is blocked.
         command: '@test-port {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}'
         run-on: the leader's host
-      - do: Add {peer|the controller} again.
+      - do: Add {peer|the controller} again, with `--voter=false` if it is not to vote.
         command: '@cluster add {.member-address|its advertised address (tls:HOST:PORT)}'
         run-on: a member of the cluster, as root
         warning: do not re-add a controller that was deliberately removed. Stop it instead.

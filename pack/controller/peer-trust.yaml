@@ -260,7 +260,7 @@ signatures:
       - The hostname resolves to a different node, in which case the error lists that node's names.
     remedy: >-
       Add the advertised host to the existing SANs (`zlog rules show recipe-controller-certificate`), or advertise one
-      of them. A member whose address changes must be re-added: see `zlog rules show advertise-address-changed`.
+      of them. A member whose address changes must be re-added: see `zlog rules show recipe-move-member`.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'

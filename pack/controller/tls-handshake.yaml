@@ -24,7 +24,7 @@ signatures:
     remedy: >-
       List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Add the missing name with `zlog
       rules show recipe-controller-certificate`, or advertise a listed name. A member whose address changes is
-      unreachable until it is re-added: see `zlog rules show advertise-address-changed`.
+      unreachable until it is re-added: see `zlog rules show recipe-move-member`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

@@ -5,6 +5,8 @@
 #   therefore keep running until it has been removed.
 # - A controller without a Raft configuration votes for any candidate; one with a configuration only for its members.
 # - Removing an ID that is not a member reports success.
+# - `cluster add` first removes a member whose address or voter status differs, even the leader itself, whose Raft then
+#   shuts down before it can add anyone. `--voter` is true by default.
 # - A controller without data bootstraps a cluster from the file named in `db:`. In 1.1 it also bootstraps without that
 #   file, once it and its bootstrapMembers reach minClusterSize.
 # - A controller that installs a snapshot exits with status 0 and must be restarted.
@@ -197,21 +199,23 @@ recipes:
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} --voter=false'
         run-on: '{other|a healthy member}, as root'
         if: {unknown: [member, node.other-voters]}
-      - do: Add the controller. The existing voters, {node.other-voters}, keep quorum while it joins.
+      - do: >-
+          Add the controller, with `--voter=false` if it was a non-voter. The existing voters, {node.other-voters}, keep
+          quorum while it joins.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
         run-on: '{other|a healthy member}, as root'
         if: {known: node.other-voters, unknown: member}
       - do: Wait until the controller is listed as connected. It may exit once to load the data, and is then restarted.
         command: '@cluster list'
         run-on: '{other|a healthy member}, as root'
-      - do: Make the controller a voter by adding it again, and confirm that it is listed as one.
+      - do: Unless it was a non-voter, make the controller a voter by adding it again. Confirm that it is listed as one.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
         run-on: '{other|a healthy member}, as root'
         versions: '>=1.2.1'
         if: {unknown: [member, node.other-voters]}
       - do: >-
-          Make the controller a voter, and confirm that it is listed as one. This version cannot promote a member, so
-          the command removes it and adds it again.
+          Unless it was a non-voter, make the controller a voter, and confirm that it is listed as one. This version
+          cannot promote a member, so the command removes it and adds it again.
         command: '@cluster remove {id,node.id|its ID in the member list} && @cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
         run-on: '{other|a healthy member}, as root'
         warning: with two voters, writes fail whenever either is down.
@@ -253,6 +257,28 @@ recipes:
         command: '@cluster list'
         run-on: the leader, as root
 
+  - id: recipe-move-member
+    title: Give a cluster member a new address
+    summary: >-
+      Add the member again at its new address while another member leads. It keeps its data and its voter status.
+      Afterward, the member list shows it once, as connected.
+    requires:
+      - If the member is a voter, confirm that the other voters are running and are a majority without it.
+      - Confirm that the member is running at the new address, and that its certificate's SANs include that address.
+    steps:
+      - do: >-
+          Confirm that another member leads. If {node|the controller} does, repeat the command with
+          `transfer-leadership` in place of `list`.
+        command: '@cluster list'
+        run-on: '{node|the affected host}, as root'
+        warning: >-
+          do not continue while {node|the controller} leads. It would remove itself from the cluster and shut down its
+          Raft.
+        if: {unknown: non-voter}
+      - do: '{do|Add the controller again at its new address.}'
+        command: '@cluster add {address|the new address (tls:HOST:PORT)} --voter={voter|the value in the VOTER column for its stored address}'
+        run-on: '{other|the leader}, as root'
+
   - id: recipe-rejoin-node
     title: Reset a cluster member and rejoin it
     summary: >-
@@ -260,7 +286,7 @@ recipes:
       receives the current data from the leader. Anything that exists only on this controller will be lost.
     requires:
       - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` before 1.4) in the configuration.
-      - Note the controller's ID and address in step 1, because they are no longer listed after its removal.
+      - Note the controller's ID, address and voter status in step 1, because its removal takes them off the list.
     prepare:
       - do: Back up the database.
         command: '@controller snapshot-db'

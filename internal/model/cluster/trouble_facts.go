@@ -86,12 +86,35 @@ func (r *roster) reportRemoved(t *Trouble) {
 func (r *roster) reportMoved(t *Trouble) {
 	st := t.Subject
 	r.addFact(t, "address-changed", r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
-		"member", st.Name, "old", st.Address, "new", st.NewAddress, "leader", t.Snapshot.Leader)
+		append(seatCaptures(t), "new", st.NewAddress, "leader", t.Snapshot.Leader)...)
 }
 
 func (r *roster) reportNotListening(t *Trouble) {
 	st := t.Subject
-	r.addFact(t, "address-left", st.failures[0].by, proofOf(st), "member", st.Name, "old", st.Address)
+	r.addFact(t, "address-left", st.failures[0].by, proofOf(st), seatCaptures(t)...)
+}
+
+// seatCaptures returns what the steps need to know to add the subject of t again. OpenZiti removes a member before it
+// adds it, so another voter must lead, and the others cannot elect one unless they are a majority.
+func seatCaptures(t *Trouble) []string {
+	st, s := t.Subject, t.Snapshot
+	captures := []string{"member", st.Name, "old", st.Address}
+	if st.Suffrage != "" {
+		captures = append(captures, "voter", strconv.FormatBool(st.Suffrage == diagnosis.Voter))
+	}
+	if !st.MayVote() {
+		return append(captures, "non-voter", "yes", "other", s.Leader)
+	}
+	if s.Leader != st.Name {
+		return append(captures, "other", s.Leader)
+	}
+	others := generic.Filter(s.Voters(), func(o *Status) bool {
+		return o != st && !o.State.IsAway() && o.NewAddress == ""
+	})
+	if s.Listed && len(others) < Quorum(len(s.Voters())) {
+		return append(captures, "irreplaceable", "yes")
+	}
+	return append(captures, "leads", "yes")
 }
 
 func (r *roster) reportPartition(t *Trouble) {

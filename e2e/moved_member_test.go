@@ -1,0 +1,48 @@
+package e2e
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+var clusterCommand = regexp.MustCompile(`ziti agent cluster ([a-z-]+)(?:.* (--voter=\S+))?`)
+
+// OpenZiti removes a member before it adds it again, and adds a voter by default. The logs are simulated.
+func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string]string{
+		"e2e/testdata/moved/leader-of-three": "transfer-leadership, list, add --voter=true",
+		"e2e/testdata/moved/leader-of-two":   "", // the other voter cannot be elected
+		"e2e/testdata/moved/non-voter":       "add --voter=false",
+		"testdata/raft/not-listening":        "add --voter=false",
+		"testdata/raft/moved":                "list, add --voter=true",
+	} {
+		d := diagnoseJSON(t, "", dir).Diagnoses[0]
+		var got []string
+		for _, step := range d.Remediation {
+			for _, m := range clusterCommand.FindAllStringSubmatch(step.Command, -1) {
+				got = append(got, strings.TrimSpace(m[1]+" "+m[2]))
+			}
+		}
+		if d.ID != "advertise-address-changed" || len(d.Remediation) == 0 || strings.Join(got, ", ") != want {
+			t.Errorf("%s: %s with the commands %q, want %q", dir, d.ID, got, want)
+		}
+	}
+}
+
+// A step that adds a former or current member must not promote a non-voter without saying so.
+func TestPackCommands_AddingAgainMindsSuffrage(t *testing.T) {
+	t.Parallel()
+	addsAgain, seen := regexp.MustCompile(`(?i)\bagain\b|re-add`), 0
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		if strings.Contains(c.command, "cluster add") && addsAgain.MatchString(c.step.Do) {
+			if seen++; !strings.Contains(c.command+c.step.Do, "--voter=") && !strings.Contains(c.step.Do, "non-voter") {
+				t.Errorf("%s: %q makes a non-voter a voter", c.ruleID, c.step.Do)
+			}
+		}
+	}
+	if seen < 5 {
+		t.Errorf("only %d steps add a member again", seen)
+	}
+}
