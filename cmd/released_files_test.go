@@ -18,9 +18,12 @@ const (
 	releasedLog = releasedDir + "ctrl1.log"
 )
 
+// releases lists the directories in releasedDir, oldest first.
+var releases = []string{"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18"}
+
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
-	for _, release := range []string{"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d"} {
+	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
 			dir := t.TempDir() + "/"
 			must(t, os.CopyFS(dir, os.DirFS(releasedDir+release)))
