@@ -94,6 +94,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 }
 
 func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
+	if !l.file.Builtin && l.set.byID[id] == nil { // the keys of a signature with the same ID must stay its own
+		l.set.recordOverride(id, n)
+	}
 	dg := copyOf(l.set.diagByID[id])
 	l.d.read(n, dg)
 	dg.files = append(slices.Clip(dg.files), l.file.Name)

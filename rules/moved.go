@@ -1,10 +1,12 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
 
@@ -14,6 +16,33 @@ type Move struct {
 	From  string `yaml:"from"`
 	To    string `yaml:"to"`
 	Texts []Text `yaml:"texts"` // the lines contain one of these; if there are none, all lines of To have moved
+	// Was is set if To now quotes the lines of the signature From as evidence. It is the role that From had: "cause"
+	// or "symptom". Filters for a cause select and hide a finding that quotes it; those for a symptom only select it.
+	Was string `yaml:"was"`
+	// Quotes goes with Was. It is the signature that the finding must quote, if From is a diagnosis.
+	Quotes string `yaml:"quotes"`
+	// Unless goes with Was. A finding that also quotes one of these signatures was not reported as From.
+	Unless []string `yaml:"unless"`
+}
+
+// The values of Move.Was.
+const (
+	wasCause   = "cause"
+	wasSymptom = "symptom"
+)
+
+// readNode implements nodeReader.
+func (mv *Move) readNode(d *decoder, n *yaml.Node) {
+	type plain Move
+	d.read(n, (*plain)(mv))
+	switch {
+	case mv.Was != "" && mv.Was != wasCause && mv.Was != wasSymptom:
+		d.fail(n, "move to %q: was must be %s or %s, not %q", mv.To, wasCause, wasSymptom, mv.Was)
+	case mv.Was == "" && (mv.Quotes != "" || len(mv.Unless) > 0):
+		d.fail(n, "move to %q: quotes and unless need was", mv.To)
+	case mv.Was != "" && len(mv.Texts) > 0:
+		d.fail(n, "move to %q: use either was or texts", mv.To)
+	}
 }
 
 func (mv *Move) covers(m *event.Match) bool {
@@ -27,6 +56,9 @@ func (s *Set) LineIDs(id string, lines []*event.Match) [][]string {
 	moves := s.movesTo(id)
 	if len(moves) == 0 {
 		return nil
+	}
+	if len(lines) == 0 { // a diagnosis may rest on facts alone
+		lines = []*event.Match{{}}
 	}
 	var lists [][]string
 	for _, m := range lines {
@@ -43,10 +75,41 @@ func (s *Set) LineIDs(id string, lines []*event.Match) [][]string {
 	return lists
 }
 
+// AddQuotedIDs adds to d.LineIDs the signatures that d quotes as evidence, and that a released version reported in its
+// place. The evidence shows a line under only one of its signatures, so those of rows that d explains count too.
+func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
+	quotes := func(id string) bool {
+		return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Signature == id }) ||
+			slices.ContainsFunc(rows, func(r diagnosis.Signature) bool { return r.ID == id && r.ExplainedBy == d.ID })
+	}
+	former := map[string][]string{} // by Was
+	for i := range s.moves {
+		mv := &s.moves[i]
+		if mv.Was == "" || mv.To != d.ID {
+			continue
+		}
+		if quotes(cmp.Or(mv.Quotes, mv.From)) && !slices.ContainsFunc(mv.Unless, quotes) {
+			former[mv.Was] = append(former[mv.Was], s.AllIDs(mv.From)...)
+		}
+	}
+	if len(former) == 0 {
+		return
+	}
+	var lists [][]string
+	for _, ids := range d.IDLists(s.AllIDs) {
+		lists = append(lists, slices.Concat(ids, former[wasCause]))
+	}
+	if symptoms := former[wasSymptom]; symptoms != nil { // in a list of their own, so that they cannot hide the others
+		lists = append(lists, slices.Concat(lists[0], symptoms))
+	}
+	d.LineIDs = lists
+}
+
+// movesTo returns the moves of lines to a rule.
 func (s *Set) movesTo(id string) []*Move {
 	var moves []*Move
 	for i := range s.moves {
-		if s.moves[i].To == id {
+		if s.moves[i].To == id && s.moves[i].Was == "" {
 			moves = append(moves, &s.moves[i])
 		}
 	}
@@ -99,7 +162,7 @@ func (sig *Signature) inherit(key string, from *Signature) {
 	}
 }
 
-// recordOverride notes the keys that a user's file sets for a signature.
+// recordOverride notes the keys that a user's file sets for a rule.
 func (s *Set) recordOverride(id string, n *yaml.Node) {
 	for i := 0; i < len(n.Content); i += 2 {
 		s.overridden[id] = append(s.overridden[id], n.Content[i].Value)
@@ -111,6 +174,9 @@ func (s *Set) recordOverride(id string, n *yaml.Node) {
 func (s *Set) applyMoves() {
 	for i := range s.moves {
 		mv := &s.moves[i]
+		if mv.Was != "" {
+			continue
+		}
 		from, to := s.Signature(mv.From), s.byID[mv.To]
 		if from == nil || to == nil {
 			continue
@@ -138,6 +204,26 @@ func (s *Set) applyMoves() {
 					mv.extendSteps(dg.When[k].Steps)
 				}
 			}
+		}
+	}
+}
+
+// applyDiagnosisMoves extends to each diagnosis that was split from another whether users disabled that one, and the
+// severity that they gave it.
+func (s *Set) applyDiagnosisMoves() {
+	for _, mv := range s.moves {
+		keys, from, to := s.overridden[mv.From], s.diagByID[mv.From], s.diagByID[mv.To]
+		if from == nil || to == nil || len(mv.Texts) > 0 || mv.Was != "" {
+			continue
+		}
+		inherits := func(key string) bool {
+			return slices.Contains(keys, key) && !slices.Contains(s.overridden[mv.To], key)
+		}
+		if inherits("enabled") {
+			to.Enabled = from.Enabled
+		}
+		if inherits("severity") {
+			to.Severity = from.Severity
 		}
 	}
 }

@@ -1,5 +1,12 @@
 # Lines that a released version reported under another ID. Ignore entries, baselines, overrides, --only and --skip for
-# that ID still apply to them. Never remove an entry. TestReleased_SplitRulesNameTheirOrigin reports missing ones.
+# that ID still apply to them. Never remove an entry. TestReleased_SplitRulesNameTheirOrigin and
+# TestReleased_FiltersFollowFindings report missing ones.
+#
+#   texts         Only the lines that contain one of these have moved. Without texts, every finding of `to` has.
+#   was: cause    `to` now quotes the lines of `from`, which led the answer. Filters for `from` select and hide it.
+#   was: symptom  The same, but `from` was reported beside the cause. --only selects `to`, and nothing hides it.
+#   quotes        With `was`: the signature that the finding must quote, if `from` is a diagnosis.
+#   unless        With `was`: a finding that also quotes one of these signatures was not reported as `from`.
 version: 1
 
 moved:
@@ -891,3 +898,32 @@ moved:
   - {from: zrok-visitor-login-failed, to: zrok-oauth-listener-failed, texts: ['oauth server error']}
   - {from: zrok-visitor-login-failed, to: zrok-share-asked-for-not-open, texts: ['no auth scheme for']}
   - {from: router-certificate-expired, to: router-certificate-not-renewed-here, texts: ['error while running certchecker']}
+  - {from: circuit-attempt-failed, to: host-rejected-by-application, texts: ['route attempt for circuit failed']}
+  - {from: client-dial-circuit-failed, to: host-rejected-by-application, texts: ['failed to connect, reason=']}
+
+  # Diagnoses that were split from another.
+  - {from: dial-nobody-hosts, to: dial-host-config-missing}
+  - {from: dial-nobody-hosts, to: dial-instance-not-hosted}
+
+  # Signatures that are now the evidence of a diagnosis.
+  - {from: cluster-peer-not-connected, to: member-down, was: cause}
+  - from: leaderless-threshold
+    to: quorum-loss
+    was: cause
+    unless: [raft-entering-candidate, raft-election-timeout, raft-requestvote-failed, raft-stepping-down-quorum]
+  - from: leaderless-threshold
+    to: removed-member-still-running
+    was: cause
+    unless: [raft-reject-vote-not-in-config]
+  - {from: cluster-no-leader, to: cluster-id-mismatch, was: symptom}
+  - {from: cluster-peer-not-connected, to: advertise-address-changed, was: symptom}
+  - {from: cluster-peer-not-connected, to: quorum-loss, was: symptom}
+  - {from: killed-without-trace, to: quorum-loss, was: symptom, quotes: peer-conn-refused, unless: [shutdown-begin]}
+  - {from: other-controller-silent, to: member-down, was: symptom}
+  - {from: peer-dial-failed, to: member-down, was: symptom}
+  - {from: router-unknown, to: migration-without-database, was: symptom}
+  - {from: leaderless-threshold, to: advertise-address-changed, was: symptom}
+  - {from: peer-timeout, to: advertise-address-changed, was: symptom}
+  - {from: peer-timeout, to: member-down, was: symptom}
+  - {from: peer-timeout, to: quorum-loss, was: symptom}
+  - {from: raft-leadership-lost-committing, to: network-partition, was: symptom}

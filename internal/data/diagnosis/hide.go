@@ -71,15 +71,16 @@ type acceptedList struct {
 
 	// From a baseline.
 	nodes  map[string]map[string]bool // by diagnosis ID
+	quoted map[string][]string        // the signatures of the evidence, by diagnosis ID
 	lines  map[citedLine]bool
 	groups map[unknownGroup]bool
 	end    time.Time // the end of the baseline's logs
 }
 
-// citedLine identifies a line of evidence for a diagnosis, independently of file and node names.
+// citedLine identifies a line of evidence, independently of file and node names.
 type citedLine struct {
-	id, text string
-	time     int64 // Unix milliseconds, the precision of a report
+	text string
+	time int64 // Unix milliseconds, the precision of a report
 }
 
 type unknownGroup struct{ level, template string }
@@ -136,7 +137,7 @@ func (l *acceptedList) addPattern(line string) error {
 // to another node counts as new.
 func (a *Accepted) AddBaseline(file string, r *Result) {
 	l := acceptedList{
-		file: file, end: r.End(),
+		file: file, end: r.End(), quoted: map[string][]string{},
 		nodes: map[string]map[string]bool{}, lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
 	}
 	for i := range r.Diagnoses {
@@ -148,7 +149,8 @@ func (a *Accepted) AddBaseline(file string, r *Result) {
 			l.nodes[d.ID][node] = true
 		}
 		for _, e := range d.Evidence {
-			l.lines[citedLine{d.ID, e.Text, e.Time.UnixMilli()}] = true
+			l.lines[citedLine{e.Text, e.Time.UnixMilli()}] = true
+			l.quoted[d.ID] = append(l.quoted[d.ID], e.Signature)
 		}
 	}
 	for _, u := range r.Unrecognized {
@@ -312,12 +314,28 @@ func (l *acceptedList) matchesID(id string) bool {
 // the baseline and has no newer ones, because another version of zlog may have attributed the incident differently.
 func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 	nodes := l.nodes[id]
-	if nodes != nil && !slices.ContainsFunc(d.Nodes, func(n string) bool { return !nodes[n] }) {
+	if nodes == nil {
+		return false
+	}
+	areListed := func(names []string) bool {
+		return !slices.ContainsFunc(names, func(n string) bool { return !nodes[n] })
+	}
+	if witnesses := l.witnesses(id, d); areListed(d.Nodes) || id != d.ID && len(witnesses) > 0 && areListed(witnesses) {
 		return true
 	}
 	return !d.Last.IsZero() && d.Last.UnixMilli() <= l.end.UnixMilli() &&
-		slices.ContainsFunc(d.Evidence,
-			func(e Evidence) bool { return l.lines[citedLine{id, e.Text, e.Time.UnixMilli()}] })
+		slices.ContainsFunc(d.Evidence, func(e Evidence) bool { return l.lines[citedLine{e.Text, e.Time.UnixMilli()}] })
+}
+
+// witnesses returns the nodes that logged the kinds of evidence for d that the baseline has under an ID. A rule that
+// refines a former one often names the node at fault, where the former one named these.
+func (l *acceptedList) witnesses(id string, d *Diagnosis) (nodes []string) {
+	for _, e := range d.Evidence {
+		if slices.Contains(l.quoted[id], e.Signature) {
+			nodes = append(nodes, e.Node)
+		}
+	}
+	return nodes
 }
 
 func (l *acceptedList) matchesUnknown(u Unknown) bool {

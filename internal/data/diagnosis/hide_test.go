@@ -148,3 +148,29 @@ func TestBaseline_AcceptsReattributedIncidentUnlessItContinues(t *testing.T) {
 		}
 	}
 }
+
+// The former rule named the client that logged the failures, and the current one names the host at fault.
+func TestBaseline_FormerIDCoversItsWitnesses(t *testing.T) {
+	refused := func(node string) Evidence { return Evidence{Signature: "refused", Node: node} }
+	for name, c := range map[string]struct {
+		id       string
+		evidence []Evidence
+		want     bool
+	}{
+		"the same client":    {"no-config", []Evidence{refused("laptop"), {Signature: "seen", Node: "gw"}}, true},
+		"another client too": {"no-config", []Evidence{refused("laptop"), refused("phone")}, false},
+		"other lines":        {"no-config", []Evidence{{Signature: "seen", Node: "laptop"}}, false},
+		"the same rule":      {"no-host", []Evidence{refused("laptop")}, false},
+	} {
+		a := &Accepted{}
+		a.AddBaseline("y", &Result{Diagnoses: []Diagnosis{
+			{ID: "no-host", Nodes: []string{"laptop"}, Evidence: []Evidence{refused("laptop")}},
+		}})
+		r := &Result{Diagnoses: []Diagnosis{
+			{ID: c.id, Nodes: []string{"gw"}, LineIDs: [][]string{{c.id, "no-host"}}, Evidence: c.evidence},
+		}}
+		if a.Hide(r); (len(r.Diagnoses) == 0) != c.want {
+			t.Errorf("%s: hidden is %v", name, !c.want)
+		}
+	}
+}

@@ -91,7 +91,9 @@ func (f *filter) apply(r *diagnosis.Result) {
 	q := &r.Filters
 	incidents := slices.Concat(r.Incidents())
 	for i := range r.Diagnoses {
-		if d := &r.Diagnoses[i]; f.selects(d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
+		d := &r.Diagnoses[i]
+		f.Rules.AddQuotedIDs(d, r.Signatures)
+		if f.selects(d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
 			kept = append(kept, *d)
 		} else if slices.Contains(incidents, d) {
 			q.LeftOutIncidents++
