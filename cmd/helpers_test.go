@@ -8,7 +8,12 @@ import (
 	"runtime/debug"
 	"strings"
 	"testing"
+
+	"zlog/internal/pipeline/builtin"
 )
+
+// builtinPack holds the files that package main embeds.
+var builtinPack = builtin.Shared(os.DirFS(".."))
 
 // TestMain sets up the process once, so that tests can run in parallel. A test calls t.Parallel unless it changes the
 // environment, the working directory or GOMAXPROCS, counts goroutines, sends a signal or depends on a timeout.
@@ -18,7 +23,7 @@ func TestMain(m *testing.M) {
 	if err := errors.Join(os.Setenv("XDG_CONFIG_HOME", os.DevNull), os.Unsetenv("GOGC")); err != nil {
 		panic(err)
 	}
-	debug.SetGCPercent(400) // every run of zlog loads the rules, which causes several collections at the default of 100
+	debug.SetGCPercent(400) // fewer collections save CPU time
 	m.Run()
 }
 
@@ -27,7 +32,7 @@ func zlog(t testing.TB, stdin string, args ...string) (out, errOut string, code 
 	t.Helper()
 	var o, e bytes.Buffer
 	var in io.Reader = strings.NewReader(stdin)
-	code = Main(args, in, &o, &e, os.DirFS(".."))
+	code = Main(args, in, &o, &e, builtinPack)
 	return o.String(), e.String(), code
 }
 
