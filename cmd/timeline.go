@@ -33,13 +33,13 @@ func timelineCommand(e *env) *cobra.Command {
 			case "svg":
 				return report.SVG(e.out, o.Result)
 			}
-			return e.printTimeline(o.Result, nodes, moments)
+			return e.printTimeline(o, nodes, moments)
 		})
 	})
 }
 
-func (e *env) printTimeline(r *diagnosis.Result, nodes []diagnosis.Node, moments []diagnosis.Moment) error {
-	opt := e.textOptions()
+func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments []diagnosis.Moment) error {
+	r, opt := o.Result, e.textOptions()
 	if e.quiet || e.verbose {
 		nodes = nil // a list instead of columns, in which an event of several nodes would repeat one node's position
 	}
@@ -53,7 +53,7 @@ func (e *env) printTimeline(r *diagnosis.Result, nodes []diagnosis.Node, moments
 	case e.verbose:
 		moments = report.CiteMoments(r, moments)
 	}
-	if err := report.Timeline(e.out, nodes, moments, opt.Width); err != nil || !e.verbose {
+	if err := report.Timeline(e.out, nodes, moments, o.Views.IsRunning, opt.Width); err != nil || !e.verbose {
 		return err
 	}
 	return report.Sources(e.out, r, opt)

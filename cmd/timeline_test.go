@@ -2,9 +2,12 @@ package cmd
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
 )
 
@@ -15,7 +18,12 @@ func TestTimelineAndState_Golden(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, _, u := loadTUI(t, false, nil, screenLogs(t, name)...)
 			var b strings.Builder
-			if err := report.Timeline(&b, u.Result.Nodes, u.Events, 120); err != nil {
+			isRunning := func(node string, at time.Time) bool {
+				return slices.ContainsFunc(u.States(at), func(s diagnosis.State) bool {
+					return s.Node == node && !slices.Contains([]string{"stopped", "gone", "unknown"}, s.Role)
+				})
+			}
+			if err := report.Timeline(&b, u.Result.Nodes, u.Events, isRunning, 120); err != nil {
 				t.Fatal(err)
 			}
 			begin, end := u.Result.Timeline.From.Time, u.Result.Timeline.To.Time

@@ -26,15 +26,15 @@ func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
 	}
 	log += zrokLine(3*time.Hour, "info", ready) + zrokLine(4*time.Hour, "info", "[] -> GET /")
 
-	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:30"); !strings.Contains(out, "down") {
+	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:30"); !strings.Contains(out, "crash loop") {
 		t.Errorf("want a process that is down:\n%s", out)
 	}
 	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:01:10"); !strings.Contains(unwrap(out),
-		"failed to start again at 10:01:30") {
-		t.Errorf("want the next attempt as a failed start:\n%s", out)
+		"crashed 6 times from 10:00:00 to 10:02:30: open /dev/tty") {
+		t.Errorf("want the loop with its count and reason:\n%s", out)
 	}
 	_, out, _ := runZlog(t, log, "timeline")
-	if strings.Count(out, "failed to start") != 1 || !strings.Contains(out, "failed to start (×") ||
+	if strings.Count(out, "crashed") != 1 || !strings.Contains(out, "crashed 6 times") ||
 		!strings.Contains(out, "restarted after 1h\n") {
 		t.Errorf("want the failed starts in one row, and the whole downtime:\n%s", out)
 	}
@@ -61,14 +61,14 @@ func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
 		zrokLine(4*time.Hour, "info", "[] -> GET /")
 
 	for at, want := range map[string]string{
-		"09:00:30": "stopped", "10:30:00": "after 10:00:00; restarted at 10:59:59", "11:00:30": "started at 11:00:00",
+		"09:00:30": "stopped", "10:30:00": "shareUnauthorized; restarted at 10:59:59", "11:00:30": "started at 11:00:00",
 		"11:30:00": "started at 11:00:00",
 	} {
 		if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 "+at); !strings.Contains(unwrap(out), want) {
 			t.Errorf("want %q at %s:\n%s", want, at, out)
 		}
 	}
-	if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(out, "10:00:00.250  failed to start (×21)\n") {
+	if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(out, "10:00:00.250  crashed 21 times after 10:00:00") {
 		t.Errorf("want all failed starts in one row:\n%s", out)
 	}
 	if got := diagnoseJSON(t, log).Nodes[0].Starts; got != 25 {
@@ -109,7 +109,7 @@ func TestViews_FailedStartsWithoutTimestamps(t *testing.T) {
 	log := zrokLine(0, "info", "[] -> GET /") + strings.Repeat(failure, 3) +
 		zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
 	_, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 08:30:00")
-	if !strings.Contains(unwrap(out), "failed to start repeatedly after 08:00:00; restarted at 09:00:00") {
+	if !strings.Contains(unwrap(out), "crashed 3 times after 08:00:00: unable to load environment") {
 		t.Errorf("want the failed starts:\n%s", out)
 	}
 }

@@ -103,7 +103,7 @@ func briefNodes(r *diagnosis.Result, restarts []diagnosis.Moment, clock summary.
 	}
 	var nodes []string
 	for _, n := range r.Nodes {
-		facts := []string{string(n.Kind), cmp.Or(n.Version, "version unknown"), n.LastState}
+		facts := []string{string(n.Kind), cmp.Or(n.Version, "version unknown"), n.DescribeState()}
 		facts = slices.DeleteFunc(facts, func(s string) bool { return s == "" || s == "unknown" })
 		if n.Starts > 2 {
 			facts = append(facts, textutil.Count(n.Starts, "start", "starts"))

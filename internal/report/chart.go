@@ -226,7 +226,7 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 		details = append(details, laneDetail(state, peers))
 	}
 	if b, ok := c.finalStop(lane, y); ok {
-		bars, details = append(bars, b), append(details, stoppedAtEnd)
+		bars, details = append(bars, b), append(details, describeFinalExit(c.spec.nodes[lane.Node]))
 	}
 	l := c.newLane(lane.Node, strings.TrimPrefix(strings.Join(details, " · "), " · "))
 	l.Bars, l.BarY, l.BarHeight = append(bars, links...), y-1, barHeight+3
@@ -239,15 +239,16 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 	c.Lanes, c.H = append(c.Lanes, l), y+barHeight+max(9, 5+min(len(peers), maxLinkRows)*(linkHeight+1))
 }
 
-// finalStop returns the mark for a shutdown with which the logs end, and whether the chart has one. No time passes
+// finalStop returns the mark for an exit with which the logs end, and whether the chart has one. No time passes
 // after it, so the lane has no span for it.
 func (c *chart) finalStop(lane *diagnosis.Lane, y int) (chartBar, bool) {
 	for _, s := range slices.Backward(lane.Spans) {
-		if n := c.spec.nodes[lane.Node]; s.State == "down" || n == nil || n.LastState != "stopped" {
+		n := c.spec.nodes[lane.Node]
+		if s.State == "down" || n == nil || n.LastState != "stopped" {
 			break
 		}
 		if s.State == "up" {
-			return c.bar("down", lane.Node+": stopped\n"+c.spec.clock.At(s.To), s.To, s.To, y, barHeight)
+			return c.bar("down", lane.Node+": "+n.DescribeState()+"\n"+c.spec.clock.At(s.To), s.To, s.To, y, barHeight)
 		}
 	}
 	return chartBar{}, false

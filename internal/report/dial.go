@@ -45,7 +45,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
 		a = summary.ForFinding(r, f)
 		if d.Resolved {
-			stepsTitle = summary.StepsTitle(r, f)
+			stepsTitle = summary.StepsTitle(f)
 		}
 		if steps = a.StepsUpToFix(maxNextSteps); o.Verbose {
 			steps = f.Remediation
@@ -80,7 +80,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		t.dialEvidence(changesTitle, changes, status, "")
 		t.stepList(stepsTitle, steps)
 	}
-	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || len(d.Incident.Place) == 0) {
+	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || !d.Incident.HasInferredPlace()) {
 		t.blank()
 		for _, missing := range d.Missing {
 			t.wrapped(indentBy(0), "Missing: "+missing+".", plain)

@@ -195,7 +195,7 @@ func (h *htmlPage) addTopSteps(a *summary.Answer) {
 		}
 	}
 	if len(h.TopSteps) > 0 {
-		h.StepsTitle = summary.StepsTitle(h.R, a.Finding)
+		h.StepsTitle = summary.StepsTitle(a.Finding)
 	}
 }
 

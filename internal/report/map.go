@@ -63,7 +63,8 @@ func withConsequences(r *diagnosis.Result, d *diagnosis.Diagnosis) []*diagnosis.
 	return all
 }
 
-const stoppedAtEnd = "stopped at end of log"
+// describeFinalExit returns a label for a node whose log ends with an exit.
+func describeFinalExit(n *diagnosis.Node) string { return n.DescribeState() + " at end of log" }
 
 // nodeNotes returns what the map says about the nodes of an ongoing incident: their versions if those differ, or else
 // that they have stopped.
@@ -73,8 +74,8 @@ func nodeNotes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
 	}
 	notes := map[string]string{}
 	for _, n := range r.Nodes {
-		if n.LastState == "stopped" && slices.Contains(d.Nodes, n.Name) {
-			notes[n.Name] = stoppedAtEnd
+		if n.LastState == "stopped" && (slices.Contains(d.Nodes, n.Name) || slices.Contains(d.Place, n.Name)) {
+			notes[n.Name] = describeFinalExit(&n)
 		}
 	}
 	return notes

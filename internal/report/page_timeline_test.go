@@ -154,7 +154,7 @@ func TestTimeline_ShowsAShutdownAtTheEndOfTheLogs(t *testing.T) {
 	up := []diagnosis.Span{{State: "up", From: r.Timeline.From, To: r.Timeline.To}}
 	r.Timeline.Lanes = []diagnosis.Lane{{Node: "a", Spans: up}, {Node: "b", Spans: up}}
 	c := timelinesOf(r)[0].Charts[0]
-	if !c.States["down"] || c.Lanes[0].Detail != stoppedAtEnd || c.Lanes[1].Detail != "" {
+	if !c.States["down"] || c.Lanes[0].Detail != "stopped at end of log" || c.Lanes[1].Detail != "" {
 		t.Errorf("got the symbols %v and the lanes %+v", c.States, c.Lanes)
 	}
 }

@@ -128,7 +128,7 @@ func writerOf(s *diagnosis.Source) string {
 
 func incidentLabelsOf(d *diagnosis.Diagnosis) incidentLabels {
 	f := labelsOf(d)
-	l := incidentLabels{f.id, f.severity, string(diagnosis.Ongoing)} // a cause that is over has an ongoing consequence
+	l := incidentLabels{f.id, f.severity, string(diagnosis.Ongoing)}
 	if !d.ProvisionalAt.IsZero() {
 		l.status = "provisional"
 	} else if f.status == string(diagnosis.UnknownStatus) {

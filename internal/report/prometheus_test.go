@@ -90,7 +90,7 @@ func TestPrometheus_IncidentStatus(t *testing.T) {
 	text := prometheusText(t, &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{
 		recent,
 		finding("past", diagnosis.Resolved, diagnosis.RootCause, ""),
-		finding("cause", diagnosis.Resolved, diagnosis.RootCause, ""),
+		finding("cause", diagnosis.Ongoing, diagnosis.RootCause, ""),
 		finding("effect", diagnosis.Ongoing, diagnosis.Consequence, "cause"),
 	}})
 	const want = `gauge

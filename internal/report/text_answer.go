@@ -170,7 +170,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		body.sections(summary.CauseList("Possible causes", causes[:min(len(causes), l.causes)], false))
 		const stepsHeading = 2
 		firstStep := t.countScreenRows() + body.countScreenRows() + stepsHeading + 1
-		body.stepList(summary.StepsTitle(t.r, a.Finding), referToVerbose(a.StepsUpToFix(l.steps)))
+		body.stepList(summary.StepsTitle(a.Finding), referToVerbose(a.StepsUpToFix(l.steps)))
 		omitted = "the timeline and all evidence"
 		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
 		case moreSteps && moreCauses:

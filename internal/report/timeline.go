@@ -17,14 +17,16 @@ const stampWidth = len("15:04:05.000")
 // minColumnWidth is the narrowest node column that is still readable.
 const minColumnWidth = 14
 
-// Timeline writes events as a table with one column per node, at most width cells wide. An idle node shows │ and one
-// that is down a blank. Incidents span all columns. If the columns would be too narrow, it writes a list instead.
-func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, width int) error {
+// Timeline writes events as a table with one column per node, at most width cells wide. A node without an event
+// shows │ if it is running. Incidents span all columns. If the columns would be too narrow, it writes a list instead.
+func Timeline(
+	w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, isRunning func(string, time.Time) bool, width int,
+) error {
 	if len(moments) == 0 {
 		_, err := fmt.Fprintln(w, "No events found.")
 		return err
 	}
-	t := &timelineWriter{w: w, width: width}
+	t := &timelineWriter{w: w, width: width, isRunning: isRunning}
 	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
@@ -60,6 +62,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 type timelineWriter struct {
 	w           io.Writer
 	nodes       []string
+	isRunning   func(node string, at time.Time) bool
 	width       int
 	columnWidth int // of each node column, in cells
 	day         string
@@ -114,7 +117,6 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 		head += "  " + textutil.Pad(n, t.columnWidth)
 	}
 	fmt.Fprintln(t.w, strings.TrimRight(head, " "))
-	down := map[string]bool{}
 	for i := range moments {
 		m := &moments[i]
 		t.writeDate(m)
@@ -136,20 +138,12 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 				switch {
 				case at[n]:
 					cell = text
-				case down[n]:
+				case !t.isRunning(n, m.Time.Time):
 					cell = ""
 				}
 				line += "  " + textutil.Pad(cell, t.columnWidth)
 			}
 			fmt.Fprintln(t.w, strings.TrimRight(line, " "))
-		}
-		for n := range at {
-			switch m.Kind {
-			case diagnosis.ProcessStarted:
-				down[n] = false
-			case diagnosis.ProcessExited:
-				down[n] = true
-			}
 		}
 	}
 }

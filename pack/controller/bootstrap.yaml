@@ -155,7 +155,7 @@ diagnoses:
 
   - id: not-initialized
     title: Controller is uninitialized and has not joined a cluster
-    headline: '{node} is running but has not been initialized or joined to a cluster'
+    headline: '{node} has not been initialized or joined to a cluster'
     kind: fault
     severity: warning
     summary: The logs show no initialization or cluster join for {nodes}.

@@ -267,7 +267,7 @@ diagnoses:
     title: Controller process stalled
     layer: process
     headline: '{node} hung for {pause.for} and missed its heartbeats'
-    resolved-headline: '{node} hung for {pause.for} and has recovered'
+    resolved-headline: '{nodes} hung and later recovered'
     program: any
     kind: fault
     severity: warning

@@ -33,6 +33,7 @@ func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*Solution) []*Subjec
 			for _, st := range steps {
 				p.Recoveries = append(p.Recoveries, s.candidates(st, st.See, a)...)
 			}
+			p.Recoveries = slices.DeleteFunc(p.Recoveries, func(m *event.Match) bool { return m.InShutdown })
 			slices.SortStableFunc(p.Recoveries, func(a, b *event.Match) int { return a.At.Compare(b.At) })
 		}
 		p.Solutions = append(p.Solutions, a)

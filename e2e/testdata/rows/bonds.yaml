@@ -54,8 +54,8 @@ outlasts-cluster:
   recording: testdata/logs/quorum-loss
   logs:
     er1: [19:34:45..20:00/20s control-fails ctrl3 connect:_connection_refused]
-  with: [router-cannot-reach-controller ongoing 19:34:45-, quorum-loss over 19:34:42-19:35:31]
-  without: [quorum-loss over 19:34:42-19:35:31, '> router-cannot-reach-controller over 19:34:45-19:59:45']
+  with: [router-cannot-reach-controller ongoing 19:34:45-, quorum-loss over 19:34:41-19:35:31]
+  without: [quorum-loss over 19:34:41-19:35:31, '> router-cannot-reach-controller over 19:34:45-19:59:45']
 
 # A controller with migrated data joins a cluster, and the databases diverge.
 declared:
@@ -63,19 +63,20 @@ declared:
   with: [two-bootstrapped-clusters-joined ongoing 23:33:38-, '> divergent-state ongoing 23:33:38-']
   without: [two-bootstrapped-clusters-joined ongoing 23:33:46-, '> divergent-state ongoing 23:33:38-']
 
-# One voter dies, and stopping another costs the cluster its quorum.
+# A controller's disk is full, and another program has taken its port.
 cluster-history:
-  recording: e2e/testdata/rows/two-voters-lost
-  with: [quorum-loss over 07:58:22-08:08:16, '> member-down ongoing 07:53:11-']
-  without: [member-down ongoing 07:53:11-, quorum-loss over 07:58:22-08:08:16]
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 09:00..09:02 controller-disk-full, 09:02:30 controller-port-in-use]
+  with: [disk-full ongoing 09:00-, port-in-use unknown 09:02:30-]
+  without: [disk-full ongoing 09:00-, '> port-in-use unknown 09:02:30-']
 
 # A router's disk fills up as the cluster loses quorum.
 names-own-cause:
   recording: testdata/logs/quorum-loss
   logs:
     er1: [19:34:30..19:36/10s router-disk-full]
-  with: [disk-full ongoing 19:34:30-, quorum-loss over 19:34:42-19:35:31]
-  without: [disk-full ongoing 19:34:30-, '> quorum-loss over 19:34:42-19:35:31']
+  with: [disk-full ongoing 19:34:30-, quorum-loss over 19:34:41-19:35:31]
+  without: [disk-full ongoing 19:34:30-, '> quorum-loss over 19:34:41-19:35:31']
 
 # A link has failed for an hour when its router loses the controller.
 earlier-explains-later:

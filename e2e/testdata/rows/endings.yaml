@@ -20,7 +20,7 @@ crash-loop:
     ctrl1: [09:00..09:30/10m killed-and-restarted]
     er1: [07:00 router-starts er1, 09:35 router-runs]
   with: [host-out-of-memory ongoing 09:00-, '> killed-without-trace ongoing 09:30-']
-  without: [host-out-of-memory over 09:00-09:30, '> killed-without-trace ongoing 09:30-']
+  without: [killed-without-trace ongoing 09:30-, host-out-of-memory over 09:00-09:30]
 
 # A router reconnects to ctrl2, but not to ctrl3.
 partly-reconnected:
@@ -38,8 +38,8 @@ cluster-recovered:
   recording: testdata/logs/quorum-loss
   logs:
     anna: [19:35..19:40/20s tunnel-fails wiki]
-  with: [quorum-loss over 19:34:42-19:35:31, '> dial-nobody-hosts over 19:35-19:40 (asks for a log)']
-  without: [quorum-loss ongoing 19:34:42-, '> dial-nobody-hosts ongoing 19:35- (asks for a log)']
+  with: [quorum-loss over 19:34:41-19:35:31, '> dial-nobody-hosts over 19:35-19:40 (asks for a log)']
+  without: [quorum-loss ongoing 19:34:41-, '> dial-nobody-hosts ongoing 19:35- (asks for a log)']
 
 # Two clusters were joined at 19:32. Dials fail for some minutes, and then work again.
 cluster-not-recovered:
@@ -51,8 +51,8 @@ cluster-not-recovered:
     - '> divergent-state ongoing 19:32:20-'
     - '> dial-service-no-terminators over 19:32:30-19:39:50'
   without:
+    - divergent-state ongoing 19:32:20-
     - two-bootstrapped-clusters-joined over 19:32:20-19:39:50
-    - '> divergent-state ongoing 19:32:20-'
     - '> dial-service-no-terminators over 19:32:30-19:39:50'
 
 # A tunneler loses its router, retries for ten minutes, and never logs a reconnect.

@@ -11,6 +11,10 @@ terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1",
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
 circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed","circuit_id":"c$N","service_id":"id-$1","failure_cause":"NO_TERMINATORS"}'
 links-ignored: '{"level":"info","msg":"ignoring links message processed from old router connection","routerId":"$1","linkId":"l1"}'
+controller-disk-full: |
+  {"level":"error","msg":"failed to append to logs","error":"write /var/lib/ziti-controller/raft/raft.db: no space left on device"}
+controller-port-in-use: |
+  {"error":"listen tcp 0.0.0.0:1280: bind: address already in use","level":"fatal","msg":"unable to start"}
 killed-and-restarted: |
   $TIME ctrl1 systemd[1]: ziti-controller.service: A process of this unit has been killed by the OOM killer.
   $TIME ctrl1 systemd[1]: Started ziti-controller.service - OpenZiti Controller.

@@ -137,12 +137,8 @@ func TotalDuration(all []Occurrence) (total time.Duration) {
 	return total
 }
 
-// Current reports whether d or one of its consequences among all is still a problem when the logs end.
-func (d *Diagnosis) Current(all []Diagnosis) bool {
-	return !d.Past() || slices.ContainsFunc(all, func(c Diagnosis) bool {
-		return c.IsExplainedBy(d) && c.Alarming() && c.Status == Ongoing
-	})
-}
+// HasInferredPlace reports whether the place of d follows from its failing connections, and not from its own lines.
+func (d *Diagnosis) HasInferredPlace() bool { return d.Fault != "" && len(d.Place) > 0 }
 
 // IsExplainedBy reports whether cause is the finding that d's ExplainedBy refers to.
 func (d *Diagnosis) IsExplainedBy(cause *Diagnosis) bool {
@@ -176,7 +172,7 @@ func (r *Result) Incidents() (current, earlier []*Diagnosis) {
 	for i := range r.Diagnoses {
 		switch d := &r.Diagnoses[i]; {
 		case !d.Alarming() || d.Role == Consequence && r.hasCause(d):
-		case d.Current(r.Diagnoses):
+		case !d.Past():
 			current = append(current, d)
 		default:
 			earlier = append(earlier, d)

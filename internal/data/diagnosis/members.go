@@ -10,6 +10,8 @@ type MemberTable struct {
 	Quorum    int    `json:"quorum"`              // 0 unless Listed
 	Leader    string `json:"leader,omitempty"`    // empty if there is none, or no log names it
 	LastWrite Time   `json:"last_write,omitzero"` // when any member last applied a Raft entry
+	// BeforeShutdown is set if a member that is running in the table was stopped before the logs end.
+	BeforeShutdown bool `json:"before_shutdown,omitempty"`
 }
 
 // A Member is one row of a MemberTable.
@@ -26,7 +28,17 @@ type Member struct {
 	Uninitialized bool   `json:"uninitialized,omitempty"`
 	NewAddress    string `json:"new_address,omitempty"` // where it runs, if that is not Address
 	// UnreachableFrom lists the members that fail to reach it although it is running.
-	UnreachableFrom []string `json:"unreachable_from,omitempty"`
+	UnreachableFrom []string   `json:"unreachable_from,omitempty"`
+	CrashLoop       *CrashLoop `json:"crash_loop,omitempty"`
+}
+
+// A CrashLoop is a series of processes of one node that each exited without a shutdown. It describes the whole loop,
+// even at a moment in its middle.
+type CrashLoop struct {
+	Since  Time   `json:"since"` // the first crash
+	Last   Time   `json:"last"`
+	Count  int    `json:"count"`
+	Reason string `json:"reason,omitempty"` // the error of the last crash, as logged
 }
 
 // Suffrage tells whether a member votes. It is empty if the logs do not show that.
@@ -38,7 +50,7 @@ const (
 	NonVoter Suffrage = "non-voter"
 )
 
-// MemberState is what the logs show about the process of a member.
+// MemberState is what the logs show about the process of a member, or of any other node.
 type MemberState string
 
 // The states. A member that does not answer is never MemberRunning, unless some log proves that it runs.

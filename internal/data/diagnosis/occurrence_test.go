@@ -8,10 +8,9 @@ import (
 func TestIncidents_SplitsCurrentFromEarlier(t *testing.T) {
 	r := Result{Diagnoses: []Diagnosis{
 		{ID: "ongoing", Role: RootCause, Severity: Error, Status: Ongoing},
-		{ID: "over-with-ongoing-effect", Role: RootCause, Severity: Error, Status: Resolved},
 		{ID: "over", Role: Contributing, Severity: Error, Status: Resolved},
 		{ID: "stale", Role: Contributing, Severity: Warning, Status: UnknownStatus, Stale: true},
-		{ID: "effect", Role: Consequence, Severity: Error, Status: Ongoing, ExplainedBy: "over-with-ongoing-effect"},
+		{ID: "effect", Role: Consequence, Severity: Error, Status: Ongoing, ExplainedBy: "ongoing"},
 		{ID: "orphan", Role: Consequence, Severity: Error, Status: Ongoing, ExplainedBy: "filtered-out"},
 		{ID: "restart", Role: Transient, Severity: Info, Status: Resolved},
 	}}
@@ -22,7 +21,7 @@ func TestIncidents_SplitsCurrentFromEarlier(t *testing.T) {
 		return out
 	}
 	current, earlier := r.Incidents()
-	if want := []string{"ongoing", "over-with-ongoing-effect", "orphan"}; !slices.Equal(ids(current), want) {
+	if want := []string{"ongoing", "orphan"}; !slices.Equal(ids(current), want) {
 		t.Errorf("current = %v, want %v", ids(current), want)
 	}
 	if want := []string{"over", "stale"}; !slices.Equal(ids(earlier), want) {

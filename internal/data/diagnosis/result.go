@@ -215,6 +215,23 @@ type Node struct {
 	Installation  string   `json:"installation,omitempty"` // package, docker, kubernetes, …; set if steps need it
 	Clock         string   `json:"clock"`                  // describes its clock offset from the other nodes
 	Sources       []string `json:"sources"`
+
+	// State tells apart the ways of exiting, for all of which LastState is "stopped".
+	State     MemberState `json:"state,omitempty"`
+	CrashLoop *CrashLoop  `json:"crash_loop,omitempty"` // set if its log ends in one
+}
+
+// DescribeState returns the state at the end of the node's log in a few words, or "" if no line shows it.
+func (n *Node) DescribeState() string {
+	switch {
+	case n.CrashLoop != nil:
+		return "in a crash loop"
+	case n.State == MemberCrashed || n.State == MemberExited:
+		return string(n.State)
+	case n.LastState == "unknown":
+		return ""
+	}
+	return n.LastState
 }
 
 // ClockCompared reports whether ClockOffsetMS was measured against other nodes.

@@ -20,15 +20,18 @@ type State struct {
 	Source    string `json:"source"` // the line that shows the role
 	Line      int    `json:"line"`
 
-	Incidents []IncidentSpan `json:"incidents,omitempty"` // those that it is involved in at that time
+	CrashLoop *CrashLoop     `json:"crash_loop,omitempty"` // set while it is in one
+	Incidents []IncidentSpan `json:"incidents,omitempty"`  // those that it is involved in at that time
 }
 
 // RoleName returns Role as it is shown to users.
 func (s *State) RoleName() string {
-	switch s.Role {
-	case "gone":
+	switch {
+	case s.Role == "gone" && s.CrashLoop != nil:
+		return "crash loop"
+	case s.Role == "gone":
 		return "down"
-	case "waiting":
+	case s.Role == "waiting":
 		return "uninitialized"
 	}
 	return s.Role

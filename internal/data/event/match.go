@@ -24,6 +24,8 @@ type Match struct {
 	Clock     TimestampKind
 	Level     Level
 	Untimed   bool `json:",omitempty"` // see Event.Untimed
+	// InShutdown is set if its process had begun to shut down. What it closes then is no recovery.
+	InShutdown bool `json:"-"`
 	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
 	Wording int32 `json:"-"`
 	// Words is a hash of the fixed words in the message and the error of a record. It tells apart the messages that

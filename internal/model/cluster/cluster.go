@@ -81,15 +81,13 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 	return raft
 }
 
-// AddFacts adds the facts about Raft to the set of nodes, whose gaps must already be known.
+// AddFacts adds the facts about Raft to the set of nodes, whose periods must already be complete.
 func (raft *Raft) AddFacts() {
 	for _, n := range raft.set.Nodes {
 		raft.addDataLossFacts(n)
 		raft.addRollbackFact(n)
-		raft.addFrozenFacts(n)
 		raft.addParticipationFacts(n)
 	}
-	raft.followMembers()
 	raft.roster.addTroubleFacts()
 	raft.roster.addLeaderlessFacts()
 	raft.addLeadershipFacts()

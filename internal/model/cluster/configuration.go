@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 )
 
@@ -167,7 +168,7 @@ func (r *roster) seatsIn(servers []raftlog.Server) (seats []seat) {
 // previousExit returns the time of the last line before the process that logged m, or the zero time.
 func (r *roster) previousExit(m *event.Match) time.Time {
 	n := r.set.Node(m.Node)
-	if i := slices.Index(n.Lifetimes, n.LifetimeAt(m.At)); i > 0 {
+	if i := n.LifetimeIndexAt(m.At); i > 0 {
 		return n.Lifetimes[i-1].To
 	}
 	return time.Time{}
@@ -283,13 +284,24 @@ func (r *roster) noteChange(c change) {
 	}
 }
 
-// removalOf returns the line that removed a member, if it had been removed and not added again by a time.
-func (r *roster) removalOf(mb *member, at time.Time) (removal *event.Match) {
-	for i := latest(r.configurations, at); i >= 0; i-- {
-		if r.configurations[i].seatOf(mb) != nil {
-			return removal
+// indexRemovals gives each member the configurations that dropped it.
+func (r *roster) indexRemovals() {
+	for i := 1; i < len(r.configurations); i++ {
+		for _, s := range r.configurations[i-1].seats {
+			if next := r.configurations[i]; next.seatOf(s.member) == nil {
+				s.removals = append(s.removals, next)
+			}
 		}
-		removal = r.configurations[i].line
+	}
+}
+
+// removalOf returns the line that removed a member, if it had been removed and not added again by a time.
+func (r *roster) removalOf(mb *member, at time.Time) *event.Match {
+	if mb == nil || r.configurationAt(at).seatOf(mb) != nil {
+		return nil
+	}
+	if i := latest(mb.removals, at); i >= 0 {
+		return mb.removals[i].line
 	}
 	return nil
 }
@@ -311,7 +323,7 @@ func (raft *Raft) IsRemoved(name string) bool {
 	if len(raft.parts) > 0 {
 		return slices.ContainsFunc(raft.parts, func(p *Raft) bool { return p.IsRemoved(name) })
 	}
-	return raft.roster.removalOf(raft.roster.named(name), never) != nil
+	return raft.roster.removalOf(raft.roster.named(name), nodes.Never) != nil
 }
 
 // IsAbandoned reports whether an address belonged to a member that has since moved or been removed.
@@ -321,7 +333,7 @@ func (raft *Raft) IsAbandoned(address string) bool {
 	}
 	wasLeft := slices.ContainsFunc(raft.roster.changes, func(c change) bool { return c.oldAddress == address })
 	isThere := func(s seat) bool { return s.address == address }
-	return address != "" && wasLeft && !slices.ContainsFunc(raft.roster.configurationAt(never).seats, isThere)
+	return address != "" && wasLeft && !slices.ContainsFunc(raft.roster.configurationAt(nodes.Never).seats, isThere)
 }
 
 // votersAt counts the members that are not known to be non-voters at a time.

@@ -46,7 +46,7 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 // exitWithState returns the line with which the process before an uninitialized startup exited, if the node had applied
 // entries since the previous such startup, which may be nil. It serves logs that begin long after the last election.
 func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
-	i := slices.Index(n.Lifetimes, n.LifetimeAt(blank.At))
+	i := n.LifetimeIndexAt(blank.At)
 	since := n.First.Add(-time.Second)
 	if before != nil {
 		since = before.At
@@ -61,7 +61,7 @@ func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If
 // so, the two may be unrelated processes.
 func previousExitInGap(n *nodes.Node, at time.Time) bool {
-	i := slices.Index(n.Lifetimes, n.LifetimeAt(at))
+	i := n.LifetimeIndexAt(at)
 	return i > 0 && n.Lifetimes[i-1].Exit == process.ExitInGap
 }
 

@@ -105,7 +105,7 @@ func (raft *Raft) firstLostContact(n *nodes.Node, from time.Time, resumed *event
 			if raft.set.PeerOf(o) != n || o.Capture("why") == "timeout" || o.Capture("why") == "refused" {
 				continue
 			}
-			if resumed.Effect == effect.LostLeader && raft.tenureAt(o.Node, resumed.At) == nil {
+			if resumed.Effect == effect.LostLeader && raft.TenureAt(o.Node, resumed.At) == nil {
 				continue // the peer was not the leader, so the fault may be its own
 			}
 			return o

@@ -11,10 +11,6 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
-// MaxListenDelay is the longest time that a running process takes to begin listening for peers. If an address refuses
-// connections for longer, the process is not going to listen there.
-const MaxListenDelay = 20 * time.Second
-
 // LeaderlessPeriod is a period in which a node had no leader.
 type LeaderlessPeriod struct {
 	From, To time.Time

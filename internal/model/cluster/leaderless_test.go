@@ -111,3 +111,21 @@ func TestQuorumUnreachable_RequiresContinuedElections(t *testing.T) {
 		}
 	}
 }
+
+// A follower dials its other peers only during an election, so it never logs that those paths are back.
+func TestPartition_EndsWhenTheCandidateFindsALeader(t *testing.T) {
+	var lines []string
+	for _, id := range []string{"ctrl1", "ctrl2", "ctrl3"} {
+		lines = append(lines, "started@"+id+" 0s id="+id, "configured@"+id+" 1s servers=["+logtest.ThreeVoters+"]", "x@"+id+" 110s")
+	}
+	lines = append(lines, "became-leader@ctrl1 2s", "lost-leader@ctrl3 20s leader=ctrl1",
+		"unreachable@ctrl3 25s peer=ctrl2 why=timeout", "unreachable@ctrl3 71s peer=ctrl2 why=timeout")
+	for last, want := range map[string]string{"became-follower@ctrl3 70s leader=ctrl1": "ctrl3", "became-candidate@ctrl3 100s": ""} {
+		all := append(slices.Clone(lines), last)
+		slices.SortStableFunc(all, func(a, b string) int { return logtest.ParseLog(a)[0].At.Compare(logtest.ParseLog(b)[0].At) })
+		s := logtest.Build(all...)
+		if got := logtest.FactNodes(s, "recovered"); got != want || logtest.FactNodes(s, "partition") == "" {
+			t.Errorf("after %s: recovered on %q, want %q", last, got, want)
+		}
+	}
+}

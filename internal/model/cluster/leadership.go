@@ -153,8 +153,8 @@ func (raft *Raft) addInferredTenure(lost *event.Match, follows map[string]*event
 	})
 }
 
-// tenureAt returns the node's tenure as leader at a time, or nil.
-func (raft *Raft) tenureAt(node string, at time.Time) *Tenure {
+// TenureAt returns the node's tenure as leader at a time, or nil.
+func (raft *Raft) TenureAt(node string, at time.Time) *Tenure {
 	for _, r := range raft.Tenures {
 		if r.Node == node && !r.From.After(at) && r.To.After(at) {
 			return r
@@ -167,7 +167,7 @@ func (raft *Raft) tenureAt(node string, at time.Time) *Tenure {
 // connections, or its connections closed before any follower timed out.
 func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
-	for _, m := range raft.set.SignificantBetween(at.Add(-MaxDetectionTime), at.Add(MaxDetectionTime)) {
+	for _, m := range raft.set.SignificantBetween(at.Add(-raftlog.MaxDetectionTime), at.Add(raftlog.MaxDetectionTime)) {
 		switch {
 		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
 			lost = m.At
@@ -175,9 +175,9 @@ func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
 			return true
 		}
 	}
-	for _, m := range raft.set.SignificantBetween(lost.Add(-MaxDetectionTime), lost.Add(-time.Second)) {
+	for _, m := range raft.set.SignificantBetween(lost.Add(-raftlog.MaxDetectionTime), lost.Add(-time.Second)) {
 		disconnected := m.Effect == effect.PeerDisconnected && m.Capture("peer") == id
-		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < MaxDetectionTime {
+		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < raftlog.MaxDetectionTime {
 			return true
 		}
 	}

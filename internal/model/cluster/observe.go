@@ -3,9 +3,9 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
@@ -20,15 +20,6 @@ const maxRetryPause = 3 * time.Minute
 // maxElectionPause is the longest time between two elections of a voter that has no leader: twice the default
 // electionTimeout of 5s, and one dial.
 const maxElectionPause = 15 * time.Second
-
-// A run is a period in which a member's own log proves that its process was running.
-type run struct {
-	period
-	exit      diagnosis.MemberState // how the process ended; "" if the log does not say
-	downSince time.Time             // when it ended or, if it failed to start, when the last run that did start ended
-	first     *event.Match          // its startup line, or nil
-	last      *event.Match          // the line that shows its exit, or else its last line; may be nil
-}
 
 // A failure is a period in which one member kept failing to reach another.
 type failure struct {
@@ -64,7 +55,6 @@ func (raft *Raft) followMembers() {
 	r := raft.roster
 	for _, mb := range r.members {
 		if mb.node != nil {
-			mb.runs = findRuns(r.set, mb)
 			mb.leaderless = raft.LeaderlessPeriods(mb.node)
 		}
 	}
@@ -85,93 +75,6 @@ func (raft *Raft) followMembers() {
 	for _, mb := range r.members {
 		mb.absences = r.mergeFailures(mb)
 	}
-}
-
-// exitStates maps the exits that a process logs to the state that follows.
-var exitStates = map[process.ExitKind]diagnosis.MemberState{
-	process.ExitClean: diagnosis.MemberStopped, process.ExitPanic: diagnosis.MemberCrashed,
-	process.ExitAborted:  diagnosis.MemberCrashed,
-	process.ExitSnapshot: diagnosis.MemberExited,
-}
-
-// findRuns returns the runs of a member. A process that crashes before it can listen has an empty run.
-func findRuns(set *nodes.Set, mb *member) (runs []run) {
-	n := mb.node
-	if len(n.Lifetimes) == 0 {
-		return []run{{period: period{n.First, n.Last.Add(1)}}}
-	}
-	// A process that was running when the log begins, and then exits silently, has no lifetime of its own.
-	if first := n.Lifetimes[0]; first.Start != nil {
-		if last, line := lastSignOfLife(mb, first.From.Add(-time.Second)); first.From.Sub(n.First) > event.Nearby {
-			runs = append(runs, run{period: period{n.First, event.Later(last, n.First).Add(1)}, last: line})
-		}
-	}
-	for i, l := range n.Lifetimes {
-		one := run{period: period{from: l.From}, exit: exitStates[l.Exit], first: l.Start, last: l.End}
-		if i == 0 && l.Start == nil {
-			one.from = n.First
-		}
-		next := never
-		if i+1 < len(n.Lifetimes) {
-			next = n.Lifetimes[i+1].From
-		}
-		last, line := lastSignOfLife(mb, next)
-		if one.exit == diagnosis.MemberCrashed && last.Sub(l.End.At) > MaxDetectionTime { // it recovered from a panic
-			one.exit = ""
-		}
-		switch report := reportedExit(set, n, last, next); {
-		case one.exit == diagnosis.MemberExited:
-			one.until = last
-		case one.exit != "":
-			one.until = l.End.At
-		case report != nil:
-			one.until, one.exit, one.last = report.At, diagnosis.MemberCrashed, report
-		case next.Equal(never):
-			one.until, one.last = n.Last.Add(1), line
-		default:
-			one.until, one.last = last.Add(1), line
-		}
-		one.downSince = one.until
-		if one.exit == diagnosis.MemberCrashed && one.until.Sub(one.from) < MaxListenDelay {
-			one.until = one.from
-			if n := len(runs); n > 0 && runs[n-1].exit != "" {
-				one.downSince = runs[n-1].downSince
-			}
-		}
-		one.until = event.Later(one.until, one.from)
-		runs = append(runs, one)
-	}
-	return runs
-}
-
-// lastSignOfLife returns when a member's own process last logged before a time, and its last matched line. The lines
-// of a supervisor and those of the next startup do not count.
-func lastSignOfLife(mb *member, before time.Time) (at time.Time, line *event.Match) {
-	if n := mb.writesUntil(before); n > 0 {
-		at = mb.writes[n-1]
-	}
-	all := mb.node.Matches
-	end, _ := slices.BinarySearchFunc(all, before, func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
-	for _, m := range slices.Backward(all[:end]) {
-		beginsNext := m.Effect == effect.Starting || before.Sub(m.At) < time.Second && m.Silence > 0
-		if m.Level != event.LevelUnknown && !beginsNext {
-			return event.Later(at, event.Earlier(m.LastAt, before)), m
-		}
-		if m.Effect == effect.Started {
-			return event.Later(at, m.At), m
-		}
-	}
-	return at, nil
-}
-
-// reportedExit returns the line between two times in which a supervisor reports that the process failed, or nil.
-func reportedExit(set *nodes.Set, n *nodes.Node, from, until time.Time) *event.Match {
-	for _, m := range set.SignificantBetween(from, until) {
-		if m.Effect == effect.ServiceExited && m.Node == n.Name {
-			return m
-		}
-	}
-	return nil
 }
 
 // noteContact records what a line shows about the member that it names, and about the address of its writer.
@@ -263,11 +166,13 @@ func (r *roster) addFailures(by *member, o *Outage) {
 		}
 		all[len(all)-1].add(m)
 	}
-	last, end := all[len(all)-1], cmp.Or(o.Until, never)
-	if p, found := covering(by.leaderless, last.latest.LastAt); found { // it tries again in every election
-		last.until = event.Later(last.until, event.Earlier(p.To, end))
+	last, end := all[len(all)-1], cmp.Or(o.Until, nodes.Never)
+	if election, found := covering(by.leaderless, last.latest.LastAt); found { // it tries again in every election
+		last.until = event.Later(last.until, event.Earlier(election.To, end))
 	}
-	if pause := event.Earlier(end, r.set.End()).Sub(last.until); pause <= event.Nearby ||
+	// A candidate that has found a leader stops dialing, so its silence does not show that the path is still cut.
+	gaveUp := o.recovery == nil && last.isSilence() && by.foundLeaderAround(last.latest.LastAt)
+	if pause := event.Earlier(end, r.set.End()).Sub(last.until); !gaveUp && pause <= event.Nearby ||
 		o.recovery != nil && pause <= maxRetryPause {
 		last.until = end
 	}
@@ -275,8 +180,14 @@ func (r *roster) addFailures(by *member, o *Outage) {
 		mb.failures = map[*member][]*failure{}
 	}
 	for _, f := range all {
-		mb.failures[by] = append(mb.failures[by], f.without(mb.runs)...)
+		mb.failures[by] = append(mb.failures[by], f.withoutStartups(mb.processes())...)
 	}
+}
+
+// foundLeaderAround reports whether a dial that failed at a time was part of an election after which mb had a leader.
+func (mb *member) foundLeaderAround(at time.Time) bool {
+	i := latest(mb.leaderless, at)
+	return i >= 0 && mb.leaderless[i].found && at.Sub(mb.leaderless[i].To) <= maxElectionPause
 }
 
 func (f *failure) add(m *event.Match) {
@@ -293,23 +204,24 @@ func (f *failure) add(m *event.Match) {
 	}
 }
 
-// without returns the parts of f that lie outside the startups of some runs. A peer notices a startup only with its
-// next attempt.
-func (f *failure) without(runs []run) (parts []*failure) {
+// withoutStartups returns the parts of f that lie outside the startups of some processes. A peer notices a startup only
+// with its next attempt.
+func (f *failure) withoutStartups(processes []*process.Lifetime) (parts []*failure) {
 	rest := *f
-	for _, one := range runs[max(0, latest(runs, f.from)):] {
-		if !one.from.Before(rest.until) {
+	first := sort.Search(len(processes), func(i int) bool { return processes[i].From.After(f.from) })
+	for _, l := range processes[max(0, first-1):] {
+		if !l.From.Before(rest.until) {
 			break
 		}
-		beganBefore := one.first != nil && f.from.Sub(one.from) < minDialTimeout
-		if listening := one.from.Add(MaxListenDelay); beganBefore && one.until.After(one.from) {
-			if head := rest; head.from.Before(one.from) {
-				head.until = one.from
-				parts = append(parts, &head)
-			}
-			if rest.from = event.Earlier(listening, one.until); f.latest.LastAt.Before(rest.from) {
-				return parts
-			}
+		if beganBefore := l.Start != nil && f.from.Sub(l.From) < minDialTimeout; !beganBefore || l.NeverRan {
+			continue
+		}
+		if head := rest; head.from.Before(l.From) {
+			head.until = l.From
+			parts = append(parts, &head)
+		}
+		if rest.from = event.Earlier(l.From.Add(raftlog.MaxListenDelay), l.Ended.At); f.latest.LastAt.Before(rest.from) {
+			return parts
 		}
 	}
 	if rest.from.Before(rest.until) {

@@ -32,12 +32,8 @@ func (p PeerView) ShowsTruncation() bool {
 // NeverLostContact reports whether peers stayed connected, which means that the process kept running.
 func (p PeerView) NeverLostContact() bool { return p.connected && p.LostContact == nil }
 
-// Entries applied within inFlightWindow of a disconnect may not have reached the peer. A process exit closes
-// connections immediately, but a host failure takes up to MaxDetectionTime to detect.
-const (
-	inFlightWindow   = 250 * time.Millisecond
-	MaxDetectionTime = 10 * time.Second
-)
+// Entries applied within inFlightWindow of a disconnect may not have reached the peer.
+const inFlightWindow = 250 * time.Millisecond
 
 // PeerViewOfExit returns how peers saw the end of n's i-th process.
 func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
@@ -59,7 +55,7 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 		if lost != nil {
 			by = lost.At.Add(-inFlightWindow)
 			if lost.Effect == effect.ContactMissed {
-				by = lost.At.Add(-MaxDetectionTime)
+				by = lost.At.Add(-raftlog.MaxDetectionTime)
 			}
 			if p.LostContact == nil || lost.At.Before(p.LostContact.At) {
 				p.LostContact = lost
@@ -81,7 +77,7 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 // exits. A power failure stops all hosts at once.
 func exitedSilentlyAround(n *nodes.Node, at time.Time) bool {
 	return slices.ContainsFunc(n.Lifetimes, func(r *process.Lifetime) bool {
-		endsThen := r.To.After(at.Add(-MaxDetectionTime)) && r.To.Before(at.Add(time.Second))
+		endsThen := r.To.After(at.Add(-raftlog.MaxDetectionTime)) && r.To.Before(at.Add(time.Second))
 		return r.Exit == process.ExitSilent && !r.From.After(at) && endsThen
 	})
 }
@@ -129,11 +125,11 @@ func (raft *Raft) firstContactLoss(o, n *nodes.Node, after, until time.Time) *ev
 
 // WasRefusingWhileRunning reports whether peers were already getting connection refused from n while it still logged.
 func (raft *Raft) WasRefusingWhileRunning(n *nodes.Node) bool {
-	last, earlier := n.LastLifetime(), n.Last.Add(-MaxDetectionTime)
+	last, earlier := n.LastLifetime(), n.Last.Add(-raftlog.MaxDetectionTime)
 	refusing := false
 	for _, m := range raft.set.MentionsOf(n) {
 		if m.At.Before(earlier) && raft.set.PeerOf(m) == n && raftlog.NamesPeer(m) {
-			refusing = raftlog.IsConnectionRefused(m) && m.LastAt.Sub(last.From) > MaxListenDelay
+			refusing = raftlog.IsConnectionRefused(m) && m.LastAt.Sub(last.From) > raftlog.MaxListenDelay
 		}
 	}
 	return refusing

@@ -36,7 +36,7 @@ func (raft *Raft) Property(controller, property string) string {
 	case "datadir":
 		return dataDir(n)
 	case "stopped":
-		if n.State == "stopped" {
+		if n.LastPeriod().State.IsDown() {
 			return n.Name
 		}
 	case "leaderless":
@@ -140,7 +140,7 @@ func (raft *Raft) lastMembersWithout(n *nodes.Node) (servers []raftlog.Server) {
 func (raft *Raft) StoppedVoters(besides []string) []string {
 	var names []string
 	for _, st := range raft.Now().Voters() {
-		if n := st.member.node; n != nil && n.State == "stopped" && !slices.Contains(besides, n.Name) {
+		if n := st.member.node; n != nil && n.LastPeriod().State.IsDown() && !slices.Contains(besides, n.Name) {
 			names = append(names, n.Name)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
 )
 
@@ -27,6 +28,7 @@ type roster struct {
 	configurations []configuration // in order; the first applies from the start of the logs
 	changes        []change
 	leaders        []leadership              // in order
+	moments        []time.Time               // in order; see momentsOfChange
 	troubles       map[*event.Match]*Trouble // by the fact that reports each
 }
 
@@ -43,7 +45,6 @@ type member struct {
 	tookPart bool   // it replicated, voted or led, so it was more than a visitor
 
 	// From its own log.
-	runs          []run
 	writes        []time.Time // when it applied Raft entries
 	leaderless    []LeaderlessPeriod
 	uninitialized []waitingPeriod
@@ -54,6 +55,18 @@ type member struct {
 	absences      []*failure             // the failures of all members, merged
 	contacts      []contact
 	announcements []announcement
+	removals      []configuration // those that dropped it
+
+	periods    process.Periods // what all of that shows; see Raft.CompletePeriods
+	isOutsider bool            // the roster does not follow it, so only its own lines show its role
+}
+
+// processes returns the lifetimes in the member's own log.
+func (mb *member) processes() []*process.Lifetime {
+	if mb.node == nil {
+		return nil
+	}
+	return mb.node.Lifetimes
 }
 
 // A period includes its start and excludes its end.
@@ -116,11 +129,12 @@ func newRoster(set *nodes.Set, lists []Membership) *roster {
 	slices.SortStableFunc(r.members, func(a, b *member) int { return strings.Compare(a.name, b.name) })
 	for _, mb := range r.members {
 		if mb.node != nil {
-			mb.writes = writeTimes(mb.node)
+			mb.writes = mb.node.WriteTimes()
 			mb.uninitialized = waitingPeriods(mb)
 		}
 	}
 	r.findConfigurations(lists)
+	r.indexRemovals()
 	return r
 }
 
@@ -198,15 +212,6 @@ func (r *roster) named(name string) *member {
 // writerOf returns the member that logged a line, or nil.
 func (r *roster) writerOf(m *event.Match) *member { return r.byNode[r.set.Node(m.Node)] }
 
-// writeTimes returns when a node applied Raft entries, in order.
-func writeTimes(n *nodes.Node) (times []time.Time) {
-	for at := range n.Applied() {
-		times = append(times, at)
-	}
-	slices.SortFunc(times, time.Time.Compare)
-	return times
-}
-
 // writeAfter returns when mb first applied a Raft entry after a time, or the zero time.
 func (mb *member) writeAfter(at time.Time) time.Time {
 	if i := mb.writesUntil(at); i < len(mb.writes) {
@@ -224,11 +229,9 @@ func (mb *member) writesUntil(at time.Time) int {
 // A waitingPeriod is one in which a controller had no Raft state, and waited to be initialized or added.
 type waitingPeriod struct {
 	period
-	joined bool // it ended because the controller got Raft state
+	line   *event.Match // the first that shows it
+	joined bool         // it ended because the controller got Raft state
 }
-
-// never is later than any log line.
-var never = time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // joinEffects show that a controller has Raft state.
 var joinEffects = effect.SetOf(
@@ -250,7 +253,7 @@ func waitingPeriods(mb *member) (all []waitingPeriod) {
 		case !waiting && (m.Effect == effect.Blank || waitsAtStart):
 			waiting = true
 			write := mb.writeAfter(m.At)
-			all = append(all, waitingPeriod{period{m.At, cmp.Or(write, never)}, !write.IsZero()})
+			all = append(all, waitingPeriod{period{m.At, cmp.Or(write, nodes.Never)}, m, !write.IsZero()})
 		case joinEffects[m.Effect] && !isEmptyList, raftlog.FollowsLeader(m):
 			if waiting {
 				all[len(all)-1].until, all[len(all)-1].joined = m.At, true

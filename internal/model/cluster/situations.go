@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
 )
 
@@ -92,8 +93,7 @@ func hasLeftOrReturned(s *Snapshot, t *Trouble) bool {
 // stopped.
 func outlivesItsRemoval(t *Trouble) bool {
 	ranOn := func(st *Status) bool {
-		i := latest(st.member.runs, t.Until)
-		return i < 0 || st.member.runs[i].exit == "" || st.member.runs[i].downSince.Sub(t.Until) > event.Simultaneous
+		return !st.member.periods.At(t.Until.Add(event.Simultaneous)).State.IsDown()
 	}
 	withLogs := generic.Filter(t.Snapshot.Members, func(st *Status) bool { return st.HasLog })
 	return t.held >= removedGrace && (!t.IsOver() || len(withLogs) > 0 && !slices.ContainsFunc(withLogs, ranOn))
@@ -111,24 +111,22 @@ func isReachableAtItsAddress(s *Snapshot, t *Trouble) bool {
 func findNotListening(s *Snapshot, open []*Status) []*Trouble {
 	return each(open, func(st *Status) bool {
 		wasReached := st.member.heardBetween(time.Time{}, s.At) // or else its address never worked
-		keepsRefusing := func(f *failure) bool { return st.refusalWhileRunning(f, s.At) >= MaxListenDelay }
+		keepsRefusing := func(f *failure) bool { return st.refusalWhileRunning(f) >= raftlog.MaxListenDelay }
 		return st.HasLog && st.IsProven() && slices.ContainsFunc(st.failures, keepsRefusing) && wasReached
 	})
 }
 
 // refusalWhileRunning returns for how long f shows the member's current process refusing connections.
-func (st *Status) refusalWhileRunning(f *failure, at time.Time) time.Duration {
-	i := latest(st.member.runs, at)
-	if i < 0 || !f.isRefusal() || !raftlog.IsConnectionRefused(f.latest) {
+func (st *Status) refusalWhileRunning(f *failure) time.Duration {
+	l := st.Process
+	if l == nil || !f.isRefusal() || !raftlog.IsConnectionRefused(f.latest) {
 		return 0
 	}
-	process := st.member.runs[i]
-	if i > 0 && st.member.runs[i-1].exit != diagnosis.MemberStopped && process.from.Sub(f.line.At) > minAbsence {
-		if before := st.member.runs[i-1]; before.until.Sub(before.from) < MaxListenDelay {
-			return 0 // in a restart loop, repeated lines are counted together, and so make one long run
-		}
+	if before := st.member.periods.At(l.From.Add(-1)).Process; before != nil && before.Exit != process.ExitClean &&
+		l.From.Sub(f.line.At) > minAbsence && before.Ended.At.Sub(before.From) < raftlog.MaxListenDelay {
+		return 0 // in a restart loop, repeated lines are counted together, and so make one long run
 	}
-	return event.Earlier(f.latest.LastAt, process.until).Sub(event.Later(f.line.At, process.from))
+	return event.Earlier(f.latest.LastAt, l.Ended.At).Sub(event.Later(f.line.At, l.From))
 }
 
 // isWell reports whether there is news, since t last held, that a member runs, has a leader and can be reached.
@@ -202,7 +200,7 @@ func findLostQuorum(s *Snapshot, open []*Status) []*Trouble {
 			f := st.failureBy(witness)
 			isPartitioned := f != nil && f.isSilence() && st.NewAddress == "" && !slices.Contains(open, st)
 			isStarting := f != nil && st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
-				f.latest.LastAt.Sub(f.line.At) < MaxListenDelay
+				f.latest.LastAt.Sub(f.line.At) < raftlog.MaxListenDelay
 			return st.State.IsAway() || f != nil && !isPartitioned && !isStarting
 		})
 		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
@@ -232,12 +230,11 @@ func hasLeaderAgain(s *Snapshot, t *Trouble) bool {
 
 // isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.
 func isLastingLoss(t *Trouble) bool {
-	runs := t.Witness.member.runs
-	i := latest(runs, t.Snapshot.At)
-	isColdStart := i > 0 && runs[i-1].exit == diagnosis.MemberStopped && !t.first.Before(runs[i].from) &&
-		t.IsOver() && t.Until.Sub(runs[i].from) <= maxColdStart
+	started := t.Witness.Since
+	wasStopped := t.Witness.member.periods.At(started.Add(-1)).State == diagnosis.MemberStopped
+	isColdStart := wasStopped && !t.first.Before(started) && t.IsOver() && t.Until.Sub(started) <= maxColdStart
 	if !t.Snapshot.Listed { // an unseen voter may be about to win
-		return t.held >= MaxListenDelay && !isColdStart
+		return t.held >= raftlog.MaxListenDelay && !isColdStart
 	}
 	return t.Last.Sub(t.From) >= minOutage && !isColdStart
 }

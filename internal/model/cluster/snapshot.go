@@ -8,7 +8,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
+	"zlog/internal/model/process"
 )
 
 // A Snapshot is the cluster at one moment.
@@ -30,11 +30,7 @@ type Status struct {
 	Suffrage diagnosis.Suffrage
 	HasLog   bool
 
-	State diagnosis.MemberState
-	Since time.Time    // when the state began; zero if it is unknown
-	Line  *event.Match // the line that shows the state; may be nil
-	// LastSeen is set if nothing proves the state at this moment. It is the time of the last sign of life.
-	LastSeen time.Time
+	process.Period // the one that includes the moment
 
 	Leaderless    bool // it is running and has no leader
 	Uninitialized bool // it is running and has no Raft state
@@ -47,8 +43,10 @@ type Status struct {
 	announcement *event.Match
 }
 
-// IsProven reports whether some log shows that the member is running at this very moment.
-func (st *Status) IsProven() bool { return st.State == diagnosis.MemberRunning && st.LastSeen.IsZero() }
+// WasSeen reports whether any log shows the member running before its current state began.
+func (st *Status) WasSeen() bool {
+	return st.HasLog || latest(st.member.contacts, st.Since) >= 0
+}
 
 // MayVote reports whether the member is a voter, or may be one.
 func (st *Status) MayVote() bool { return st.Suffrage != diagnosis.NonVoter }
@@ -106,12 +104,15 @@ func (raft *Raft) Now() *Snapshot {
 	end := raft.set.End()
 	at := end
 	for _, mb := range raft.roster.members {
-		switch last := len(mb.runs) - 1; {
-		case last < 0 || end.Sub(mb.runs[last].until) > event.Nearby:
-		case mb.runs[last].exit == "":
+		if len(mb.processes()) == 0 {
+			continue
+		}
+		switch last := mb.node.LastLifetime().Ended; {
+		case end.Sub(last.At) > event.Nearby:
+		case last.State == "":
 			return raft.At(end)
-		case mb.runs[last].exit == diagnosis.MemberStopped:
-			at = event.Earlier(at, mb.runs[last].until.Add(-time.Millisecond))
+		case last.State == diagnosis.MemberStopped:
+			at = event.Earlier(at, last.At.Add(-time.Millisecond))
 		}
 	}
 	return raft.At(at)
@@ -120,6 +121,7 @@ func (raft *Raft) Now() *Snapshot {
 func (r *roster) snapshotAt(at time.Time) *Snapshot {
 	config := r.configurationAt(at)
 	s := &Snapshot{At: at, Listed: config.listed}
+	var leader *Status // a leader that was cut off takes a moment to step down, so the latest one counts
 	for _, mb := range r.members {
 		st := r.statusAt(mb, at)
 		place := config.seatOf(mb)
@@ -140,8 +142,8 @@ func (r *roster) snapshotAt(at time.Time) *Snapshot {
 		if n := mb.writesUntil(at); n > 0 {
 			s.LastWrite = event.Later(s.LastWrite, mb.writes[n-1])
 		}
-		if i := latest(r.leaders, at); i >= 0 && r.leaders[i].leader == mb && !st.State.IsAway() && !st.Leaderless {
-			s.Leader = mb.name
+		if st.Role.Name == process.Leader && (leader == nil || st.Role.Since.After(leader.Role.Since)) {
+			leader, s.Leader = st, mb.name
 		}
 	}
 	return s
@@ -163,102 +165,22 @@ func (st *Status) take(place *seat, listed bool, at time.Time) {
 	}
 }
 
-// statusAt returns the state of a member. Its own log comes first, and the other logs fill in what that leaves open.
+// statusAt returns a member's period at a time, with the failures to reach it.
 func (r *roster) statusAt(mb *member, at time.Time) *Status {
 	st := &Status{
-		Name: mb.name, ID: mb.id, Address: mb.address, HasLog: mb.node != nil, State: diagnosis.MemberUnknown,
-		member: mb,
-		at:     at,
+		Name: mb.name, ID: mb.id, Address: mb.address, HasLog: mb.node != nil, Period: mb.periods.At(at),
+		member: mb, at: at,
+	}
+	st.Leaderless, st.Uninitialized = st.Role.Name == process.Candidate, st.Role.Name == process.Waiting
+	if lost, found := covering(mb.absences, at); found && st.State.IsDown() && st.Basis == process.Inferred {
+		st.Line = lost.line // a failed dial says more than a closed connection
 	}
 	for _, by := range r.members {
 		if f, found := covering(mb.failures[by], at); found {
 			st.failures = append(st.failures, f)
 		}
 	}
-	i := latest(mb.runs, at)
-	stall, isStalled := covering(mb.stalls, at)
-	switch {
-	case isStalled:
-		st.State, st.Since = diagnosis.MemberStalled, stall.from
-	case i >= 0 && mb.runs[i].covers(at):
-		st.setRunning(mb.runs[i], at)
-	case i < 0 || mb.runs[i].exit != "" && mb.heardBetween(mb.runs[i].until.Add(MaxDetectionTime), at):
-		st.setFromPeers(at) // its log begins later, or lacks a restart
-	case mb.runs[i].exit != "":
-		st.State, st.Since, st.Line = mb.runs[i].exit, mb.runs[i].downSince, mb.runs[i].last
-	default:
-		st.setAfterLastLine(mb.runs[i], i+1 < len(mb.runs), at)
-	}
 	return st
-}
-
-func (st *Status) setRunning(current run, at time.Time) {
-	st.State, st.Line = diagnosis.MemberRunning, current.first
-	if current.first != nil {
-		st.Since = current.from
-	}
-	_, st.Uninitialized = covering(st.member.uninitialized, at)
-	_, isLeaderless := covering(st.member.leaderless, at)
-	st.Leaderless = isLeaderless && !st.Uninitialized
-}
-
-// setAfterLastLine sets the state after a run whose exit is not logged. An idle controller logs nothing, so it counts
-// as running until a peer loses it.
-func (st *Status) setAfterLastLine(last run, restartsLater bool, at time.Time) {
-	mb := st.member
-	i := latest(mb.absences, at)
-	if i < 0 || !mb.absences[i].followsExit(last, restartsLater) {
-		st.setRunning(last, last.until.Add(-1))
-		st.LastSeen = last.until
-		return
-	}
-	lost := mb.absences[i]
-	since := event.Later(lost.from, last.until)
-	if mb.heardBetween(since.Add(MaxDetectionTime), at) { // its log was collected early
-		st.setFromPeers(at)
-		return
-	}
-	st.State, st.Since, st.Line, st.LastSeen = diagnosis.MemberSilent, since, lost.line, last.until
-	if restartsLater || lost.isRefusal() {
-		st.State, st.LastSeen = diagnosis.MemberCrashed, time.Time{}
-	}
-}
-
-// followsExit reports whether an absence suggests that a run ended with its last line. One that began while the process
-// was still logging has another cause, and a brief one may be a hiccup of a process that stays idle.
-func (f *failure) followsExit(last run, restartsLater bool) bool {
-	if restartsLater {
-		return !f.until.Before(last.until)
-	}
-	return last.until.Sub(f.from) < MaxListenDelay && f.until.Sub(last.until) >= MaxDetectionTime
-}
-
-// setFromPeers sets the state of a member whose own log does not cover a time.
-func (st *Status) setFromPeers(at time.Time) {
-	var last contact
-	if i := latest(st.member.contacts, at); i >= 0 {
-		last = st.member.contacts[i]
-	}
-	lost, isLost := covering(st.member.absences, at)
-	asksForVotes := last.Match != nil && last.Effect == effect.VoteRequested
-	switch i := latest(st.member.absences, at); {
-	case asksForVotes && at.Sub(last.LastAt) < maxElectionPause:
-		st.State, st.Line, st.Leaderless = diagnosis.MemberRunning, last.Match, true
-	case isLost && lost.isRefusal():
-		st.State, st.Since, st.Line = diagnosis.MemberRefusing, lost.from, lost.line
-	case isLost:
-		st.State, st.Since, st.Line = diagnosis.MemberSilent, lost.from, lost.line
-	case last.Match == nil || last.Effect == effect.PeerDisconnected || asksForVotes:
-	case !last.by.keptRunning(last.At, at): // it would not have logged the loss of the connection
-	case i < 0 || last.At.After(st.member.absences[i].from):
-		st.State, st.Line, st.LastSeen = diagnosis.MemberRunning, last.Match, last.At
-	}
-}
-
-// keptRunning reports whether the process of mb that ran at one time had not exited by a later one.
-func (mb *member) keptRunning(from, until time.Time) bool {
-	i := latest(mb.runs, from)
-	return i >= 0 && (mb.runs[i].covers(until) || i == len(mb.runs)-1 && mb.runs[i].exit == "")
 }
 
 // Names returns the names of some members.

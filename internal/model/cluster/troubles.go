@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -53,7 +54,7 @@ func (r *roster) findTroubles(table []situation) (found []*Trouble) {
 	}
 	var all []*tracker
 	active := map[key]*tracker{}
-	times := r.momentsOfChange()
+	times := r.moments
 	for i, at := range times {
 		next := times[min(i+1, len(times)-1)]
 		s := r.snapshotAt(at)
@@ -140,9 +141,9 @@ func (t *Trouble) onset() time.Time {
 	var lost time.Time
 	switch {
 	case t.Subject != nil && t.Subject.State.IsAway():
-		return t.Subject.Since
+		return t.Subject.AwaySince
 	case t.Witness != nil:
-		lost = t.LastLost().Since
+		lost = t.LastLost().lostAt()
 	}
 	if t.Snapshot.At.Sub(lost) > event.Nearby {
 		return t.Snapshot.At
@@ -152,8 +153,11 @@ func (t *Trouble) onset() time.Time {
 
 // LastLost returns the member at fault that was the last to go.
 func (t *Trouble) LastLost() *Status {
-	return slices.MaxFunc(t.Members, func(a, b *Status) int { return a.Since.Compare(b.Since) })
+	return slices.MaxFunc(t.Members, func(a, b *Status) int { return a.lostAt().Compare(b.lostAt()) })
 }
+
+// lostAt returns when a member that is away was lost, or when one that cannot be reached was started.
+func (st *Status) lostAt() time.Time { return cmp.Or(st.AwaySince, st.Since) }
 
 // isPartOfLostQuorum reports whether t is the absence of a voter that one of some troubles counts as missing. An
 // absence that goes on long after quorum has returned is a problem of its own.
@@ -177,8 +181,8 @@ func (r *roster) momentsOfChange() []time.Time {
 		times = append(times, c.from)
 	}
 	for _, mb := range r.members {
-		for _, one := range mb.runs {
-			add(one.period)
+		for _, p := range mb.ownPeriods() {
+			times = append(times, p.From)
 		}
 		for _, p := range mb.leaderless {
 			times = append(times, p.From, p.To, p.To.Add(1))

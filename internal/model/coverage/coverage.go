@@ -187,7 +187,7 @@ const minSpanWithoutStartup = 6 * time.Hour
 func (c *Report) controllersWithoutStartup() []string {
 	var names []string
 	for _, n := range c.set.Nodes {
-		if n.IsController() || len(n.Lifetimes) > 0 && !startsMidProcess(n) {
+		if n.IsController() || len(n.Matches) > 0 && !startsMidProcess(n) {
 			return nil
 		}
 		if n.IsActiveController() && n.Last.Sub(n.First) < minSpanWithoutStartup {

@@ -27,7 +27,7 @@ func (c *Report) findGaps() {
 	begin, end := c.set.Begin(), c.usualEnd()
 	for _, n := range c.set.Nodes {
 		c.longestLog = max(c.longestLog, n.Last.Sub(n.First))
-		if len(n.Lifetimes) == 0 {
+		if len(n.Matches) == 0 {
 			continue
 		}
 		comparableTimes := !n.Last.IsZero() && event.HasDate(n.First) == event.HasDate(begin) &&

@@ -49,7 +49,7 @@ func coverageReason(n *nodes.Node, from, to time.Time) string {
 		return "the log from " + n.Name + " starts at " + event.TimeOfDay(n.First) + ", after the process started"
 	}
 	last := n.LastLifetime()
-	exitUnlogged := last != nil && (last.Exit == process.ExitLogEnd || last.Exit == process.ExitSilent)
+	exitUnlogged := len(n.Matches) > 0 && (last.Exit == process.ExitLogEnd || last.Exit == process.ExitSilent)
 	if !to.IsZero() && to.After(n.Last) && exitUnlogged {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
 			n.Name, event.TimeOfDay(n.Last), textutil.ParsableDuration(to.Sub(n.Last)))
@@ -88,7 +88,7 @@ func overlapsPeriod(start, end, from, to time.Time) bool {
 
 // startsMidProcess reports whether the process was already running when the node's log starts.
 func startsMidProcess(n *nodes.Node) bool {
-	if len(n.Lifetimes) == 0 {
+	if len(n.Matches) == 0 {
 		return false
 	}
 	first := n.Lifetimes[0]

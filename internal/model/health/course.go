@@ -152,6 +152,20 @@ func (c *Course) EndOccurrences() {
 	c.Status = diagnosis.Resolved
 }
 
+// Reopen makes c ongoing if one of its effects, which is ongoing, last showed so soon after the end of c that c may not
+// be over. It reports whether it did.
+func (c *Course) Reopen(effect time.Time) bool {
+	n := len(c.Occurrences)
+	if n == 0 || effect.Sub(c.Occurrences[n-1].End()) > lateFailure {
+		return false
+	}
+	c.Occurrences = slices.Clone(c.Occurrences)
+	last := &c.Occurrences[n-1]
+	last.Status, last.Until = diagnosis.Ongoing, diagnosis.Time{}
+	c.Status, c.From, c.Until, c.Stale = last.Status, last.From, last.Until, false
+	return true
+}
+
 // Doubt records that the input is too short to show that c is ongoing.
 func (c *Course) Doubt() {
 	if c.Status != diagnosis.Ongoing {

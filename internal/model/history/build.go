@@ -25,7 +25,8 @@ import (
 type Input struct {
 	Overlaps streams.Overlaps // the lines that several sources have, and that were added only once
 	Listed   []dial.Listed
-	Rules    *rules.Set // nil if no signature is known
+	Rules    *rules.Set                       // nil if no signature is known
+	Parse    func(record string) *event.Event // parses the text of a match again; may be nil
 }
 
 // Build returns the history of everything collected so far.
@@ -81,6 +82,9 @@ func (b *builder) buildCluster(m members, sources []diagnosis.Source) *History {
 	raft := cluster.New(set, b.logs.Commands)
 	set.DetectClockJumps(raft.InDifferentClusters)
 	report := coverage.FindGaps(set, raft)
+	set.FindPeriods()
+	raft.CompletePeriods()
+	b.explainCrashLoops(set)
 	restarts.AddFacts(set, raft, b.logs.Growing)
 	raft.AddFacts()
 	set.AddSkewFacts()
@@ -90,6 +94,17 @@ func (b *builder) buildCluster(m members, sources []diagnosis.Source) *History {
 	hist.connections = hist.replayConnections()
 	b.addDials(hist, m.dials)
 	return hist
+}
+
+// explainCrashLoops gives each crash loop the error in the line of its last crash.
+func (b *builder) explainCrashLoops(set *nodes.Set) {
+	for _, n := range set.Nodes {
+		for _, l := range n.Lifetimes {
+			if loop := l.Loop; loop != nil && loop.Line == l.Ended.Line && loop.Line != nil && b.Parse != nil {
+				loop.Reason = rules.ParseFailure(b.Parse(loop.Line.Text)).Error
+			}
+		}
+	}
 }
 
 // buildParts builds the history of each of several clusters. names[i] is the name of the cluster of groups[i].

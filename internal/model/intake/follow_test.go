@@ -51,7 +51,7 @@ func TestTrim_KeepsIdentityAndHeldMatches(t *testing.T) {
 			t.Errorf("line %d was evicted", line)
 		}
 	}
-	if kept[102] || s.Nodes[0].Name != "ctrl1" || s.Nodes[0].State != "leader" {
+	if kept[102] || s.Nodes[0].Name != "ctrl1" || s.Nodes[0].LastPeriod().Role.Name != "leader" {
 		t.Errorf("%+v", s.Nodes[0])
 	}
 }

@@ -50,17 +50,6 @@ func ExtendFact(f *event.Match, until time.Time) {
 	}
 }
 
-// NodesDownAfterLogEnd returns the nodes whose logs end and whose peers get connection refused from then on.
-func (s *Set) NodesDownAfterLogEnd() map[string]bool {
-	out := map[string]bool{}
-	for _, f := range s.Facts {
-		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
-			out[f.Node] = true
-		}
-	}
-	return out
-}
-
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
 // multiple of 15 minutes is a time zone and does not count.
 func (s *Set) addClockSkewFacts() {

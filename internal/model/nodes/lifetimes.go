@@ -13,8 +13,27 @@ import (
 
 // LifetimeAt returns the last process that started at or before t, or nil.
 func (n *Node) LifetimeAt(t time.Time) *process.Lifetime {
-	if i := sort.Search(len(n.Lifetimes), func(i int) bool { return n.Lifetimes[i].From.After(t) }); i > 0 {
-		return n.Lifetimes[i-1]
+	if i := n.LifetimeIndexAt(t); i >= 0 {
+		return n.Lifetimes[i]
+	}
+	return nil
+}
+
+// LifetimeIndexAt returns the index of the last process that started at or before t, or -1.
+func (n *Node) LifetimeIndexAt(t time.Time) int {
+	return sort.Search(len(n.Lifetimes), func(i int) bool { return n.Lifetimes[i].From.After(t) }) - 1
+}
+
+// StartedBetween returns the processes that started from one time to another, inclusive.
+func (n *Node) StartedBetween(from, to time.Time) []*process.Lifetime {
+	rest := n.Lifetimes[sort.Search(len(n.Lifetimes), func(i int) bool { return !n.Lifetimes[i].From.Before(from) }):]
+	return rest[:sort.Search(len(rest), func(i int) bool { return rest[i].From.After(to) })]
+}
+
+// LifetimeAfter returns the process that followed l, or nil.
+func (n *Node) LifetimeAfter(l *process.Lifetime) *process.Lifetime {
+	if i := slices.Index(n.Lifetimes, l); i >= 0 && i+1 < len(n.Lifetimes) {
+		return n.Lifetimes[i+1]
 	}
 	return nil
 }
@@ -37,45 +56,28 @@ func (n *Node) FirstStartup() *event.Match {
 	return nil
 }
 
-// IsFirstLine reports whether m is the first line of one of the node's processes.
-func (n *Node) IsFirstLine(m *event.Match) bool {
-	i := sort.Search(len(n.Lifetimes), func(i int) bool { return !n.Lifetimes[i].From.Before(m.At) })
-	for ; i < len(n.Lifetimes) && n.Lifetimes[i].From.Equal(m.At); i++ {
-		if n.Lifetimes[i].FirstLine == m {
-			return true
-		}
-	}
-	return false
-}
-
 // RanThroughout reports whether one process of the node is known to have run for the whole period.
 func (n *Node) RanThroughout(from, to time.Time) bool {
-	return slices.ContainsFunc(n.Lifetimes, func(r *process.Lifetime) bool {
-		return !r.From.After(from) && !r.To.Before(to)
-	})
+	l := n.LifetimeAt(from)
+	return l != nil && !l.To.Before(to)
 }
 
 // LastShutdown returns the first line of a node's last orderly shutdown before a time, or nil.
-func (s *Set) LastShutdown(node string, before time.Time) (stop *event.Match) {
-	for _, m := range cmp.Or(s.Node(node), &Node{}).Significant {
-		stops := m.Effect == effect.Stopping || m.Effect == effect.RouterStopping
-		if !stops || !m.At.Before(before) {
-			continue
-		}
-		if stop == nil || m.At.Sub(stop.At) > event.Nearby {
-			stop = m
-		}
+func (s *Set) LastShutdown(node string, before time.Time) *event.Match {
+	all := cmp.Or(s.Node(node), &Node{}).shutdowns
+	if i := sort.Search(len(all), func(i int) bool { return !all[i].At.Before(before) }); i > 0 {
+		return all[i-1]
 	}
-	return stop
+	return nil
 }
 
 // NextStart returns when a node's log first shows a startup after a time. It is zero if there is none.
 func (s *Set) NextStart(node string, after time.Time) time.Time {
-	if n := s.Node(node); n != nil {
-		for _, m := range n.Matches {
-			if effect.IsStartup(m.Effect) && m.At.After(after) {
-				return m.At
-			}
+	all := cmp.Or(s.Node(node), &Node{}).Lifetimes
+	first := sort.Search(len(all), func(i int) bool { return all[i].From.After(after) })
+	for _, l := range all[max(0, first-1):] {
+		if m := cmp.Or(l.FirstLine, l.StartLine()); m != nil && m.At.After(after) {
+			return m.At
 		}
 	}
 	return time.Time{}
@@ -96,11 +98,36 @@ func (n *Node) findLifetimes() {
 	n.HasController = slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
 		return m.Effect == effect.Started || m.Effect == effect.Blank
 	})
-	n.Lifetimes = process.Split(n.Matches, n.HasController)
+	var runningAt time.Time
+	if n.wasRunningAtFirstLine() {
+		runningAt = n.First
+	}
+	n.Lifetimes = process.Split(n.Matches, n.HasController, runningAt)
+	for _, l := range n.Lifetimes {
+		if l.Shutdown != nil {
+			n.shutdowns = append(n.shutdowns, l.Shutdown)
+		}
+	}
 	n.extendLifetimesToEntries()
 	if last := n.LastLifetime(); last != nil {
 		last.To = event.Later(n.Last, last.To)
 	}
+}
+
+// wasRunningAtFirstLine reports whether the node's log begins with a process whose startup it lacks. A process logs a
+// few lines before its startup line, but not for a minute.
+func (n *Node) wasRunningAtFirstLine() bool {
+	i := slices.IndexFunc(n.Matches, func(m *event.Match) bool { return process.IsStartup(m, n.HasController) })
+	if i < 0 {
+		return true
+	}
+	earlier := n.Matches[i].At.Add(-event.Nearby)
+	isOwnAndEarlier := func(m *event.Match) bool {
+		isOwn := m.Level != event.LevelUnknown || m.Effect != "" && m.Effect != effect.ServiceStarted
+		return isOwn && m.At.Before(earlier)
+	}
+	hasExited := slices.ContainsFunc(n.Matches[:i], reportsExit)
+	return hasExited || slices.ContainsFunc(n.Matches[:i], isOwnAndEarlier) || n.AppliedIndexAt(earlier) > 0
 }
 
 // extendLifetimesToEntries extends each process lifetime to cover the Raft log entries that the process applied, which

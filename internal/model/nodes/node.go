@@ -40,7 +40,6 @@ type Node struct {
 	First     time.Time // time of its first line, on the common clock
 	Last      time.Time
 	Lifetimes []*process.Lifetime
-	State     string // at the end of its log: leader, follower, candidate, stopped, waiting, running, unknown
 
 	HasController bool // if set, router startups and shutdowns are those of an embedded router
 	Matches       []*event.Match
@@ -51,14 +50,16 @@ type Node struct {
 	ConnectionEvents []connection.Event // as logged
 
 	// These need more than the node's own log, and are set while the history is built.
-	Gaps        []Gap        // in time order; see coverage.FindGaps
-	Connections health.Spans // the ConnectionEvents as periods on the common clock
+	Periods     process.Periods // its state and role over time; see Set.FindPeriods
+	Gaps        []Gap           // in time order; see coverage.FindGaps
+	Connections health.Spans    // the ConnectionEvents as periods on the common clock
 	// Quiet is set if its log has only warnings and errors, as packaged tunnelers before 1.6.0 write it. Such a log
 	// shows no successes, and ends with its last failure.
 	Quiet bool
 
-	baseName  string      // Name without the suffix that distinguishes clusters
-	lineTimes []time.Time // in order; cache for SilenceBounds
+	baseName  string         // Name without the suffix that distinguishes clusters
+	shutdowns []*event.Match // the Shutdown of each lifetime that has one
+	lineTimes []time.Time    // in order; cache for SilenceBounds
 }
 
 // A Gap is a period in which a node's log is, or may be, missing lines.
@@ -196,34 +197,6 @@ func (n *Node) SilenceBounds(from, to time.Time) (before, after time.Time) {
 		}
 	}
 	return before, after
-}
-
-// finalState returns a node's state at the end of its log.
-func (n *Node) finalState() string {
-	state := "unknown"
-	for _, m := range n.Significant {
-		switch m.Effect {
-		case effect.Started:
-			state = "running"
-		case effect.Launched, effect.RouterStarting:
-			if !n.HasController {
-				state = "running"
-			}
-		case effect.Waiting:
-			if state != "leader" && state != "follower" {
-				state = "waiting"
-			}
-		case effect.BecameLeader:
-			state = "leader"
-		case effect.BecameCandidate:
-			state = "candidate"
-		case effect.BecameFollower:
-			state = "follower"
-		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
-			state = "stopped"
-		}
-	}
-	return state
 }
 
 // collectMatches gathers the node's matches from its streams, converts them to the common clock and orders them. Lines

@@ -39,7 +39,6 @@ func NewSet(ns []*Node, sources []diagnosis.Source) *Set {
 	for _, n := range ns {
 		n.collectMatches()
 		n.findLifetimes()
-		n.State = n.finalState()
 		matches = append(matches, n.Matches)
 	}
 	s := newIndexedSet(ns, slices.Concat(matches...), sources)

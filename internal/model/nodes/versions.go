@@ -74,6 +74,18 @@ func (s *Set) ControllerVersions() map[string]string {
 	return versions
 }
 
+// VersionAt returns the version of the process that ran at a time, or "" if that is unknown. A later start may have
+// been an upgrade.
+func (n *Node) VersionAt(at time.Time) string {
+	switch l := n.LifetimeAt(at); {
+	case l != nil && l.Version != "":
+		return l.Version
+	case l != nil && l != n.LastLifetime() && l.StartLine() == nil:
+		return ""
+	}
+	return n.LastVersion()
+}
+
 // LastVersion returns the OpenZiti version in a controller's last startup line or, failing that, the last one that the
 // node logged elsewhere, or "".
 func (n *Node) LastVersion() string {

@@ -1,10 +1,12 @@
-// Package process divides the log of one node into the lifetimes of its processes, and tells how each exited.
+// Package process divides the log of one node into the lifetimes of its processes, and tells how each exited. It also
+// defines the periods of a node, which packages nodes and cluster build from them.
 package process
 
 import (
 	"cmp"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 )
@@ -22,7 +24,23 @@ type Lifetime struct {
 
 	FirstLine       *event.Match // its very first line, if the log includes that
 	LastStartupLine *event.Match // its last startup line
+	Shutdown        *event.Match // the first line of its orderly shutdown, or nil
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
+	predatesLog     bool         // it had finished starting when the log begins
+
+	// These need the other logs, and are set by nodes.Set.FindPeriods.
+	Ended    Ending
+	Loop     *CrashLoop // the crash loop that it is part of, or nil
+	NeverRan bool       // it was over before it had finished starting
+}
+
+// An Ending is when and how a process ended.
+type Ending struct {
+	At time.Time // of the exit or, if State is "", just after the last sign of life
+	// State is stopped, crashed or exited. It is "" if the process may still run, or if nothing dates its exit.
+	State diagnosis.MemberState
+	Basis Basis
+	Line  *event.Match // the line that shows the exit, or else the last line; may be nil
 }
 
 // ExitKind describes how a process exited.
@@ -56,12 +74,17 @@ const maxSnapshotExitDelay = 15 * time.Second
 const maxStartupPause = 10 * time.Second
 
 // Split divides the ordered matches of a node into process lifetimes. If hasController is set, router startups and
-// shutdowns are those of an embedded router.
-func Split(matches []*event.Match, hasController bool) []*Lifetime {
+// shutdowns are those of an embedded router. Unless runningAt is zero, a process was already running at that time,
+// before the first match.
+func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*Lifetime {
 	var all []*Lifetime
 	var run *Lifetime
+	if !runningAt.IsZero() {
+		run = &Lifetime{From: runningAt, To: runningAt, predatesLog: true}
+		all = append(all, run)
+	}
 	for _, m := range matches {
-		startup := effect.IsStartup(m.Effect) && (!startsRouterOrClient(m) || !hasController)
+		startup := IsStartup(m, hasController)
 		if run == nil || startup && run.isSupersededBy(m) {
 			if run != nil {
 				run.endBefore(m)
@@ -75,6 +98,8 @@ func Split(matches []*event.Match, hasController bool) []*Lifetime {
 		if m.Effect != effect.ServiceStarted || run.Exit == "" { // that line is about the next process
 			run.To = m.LastAt
 		}
+		m.InShutdown = run.Shutdown != nil && m.Level != event.LevelUnknown && m.Effect != effect.Stopped &&
+			m.At.Sub(run.Shutdown.At) <= event.Nearby
 		if startup {
 			run.LastStartupLine = m
 		}
@@ -88,6 +113,14 @@ func Split(matches []*event.Match, hasController bool) []*Lifetime {
 	return all
 }
 
+// IsStartup reports whether m is a startup line of the process that wrote it, and not of an embedded router.
+func IsStartup(m *event.Match, hasController bool) bool {
+	return effect.IsStartup(m.Effect) && (!startsRouterOrClient(m) || !hasController)
+}
+
+// StartLine returns the line that shows the start of the process, or nil if the log lacks it.
+func (l *Lifetime) StartLine() *event.Match { return cmp.Or(l.Start, l.FirstLine, l.LastStartupLine) }
+
 // IsFailedStart reports whether the process has no event other than its failure to start.
 func (l *Lifetime) IsFailedStart() bool { return l.Failed && l.Start == nil }
 
@@ -100,7 +133,7 @@ func (l *Lifetime) EndsAfterSnapshot() bool {
 // ending with the one that has its ID. Those of a router or client have no such end, but follow each other closely, and
 // come only once it can no longer fail to start.
 func (l *Lifetime) isSupersededBy(m *event.Match) bool {
-	pastStartup := l.Start != nil || l.Exit != ""
+	pastStartup := l.Start != nil || l.Exit != "" || l.predatesLog
 	return (pastStartup || l.startsOverAt(m)) && !l.isDuplicateStartup(m)
 }
 
@@ -154,11 +187,13 @@ func (l *Lifetime) noteStartupOrExit(m *event.Match) {
 	case effect.Blank:
 		l.Blank = m
 	case effect.Stopping, effect.Stopped:
+		l.Shutdown = cmp.Or(l.Shutdown, m)
 		if l.Exit == "" || l.Exit == ExitSnapshot {
 			l.Exit = ExitClean
 			l.End = m
 		}
 	case effect.RouterStopping:
+		l.Shutdown = cmp.Or(l.Shutdown, m)
 		if l.Exit == "" {
 			l.Exit = ExitClean
 			l.End = m

@@ -20,6 +20,14 @@ const MaxNodesToIdentify = 40
 // event. It allows for typical clock differences.
 const SimultaneousWithin = time.Second
 
+// MaxDetectionTime is how long peers take to notice that a host has failed. The exit of a process closes its
+// connections immediately.
+const MaxDetectionTime = 10 * time.Second
+
+// MaxListenDelay is the longest time that a running process takes to begin listening for peers. If an address refuses
+// connections for longer, the process is not going to listen there.
+const MaxListenDelay = 20 * time.Second
+
 // MaxClues limits the connection, election and leader events examined per log.
 const MaxClues = 60
 

@@ -3,11 +3,14 @@
 package restarts
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 	"strconv"
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
@@ -39,9 +42,13 @@ func AddFacts(set *nodes.Set, raft *cluster.Raft, growing bool) {
 
 // addRestartFacts adds the facts restart, killed and restart-loop.
 func (f *finder) addRestartFacts(n *nodes.Node) {
-	var crashes []*event.Match
+	var loop *process.CrashLoop
+	var turns []*event.Match // the restarts in that loop
 	for i := 1; i < len(n.Lifetimes); i++ {
 		prev, next := n.Lifetimes[i-1], n.Lifetimes[i]
+		if prev.Loop != nil && prev.Loop != loop {
+			loop, turns = prev.Loop, nil
+		}
 		at := next.Start
 		if at == nil && next.Failed {
 			at = next.End
@@ -49,25 +56,27 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 		if at == nil {
 			continue
 		}
-		ended := f.exitTime(n, i-1)
+		ended := prev.Ended.At
+		if prev.Ended.State == "" { // only a peer can date the exit of a process that was idle
+			ended = cmp.Or(n.Periods.At(next.From.Add(-1)).AwaySince, next.From)
+		}
 		away := next.From.Sub(ended)
 		caps := nodes.Fields("how", string(prev.Exit), "away", textutil.ParsableDuration(away), "id", n.ID)
 		restart := f.set.AddFact("restart", n.Name, ended, caps, at, prev.End)
 		nodes.ExtendFact(restart, next.From)
 		exitedSilently := prev.Exit == process.ExitSilent && prev.Start != nil
-		if exitedSilently && !f.previousProcessSurvived(n, next.Start) && !f.exitUnconfirmed(n, i) {
+		if exitedSilently && !f.previousProcessSurvived(n, i) && !f.exitUnconfirmed(n, i) {
 			nodes.ExtendFact(f.set.AddFact("killed", n.Name, ended, caps, lastMatchBefore(n, next.From), at), next.From)
 		}
-		controlledExit := prev.Exit == process.ExitClean || prev.Exit == process.ExitSnapshot ||
-			prev.Exit == process.ExitAborted
-		if !controlledExit && prev.Exit != process.ExitInGap {
-			crashes = append(crashes, restart)
-			if k := len(crashes) - 1; k >= 2 && crashes[k].At.Sub(crashes[k-2].At) <= 10*time.Minute {
-				captures := append(nodes.Fields("times", strconv.Itoa(k+1)), caps...)
-				loop := f.set.AddFact("restart-loop", n.Name, crashes[k-2].At, captures,
-					at, crashes[k-1].Because[0], crashes[k-2].Because[0])
-				nodes.ExtendFact(loop, next.From)
-			}
+		if prev.Loop == nil {
+			continue
+		}
+		if turns = append(turns, restart); len(turns) >= process.MinLoopCrashes {
+			k := len(turns) - 1
+			captures := append(nodes.Fields("times", strconv.Itoa(k+1)), caps...)
+			fact := f.set.AddFact("restart-loop", n.Name, turns[k-2].At, captures,
+				at, turns[k-1].Because[0], turns[k-2].Because[0])
+			nodes.ExtendFact(fact, next.From)
 		}
 	}
 }
@@ -75,41 +84,31 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 // addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
 // refused.
 func (f *finder) addKilledAtEndFact(n *nodes.Node) {
-	last := n.LastLifetime()
-	endsWithoutExit := last != nil && last.Exit == process.ExitLogEnd
-	if !endsWithoutExit || isTruncated(n) || last.EndsAfterSnapshot() {
+	last, end := n.LastLifetime(), n.Periods.Last()
+	isCrashed := end.State == diagnosis.MemberCrashed && end.Process == last
+	if !isCrashed || last.Exit != process.ExitLogEnd || len(n.Matches) == 0 || isTruncated(n) || last.EndsAfterSnapshot() {
 		return
 	}
 	if last.Start != nil && !f.wasReachable(n) || f.raft.WasRefusingWhileRunning(n) {
 		return // its address may be wrong, in which case connections are refused while it runs
 	}
-	var refused []*event.Match
-	for _, m := range f.set.MentionsOf(n) {
-		if raftlog.ShowsPeerContact(m) && m.At.After(last.To.Add(time.Second)) && f.set.PeerOf(m) == n {
-			return // it came back, so its log is incomplete
-		}
-		if raftlog.IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second)) && f.set.PeerOf(m) == n {
-			refused = append(refused, m)
-		}
-	}
-	if len(refused) > 0 && refused[len(refused)-1].LastAt.Sub(last.To) > 3*time.Second {
-		f.set.AddFact("killed", n.Name, last.To, nodes.Fields("how", "none", "away", "to the end", "id", n.ID),
-			refused[0], n.Matches[len(n.Matches)-1])
+	mentions := f.set.MentionsOf(n)
+	if i := slices.IndexFunc(mentions, func(m *event.Match) bool {
+		return raftlog.IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second))
+	}); i >= 0 {
+		f.set.AddFact("killed", n.Name, end.Since, nodes.Fields("how", "none", "away", "to the end", "id", n.ID),
+			mentions[i], n.Matches[len(n.Matches)-1])
 	}
 }
 
 // addStayedDownFact adds the fact stayed-down if the node's log ends with an exit, and no peer reached it afterwards.
 func (f *finder) addStayedDownFact(n *nodes.Node) {
 	last := n.LastLifetime()
-	if last == nil || last.End == nil {
+	if last == nil || last.End == nil || n.Periods.Last().Process != last || !n.Periods.Last().State.IsDown() {
 		return
 	}
-	showsReturn := func(m *event.Match) bool {
-		return m.At.After(last.To.Add(time.Second)) && raftlog.ShowsPeerContact(m) && f.set.PeerOf(m) == n
-	}
 	restarting := n.Matches[len(n.Matches)-1].Effect == effect.ServiceStarted
-	endsLog := n.Last.Sub(last.End.At) <= event.Nearby
-	if !restarting && endsLog && !slices.ContainsFunc(f.set.MentionsOf(n), showsReturn) {
+	if endsLog := n.Last.Sub(last.End.At) <= event.Nearby; endsLog && !restarting {
 		f.set.AddFact("stayed-down", n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID), last.End)
 	}
 }
@@ -140,24 +139,6 @@ func (f *finder) addRouterRestartFacts(n *nodes.Node) {
 			nodes.ExtendFact(f.set.AddFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
 		}
 	}
-}
-
-// exitTime estimates when the node's i-th process, which must not be the last, exited. A killed process may have been
-// idle for days, so the estimate is when a peer lost contact. Failing that, it is the next startup, or the last line if
-// that is within a minute of the startup.
-func (f *finder) exitTime(n *nodes.Node, i int) time.Time {
-	prev := n.Lifetimes[i]
-	next := n.Lifetimes[i+1].From
-	if prev.Exit != process.ExitSilent && prev.Exit != process.ExitInGap {
-		return prev.To
-	}
-	if lost := firstContactLossTime(f.set, n, prev.To, next); !lost.IsZero() {
-		return event.Later(prev.To, lost)
-	}
-	if next.Sub(prev.To) > time.Minute {
-		return next
-	}
-	return prev.To
 }
 
 // addStartupFacts adds the fact came-up for each process that completed its startup.
@@ -203,14 +184,10 @@ func (f *finder) exitUnconfirmed(n *nodes.Node, i int) bool {
 
 // lastMatchBefore returns the node's last match before t, or nil.
 func lastMatchBefore(n *nodes.Node, t time.Time) *event.Match {
-	var last *event.Match
-	for _, m := range n.Matches {
-		if !m.At.Before(t) {
-			break
-		}
-		last = m
+	if i := sort.Search(len(n.Matches), func(i int) bool { return !n.Matches[i].At.Before(t) }); i > 0 {
+		return n.Matches[i-1]
 	}
-	return last
+	return nil
 }
 
 // isTruncated reports whether the node's log ends before its process did, so that the exit is unknown.

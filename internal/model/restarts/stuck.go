@@ -16,11 +16,18 @@ import (
 // assumed to be waiting for the lock, regardless of the clocks.
 func (f *finder) addStuckStartFacts(n *nodes.Node) {
 	end := f.set.End()
+	processOf := map[*event.Match]int{} // by startup line
+	for k, l := range n.Lifetimes {
+		processOf[l.Start] = k
+	}
+	hadOpened := false // some line so far shows open storage
 	for i, m := range n.Matches {
+		hadOpened = hadOpened || raftlog.OpensStorage(m.Effect)
 		if m.Effect != effect.Started || end.Sub(m.At) < process.MaxStorageOpenDelay && !n.EndsAtStartup() {
 			continue
 		}
-		other := logContinuesWithoutExit(n, i) || i == len(n.Matches)-1 && f.previousProcessSurvived(n, m)
+		k := processOf[m]
+		other := hadOpened && logContinuesWithoutExit(n, k) || i == len(n.Matches)-1 && f.previousProcessSurvived(n, k)
 		for _, o := range f.set.WithID(n.ID) {
 			twin := o != n && n.ID != ""
 			if twin && !other {
@@ -49,29 +56,22 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 	}
 }
 
-// logContinuesWithoutExit reports whether the log continues for more than MaxStorageOpenDelay past the startup line
-// n.Matches[i], although the previous process had not logged an exit. That process must be clustered, because a
-// standalone controller does not log opening its storage.
-func logContinuesWithoutExit(n *nodes.Node, i int) bool {
-	m := n.Matches[i]
-	for k, r := range n.Lifetimes {
-		if r.Start == m && (k == 0 || n.Lifetimes[k-1].Exit != process.ExitSilent) {
-			return false
-		}
-	}
-	return showStorageOpened(n.Matches[:i]) &&
-		n.Matches[len(n.Matches)-1].At.Sub(m.At) > process.MaxStorageOpenDelay
+// logContinuesWithoutExit reports whether the log continues for more than MaxStorageOpenDelay past the start of the
+// node's k-th process, although the previous process had not logged an exit. That means something only if the previous
+// process logged that it opened its storage, which a standalone controller does not.
+func logContinuesWithoutExit(n *nodes.Node, k int) bool {
+	return k > 0 && n.Lifetimes[k-1].Exit == process.ExitSilent &&
+		n.Matches[len(n.Matches)-1].At.Sub(n.Lifetimes[k].Start.At) > process.MaxStorageOpenDelay
 }
 
-// previousProcessSurvived reports whether the process before a startup was still running: it logged no exit, and its
-// peers never lost contact with it.
-func (f *finder) previousProcessSurvived(n *nodes.Node, start *event.Match) bool {
-	for k, r := range n.Lifetimes {
-		if k > 0 && r.Start == start {
-			return n.Lifetimes[k-1].Exit == process.ExitSilent && f.raft.PeerViewOfExit(n, k-1).NeverLostContact()
-		}
+// previousProcessSurvived reports whether the process before the node's k-th was still running when that started: it
+// logged no exit, and its peers never lost contact with it.
+func (f *finder) previousProcessSurvived(n *nodes.Node, k int) bool {
+	if k == 0 || n.Lifetimes[k].Start == nil {
+		return false
 	}
-	return false
+	before := n.Lifetimes[k-1]
+	return before.Exit == process.ExitSilent && before.Loop == nil && f.raft.PeerViewOfExit(n, k-1).NeverLostContact()
 }
 
 // showStorageOpened reports whether any of the matches shows that a process opened its Raft storage.

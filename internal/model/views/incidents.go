@@ -10,6 +10,7 @@ import (
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
 )
 
 // An Incident is one occurrence of a finding, with the nodes that it involves.
@@ -122,7 +123,7 @@ func (v *Views) peerBack(l loss) time.Time {
 	}
 	if peer := v.Node(l.Peer); peer != nil {
 		for i := 1; i < len(peer.Lifetimes); i++ {
-			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-cluster.MaxListenDelay)) &&
+			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-raftlog.MaxListenDelay)) &&
 				peer.Lifetimes[i-1].To.Before(l.Last.Add(event.Nearby)) {
 				return r.From
 			}
@@ -149,8 +150,8 @@ func (v *Views) peerExit(l loss) int {
 	}
 	for i, r := range slices.Backward(peer.Lifetimes) {
 		last := i == len(peer.Lifetimes)-1
-		if r.To.Before(l.Time.Add(cluster.MaxDetectionTime)) && (!last || r.End != nil) {
-			if last || peer.Lifetimes[i+1].From.After(l.Time.Add(-cluster.MaxListenDelay)) {
+		if r.To.Before(l.Time.Add(raftlog.MaxDetectionTime)) && (!last || r.End != nil) {
+			if last || peer.Lifetimes[i+1].From.After(l.Time.Add(-raftlog.MaxListenDelay)) {
 				return i
 			}
 			break

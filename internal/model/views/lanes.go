@@ -9,12 +9,9 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
-	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
-	"zlog/internal/model/restarts"
 )
 
 // maxLaneSpans limits the spans and links in a lane, since a node may restart or lose a link for days on end.
@@ -67,7 +64,7 @@ func (v *Views) Lanes() diagnosis.Timeline {
 		l := &t.Lanes[i]
 		sort.SliceStable(l.Spans, func(a, b int) bool { return l.Spans[a].From.Before(l.Spans[b].From.Time) })
 		sort.SliceStable(l.Links, func(a, b int) bool { return l.Links[a].From.Before(l.Links[b].From.Time) })
-		l.Spans = l.Spans[:min(len(l.Spans), maxLaneSpans)]
+		l.Spans = l.Spans[max(0, len(l.Spans)-maxLaneSpans):]
 		l.Links = l.Links[max(0, len(l.Links)-maxLaneSpans):]
 		l.Incidents = v.incidentSpans(l.Node)
 	}
@@ -85,42 +82,15 @@ func backdate(links []diagnosis.DownLink, other diagnosis.DownLink) {
 
 // fillLanes adds the spans of the nodes of one cluster to the lanes that laneOf returns.
 func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
-	dead := v.NodesDownAfterLogEnd()
-	end := v.End()
 	for _, n := range v.Nodes {
 		l := laneOf(n.Name)
-		l.Spans = append(l.Spans, processSpans(n, restarts.EstimateLifetimes(v.Set, n), end, dead[n.Name])...)
-		for _, c := range v.LeaderlessPeriods(n) {
-			l.Spans = append(l.Spans, newSpan(v.leaderLostAt(n, &c), c.To, "seeking", "", "no leader"))
+		l.Spans = append(append(l.Spans, v.processSpans(n)...), v.roleSpans(n.Name)...)
+	}
+	for _, name := range v.UnloggedMembers() {
+		if spans := v.roleSpans(name); slices.ContainsFunc(spans, func(s diagnosis.Span) bool { return s.State == "leader" }) {
+			laneOf(name).Spans = append(laneOf(name).Spans, spans...)
 		}
 	}
-	for _, r := range v.Tenures {
-		l := laneOf(r.Node)
-		l.Spans = append(l.Spans, newSpan(r.From, r.To, "leader", r.Term, tenureEndDescriptions[r.EndReason]))
-	}
-}
-
-// leaderLostAt returns when n lost its leader at the start of c. A node notices only with its next heartbeat timeout
-// that the leader has exited, or that there was none when it restarted.
-func (v *Views) leaderLostAt(n *nodes.Node, c *cluster.LeaderlessPeriod) time.Time {
-	first := c.Evidence[0]
-	if r := n.LifetimeAt(c.From); r != nil {
-		restartedWithState := r.Start != nil && r.Blank == nil && r != n.Lifetimes[0]
-		foundNoLeader := first.Effect == effect.LostLeader && first.Capture("leader") == ""
-		if restartedWithState && foundNoLeader && c.From.Sub(r.From) <= cluster.MaxDetectionTime {
-			return r.From
-		}
-	}
-	leader := v.FindNode(first.Capture("leader"), "")
-	if leader == nil || leader == n {
-		return c.From
-	}
-	r := leader.LifetimeAt(c.From)
-	leaderExited := r != nil && r.End != nil && r.To.Before(c.From)
-	if leaderExited && c.From.Sub(r.To) <= cluster.MaxDetectionTime && n.RanThroughout(r.To, c.From) {
-		return r.To
-	}
-	return c.From
 }
 
 // A laneLink is a lost connection and the node on whose lane it belongs.
@@ -190,19 +160,6 @@ func (v *Views) sideAtFault(l loss, end lossEnd) side {
 	return ownSide
 }
 
-// exitDescriptions describes how a process exited.
-var exitDescriptions = map[process.ExitKind]string{
-	process.ExitClean:    "stopped cleanly",
-	process.ExitPanic:    "exited with a panic or fatal error",
-	process.ExitAborted:  "exited on SIGQUIT",
-	process.ExitSnapshot: "exited to load a snapshot",
-	process.ExitSilent:   "exited without logging a shutdown",
-	process.ExitInGap:    "exited during a gap in the log",
-}
-
-// exitSeenByPeers describes an exit that only the other nodes' logs show.
-const exitSeenByPeers = "exited without logging a shutdown; peers got connection refused"
-
 // tenureEndDescriptions describes how a term as leader ended.
 var tenureEndDescriptions = map[string]string{
 	"stepped-down": "stepped down",
@@ -213,41 +170,89 @@ var tenureEndDescriptions = map[string]string{
 	"unseen":       "according to a follower's log",
 }
 
-// processSpans returns the spans in which the node's process ran, and those between them. The state after the end of
-// the log is unknown, unless peers found the node dead.
-func processSpans(n *nodes.Node, runs []restarts.EstimatedLifetime, end time.Time, dead bool) []diagnosis.Span {
-	var out []diagnosis.Span
-	for i, r := range runs {
-		from := r.From
-		if i == 0 && n.First.Before(from) && !n.First.IsZero() {
-			from = n.First
+// minSpan is the length below which a lane does not show that a process was not running.
+const minSpan = 100 * time.Millisecond
+
+// processSpans returns the spans in which a node's process ran, and those between them.
+func (v *Views) processSpans(n *nodes.Node) []diagnosis.Span {
+	all := v.spansOf(n.Periods, func(p process.Period) (key any, s diagnosis.Span) {
+		switch {
+		case p.Process == nil && p.From.Before(n.First):
+		case p.State.IsDown() && p.Loop() != nil && p.Process.NeverRan:
+			return p.Loop(), diagnosis.Span{State: "down", Why: describeLoop(p.Loop(), p.From)}
+		case p.State == diagnosis.MemberRefusing:
+			s = diagnosis.Span{State: "down", Why: "peers got connection refused"}
+		case p.State.IsDown():
+			s = diagnosis.Span{State: "down", Why: describeExit(p.Process)}
+		case p.Process != nil && (p.IsProven() || p.State == diagnosis.MemberStalled),
+			p.Process != nil && p.State == diagnosis.MemberRunning && n.ContinuesAfterRange():
+			s.State = "up"
+			if p.Process.Ended.State != "" {
+				s.Why = describeExit(p.Process)
+			}
+		case p.State == diagnosis.MemberUnknown && p.Process != nil:
+			s = diagnosis.Span{State: "unseen", Why: "exited at an unknown time"}
+		default:
+			return nil, diagnosis.Span{State: "unseen", Why: "log ends"}
 		}
-		why := exitDescriptions[r.Exit]
-		if r.Exit == process.ExitSilent && !n.IsController() { // not every client's shutdown line is known
-			why = "exited"
+		return p.Process, s
+	})
+	isBriefPause := func(s diagnosis.Span) bool { return s.State != "up" && s.To.Sub(s.From.Time) <= minSpan }
+	if len(all) < 2 {
+		return all
+	}
+	return append(all[:1], slices.DeleteFunc(all[1:], isBriefPause)...)
+}
+
+// roleSpans returns the spans in which a controller was leader, or had none.
+func (v *Views) roleSpans(name string) []diagnosis.Span {
+	return v.spansOf(v.PeriodsOf(name), func(p process.Period) (key any, s diagnosis.Span) {
+		switch {
+		case p.Basis == process.Unproven:
+		case p.Role.Name == process.Candidate:
+			s = diagnosis.Span{State: "seeking", Why: "no leader"}
+		case p.Role.Name == process.Waiting:
+			s = diagnosis.Span{State: "seeking", Why: "not initialized"}
+		case p.Role.Name == process.Leader:
+			s = diagnosis.Span{State: "leader", Term: p.Role.Term, Why: v.describeTenure(name, p.Role)}
 		}
-		if r.Exit == process.ExitLogEnd && !dead && n.ContinuesAfterRange() {
-			r.To = end
+		return p.Role.Since, s
+	})
+}
+
+// describeTenure says how a node's time as leader ended or, without its election, how it is known.
+func (v *Views) describeTenure(name string, role process.Role) string {
+	if t := v.TenureAt(name, role.Since); t != nil {
+		return tenureEndDescriptions[t.EndReason]
+	}
+	if role.Line.Node != name {
+		return tenureEndDescriptions["unseen"]
+	}
+	return "its election is not in the log"
+}
+
+// spansOf returns a span for each run of periods that describe gives the same key and the same span. It leaves out
+// those without a state.
+func (v *Views) spansOf(
+	periods process.Periods, describe func(process.Period) (key any, s diagnosis.Span),
+) (out []diagnosis.Span) {
+	var openKey any
+	var open diagnosis.Span
+	for i, p := range periods {
+		if p.From.After(v.End()) {
+			break
 		}
-		out = append(out, newSpan(from, r.To, "up", "", why))
-		next := end
-		state := "down"
-		if i+1 < len(runs) {
-			next = runs[i+1].From
-		} else if r.Exit == process.ExitLogEnd && !dead {
-			state = "unseen"
-			why = "log ends"
+		until := v.End()
+		if i+1 < len(periods) {
+			until = event.Earlier(until, periods[i+1].From)
 		}
-		if r.Exit == process.ExitLogEnd && dead {
-			why = exitSeenByPeers
+		key, s := describe(p)
+		if s.State != "" && (key != openKey || s != open) {
+			out = append(out, newSpan(p.From, until, s.State, s.Term, s.Why))
+		} else if s.State != "" {
+			out[len(out)-1].To.Time = until
 		}
-		if r.ExitUnknown {
-			state = "unseen"
-			why = "exited at an unknown time"
-		}
-		if next.Sub(r.To) > 100*time.Millisecond {
-			out = append(out, newSpan(r.To, next, state, "", why))
-		}
+		openKey, open = key, s
 	}
 	return out
 }

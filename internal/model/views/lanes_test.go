@@ -52,7 +52,7 @@ func TestLanes_EarlierCrashDoesNotMarkEndOfLogAsDown(t *testing.T) {
 	}
 }
 
-// A follower notices that its leader has stopped only with the next heartbeat timeout, and dials it only then.
+// A follower dials a leader that has stopped only after its heartbeat timeout, from which on it is a candidate.
 func TestLanes_LossesStartWhenThePeerStopped(t *testing.T) {
 	s := buildHistory(logtest.ConnectedPair("stopping@ctrl2 100s", "peer-disconnected@ctrl1 100s peer=ctrl2",
 		"lost-leader@ctrl1 104s leader=ctrl2", "became-candidate@ctrl1 104s", "became-leader@ctrl1 105s",
@@ -60,7 +60,7 @@ func TestLanes_LossesStartWhenThePeerStopped(t *testing.T) {
 		"started@ctrl2 130s id=ctrl2", "peer-connected@ctrl1 131s peer=ctrl2")...)
 	lane, stopped := s.Lanes().Lanes[0], s.Begin().Add(100*time.Second)
 	i := slices.IndexFunc(lane.Spans, func(s diagnosis.Span) bool { return s.State == "seeking" })
-	if i < 0 || !lane.Spans[i].From.Equal(stopped) || len(lane.Links) != 1 || !lane.Links[0].From.Equal(stopped) {
+	if i < 0 || !lane.Spans[i].From.Equal(stopped.Add(4*time.Second)) || len(lane.Links) != 1 || !lane.Links[0].From.Equal(stopped) {
 		t.Errorf("got %+v", lane)
 	}
 }

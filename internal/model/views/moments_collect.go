@@ -1,7 +1,6 @@
 package views
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -12,8 +11,6 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
-	"zlog/internal/model/process"
-	"zlog/internal/model/restarts"
 )
 
 // momentList accumulates timeline events. Each description is a phrase that follows the node's name.
@@ -34,15 +31,8 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 func (v *Views) collectMoments() []*moment {
 	var l momentList
 	for _, n := range v.Nodes {
-		runs := restarts.EstimateLifetimes(v.Set, n)
-		for i := range runs {
-			if runs[i].IsFailedStart() {
-				l.addFailedStart(n, runs, i)
-				continue
-			}
-			l.addStart(n, runs, i)
-			l.addExit(n, runs, i)
-		}
+		l.addProcesses(n)
+		l.addAbsences(n)
 	}
 	v.addElectionMoments(&l)
 	for _, n := range v.Nodes {
@@ -54,92 +44,6 @@ func (v *Views) collectMoments() []*moment {
 	v.addRaftEventMoments(&l)
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
 	return l
-}
-
-// lastToRun returns the index of the last of some processes that did not fail to start, or 0 if all did.
-func lastToRun(runs []restarts.EstimatedLifetime) int {
-	i := len(runs) - 1
-	for i > 0 && runs[i].IsFailedStart() {
-		i--
-	}
-	return i
-}
-
-// addFailedStart adds the failure of the node's i-th process to start. The turns of a restart loop are one event.
-func (l *momentList) addFailedStart(n *nodes.Node, runs []restarts.EstimatedLifetime, i int) {
-	if i > 0 && runs[i-1].IsFailedStart() && runs[i].From.Sub(runs[i-1].To) <= event.Related {
-		(*l)[len(*l)-1].Count += runs[i].End.Count
-		return
-	}
-	r := runs[i]
-	what := "failed to start"
-	if cmp.Or(r.FirstLine, r.End).Untimed {
-		what += diagnosis.UntimedNote
-	}
-	m := l.add(alarming, r.From, n.Name, what, r.End)
-	m.Kind = diagnosis.ProcessExited
-	m.Count = r.End.Count
-}
-
-// addStart adds the start of the node's i-th process, if the log shows it.
-func (l *momentList) addStart(n *nodes.Node, runs []restarts.EstimatedLifetime, i int) {
-	r := runs[i]
-	version := ""
-	if r.Version != "" && r.Version != "v0.0.0" {
-		version = " (" + r.Version + ")"
-	}
-	switch {
-	case r.Start != nil && i == 0:
-		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
-	case r.Start != nil:
-		weight := notable
-		what := "restarted"
-		if runs[i-1].Exit == process.ExitClean {
-			weight = routine
-		}
-		previous := runs[lastToRun(runs[:i])]
-		exitTimeKnown := !previous.ExitUnknown && previous.Exit != process.ExitInGap
-		if downtime := r.From.Sub(previous.To); downtime > 0 && exitTimeKnown {
-			what += " after " + textutil.ParsableDuration(downtime)
-		}
-		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
-	case r.FirstLine != nil && i > 0 && !n.IsController():
-		what := "restarted"
-		last := lastToRun(runs[:i])
-		// A silent exit has no time, but the next process may have failed to start.
-		if runs[last].Exit == process.ExitSilent {
-			last++
-		}
-		if last < i {
-			what += " after " + textutil.ParsableDuration(r.From.Sub(runs[last].To))
-		}
-		l.add(routine, r.From, n.Name, what, r.FirstLine).Kind = diagnosis.ProcessStarted
-	case r.FirstLine != nil && !n.IsController():
-		l.add(detail, r.From, n.Name, "started", r.FirstLine).Kind = diagnosis.ProcessStarted
-	}
-}
-
-// addExit adds the exit of the node's i-th process, if it exited.
-func (l *momentList) addExit(n *nodes.Node, runs []restarts.EstimatedLifetime, i int) {
-	r := runs[i]
-	weight := alarming
-	switch {
-	case r.Exit == process.ExitLogEnd, r.Exit == process.ExitInGap, r.Exit == process.ExitSilent && i == len(runs)-1:
-		return
-	case r.Exit == process.ExitSilent && !n.IsController(): // many clients never log a shutdown
-		return
-	case r.Exit == process.ExitClean:
-		weight = routine
-	case r.Exit == process.ExitSnapshot:
-		weight = notable
-	}
-	what := exitDescriptions[r.Exit]
-	if r.ExitUnknown {
-		what = "stopped logging, and later exited without logging a shutdown"
-	} else if r.End != nil && r.End.Untimed && r.To.Equal(r.End.At) {
-		what += diagnosis.UntimedNote
-	}
-	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }
 
 func (v *Views) addElectionMoments(l *momentList) {
@@ -228,9 +132,7 @@ func (v *Views) addFactMoments(l *momentList) {
 		if name == "clock-skew" && f.Capture("line") != "" && line != nil {
 			at = line.At
 		}
-		if m := l.add(weight, at, f.Node, what, line); name == "killed" {
-			m.Kind = diagnosis.ProcessExited
-		}
+		l.add(weight, at, f.Node, what, line)
 	}
 }
 
@@ -238,10 +140,6 @@ func (v *Views) addFactMoments(l *momentList) {
 func describeFact(name string, f *event.Match) (weight int, what string) {
 	get := f.Capture
 	switch name {
-	case "killed":
-		if get("away") == "to the end" {
-			return alarming, exitSeenByPeers
-		}
 	case "quorum-lost", "quorum-unreachable":
 		const format = "lost quorum: %s of %s voters unreachable for %s"
 		return alarming, fmt.Sprintf(format, get("gone"), get("voters"), get("for"))

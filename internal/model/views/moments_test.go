@@ -55,7 +55,7 @@ func TestFoldMoments_PreservesOrder(t *testing.T) {
 func TestKeyMoments_KeepTheChangeBeforeAProblem(t *testing.T) {
 	log := []string{"started@ctrl1 0s id=ctrl1", "stopping@ctrl1 3000s", "started@ctrl1 3020s id=ctrl1"}
 	for i := range 20 {
-		log = append(log, fmt.Sprintf("started@ctrl2 %ds id=ctrl2", 3600+i*30))
+		log = append(log, fmt.Sprintf("started@ctrl2 %ds id=ctrl2", 3600+i*600))
 	}
 	v := buildHistory(log...)
 	problem := diagnosis.Occurrence{Status: diagnosis.Ongoing}

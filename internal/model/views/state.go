@@ -1,20 +1,17 @@
 package views
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
-	"zlog/internal/model/restarts"
 )
 
 // StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
@@ -29,11 +26,21 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 	}
 	snapshot := v.At(at)
 	for _, n := range v.Nodes {
-		out = append(out, v.nodeStateAt(n, snapshot.Find(n.Name), at))
+		st := diagnosis.State{
+			Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address, ClusterID: n.ClusterID,
+			Version: n.VersionAt(at), Index: n.AppliedIndexAt(at),
+		}
+		describePeriod(&st, n.Periods.At(at), n, at)
+		noteRemoval(&st, snapshot.Find(n.Name), at)
+		noteGap(&st, n, at)
+		out = append(out, st)
 	}
 	for _, mb := range slices.Concat(snapshot.Members, snapshot.Outsiders) {
 		if !mb.HasLog && (mb.Removal != nil || slices.Contains(snapshot.Members, mb)) {
-			out = append(out, missingMemberState(mb, snapshot))
+			st := diagnosis.State{Node: mb.Name, Kind: diagnosis.Controller, Raft: true, ID: mb.ID, Address: mb.Address}
+			describePeriod(&st, mb.Period, nil, at)
+			noteRemoval(&st, mb, at)
+			out = append(out, st)
 		}
 	}
 	for i := range out {
@@ -70,183 +77,20 @@ func (v *Views) runsRaft(n *nodes.Node) bool {
 	})
 }
 
-// nodeStateAt returns the state of a node whose log is present, without its connections. member is nil unless it
-// runs Raft.
-func (v *Views) nodeStateAt(n *nodes.Node, member *cluster.Status, at time.Time) diagnosis.State {
-	st := diagnosis.State{
-		Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address,
-		Version: n.LastVersion(), ClusterID: n.ClusterID,
-		Role: "running", Certainty: "known", Why: "its log covers this time",
+// voterStatus returns State.Voter for a node. Without a list of the members, a node that no line shows to be one may
+// still vote.
+func voterStatus(s *cluster.Snapshot, node string) string {
+	member := s.Find(node)
+	isMember := slices.Contains(s.Members, member)
+	switch {
+	case isMember && member.Suffrage == diagnosis.Voter:
+		return "yes"
+	case isMember && member.Suffrage == diagnosis.NonVoter:
+		return "no"
+	case !isMember && member != nil && (member.Removal != nil || s.Listed && member.ID != ""):
+		return "no"
 	}
-	if at.Before(n.First) {
-		st.Role = "unknown"
-		st.Certainty = "unknown"
-		st.Why = "log starts at " + timeSeenFrom(n.First, at)
-		return st
-	}
-	confirmed := replayRoles(n, &st, at)
-	st.Index = n.AppliedIndexAt(at)
-	pastStartup := min(at.Sub(confirmed), n.Last.Sub(confirmed)) > process.AssumeStartedAfter
-	switch booting := st.Role == "starting"; {
-	case (booting || st.Role == "waiting") && st.Index > 2:
-		st.Role = "follower"
-		st.Why = "has applied Raft log entries"
-		st.Certainty = "inferred"
-		st.Source, st.Line = "", 0 // its startup line does not show this
-	case booting && (!st.Raft || pastStartup):
-		st.Role = "running"
-	}
-	if member != nil && member.Removal != nil && st.Role == "follower" {
-		st.Why = "removed from the cluster at " + timeSeenFrom(member.Removal.At, at)
-		st.Source, st.Line = member.Removal.Source, member.Removal.Line
-	}
-	runs := restarts.EstimateLifetimes(v.Set, n)
-	firstStartupMissing := len(runs) > 1 && runs[0].Start == nil && runs[0].FirstLine == nil
-	if firstStartupMissing && at.Before(runs[1].From) {
-		st.Version = "" // the version is that of a later process, and the restart may have been an upgrade
-	}
-	markGoneIfExited(&st, runs, at)
-	for _, g := range n.Gaps {
-		if g.Kind == nodes.GapHole && !g.From.Before(confirmed) && !g.From.After(at) {
-			st.Why += "; may be stale, the log has a gap from " + timeSeenFrom(g.From, at) + " to " +
-				timeSeenFrom(g.To, at)
-			st.Certainty = "unknown"
-			break
-		}
-	}
-	if member != nil && member.State.IsAway() && !isDown(&st) {
-		setAway(&st, member, at)
-		return st
-	}
-	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
-		return st
-	}
-	st.Certainty = "unknown"
-	if st.Role == "running" {
-		st.Why = "as of its last log line at " + timeSeenFrom(n.Last, at)
-		st.Source, st.Line = "", 0
-	} else {
-		st.Why += "; as of its last log line at " + timeSeenFrom(n.Last, at)
-	}
-	return st
-}
-
-// replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
-// last line that set the role.
-func replayRoles(n *nodes.Node, st *diagnosis.State, at time.Time) (confirmed time.Time) {
-	for _, m := range n.Significant {
-		if m.At.After(at) {
-			break
-		}
-		switch m.Effect {
-		case effect.ElectionWon, effect.BecameCandidate:
-			st.Term = cmp.Or(m.Capture("term"), st.Term)
-		case effect.Started:
-			st.Term = "" // terms pass while it is down
-			st.Version = cmp.Or(m.Capture("version"), st.Version)
-		}
-		role, why := roleAfter(n, m, st.Role, at)
-		if role == "" {
-			continue
-		}
-		if role != st.Role || st.Since.IsZero() {
-			st.Since = diagnosis.Time{Time: m.At}
-		}
-		st.Role = role
-		st.Why = why
-		st.Source, st.Line = m.Source, m.Line
-		confirmed = m.At
-	}
-	return confirmed
-}
-
-// roleAfter returns the role that m shows and the reason as of a later time, or "" if m leaves the role unchanged.
-func roleAfter(n *nodes.Node, m *event.Match, current string, at time.Time) (role, why string) {
-	switch m.Effect {
-	case effect.Started:
-		return "starting", "started at " + timeSeenFrom(m.At, at)
-	case effect.Launched, effect.RouterStarting:
-		if !n.HasController && n.IsFirstLine(m) {
-			return "running", "started at " + timeSeenFrom(m.At, at)
-		}
-	case effect.RouterStopping:
-		if !n.HasController {
-			return "stopped", exitDescriptions[process.ExitClean]
-		}
-	case effect.Waiting:
-		if current == "starting" || current == "running" {
-			return "waiting", "not initialized; waiting to bootstrap or join a cluster"
-		}
-	case effect.BecameLeader:
-		return "leader", "elected at " + timeSeenFrom(m.At, at)
-	case effect.BecameCandidate, effect.LostLeader:
-		return "candidate", "has no leader"
-	case effect.BecameFollower:
-		if leader := m.Capture("leader"); leader != "" {
-			return "follower", "following " + leader
-		} else if current != "starting" && current != "waiting" {
-			return "follower", "leader not logged"
-		}
-	case effect.SteppedDown:
-		return "follower", "stepped down"
-	case effect.Stopping, effect.Stopped:
-		return "stopped", exitDescriptions[process.ExitClean]
-	case effect.Panicked, effect.StartFailed:
-		return "stopped", exitDescriptions[process.ExitPanic]
-	case effect.Aborted:
-		return "stopped", exitDescriptions[process.ExitAborted]
-	}
-	return "", ""
-}
-
-// markGoneIfExited marks st as gone if at falls between an unclean exit and the next start, and as uncertain if the
-// time of that exit is unknown.
-func markGoneIfExited(st *diagnosis.State, runs []restarts.EstimatedLifetime, at time.Time) {
-	for i := 1; i < len(runs); i++ {
-		r, next := runs[i-1], runs[i]
-		exitTimeUnknown := r.Exit == process.ExitSilent && r.To.Equal(next.From)
-		if exitTimeUnknown && !at.Before(r.From) && at.Before(r.To) {
-			st.Certainty = "inferred"
-			st.Why += "; exited at an unknown time before " + timeSeenFrom(next.From, at)
-		}
-		hasExited := r.To.Before(at) || r.ExitReported && r.To.Equal(at)
-		if r.Exit == process.ExitClean || !hasExited || !next.From.After(at) {
-			continue
-		}
-		st.Role = "gone"
-		st.Certainty = "known"
-		st.Since = diagnosis.Time{Time: r.To}
-		exit := exitDescriptions[r.Exit]
-		then := "; restarted at "
-		if r.IsFailedStart() {
-			exit = "failed to start"
-			if i > 1 && runs[i-2].IsFailedStart() && runs[i-2].To.Equal(r.To) {
-				exit += " repeatedly" // lines without timestamps all get the time of the line before them
-			}
-		}
-		if r.End != nil && r.End.Untimed {
-			st.Certainty = "inferred"
-			exit += " after " + timeSeenFrom(r.To, at)
-		}
-		if next.IsFailedStart() {
-			then = "; failed to start again at "
-			if cmp.Or(next.FirstLine, next.End).Untimed {
-				then = "; failed to start again after "
-			}
-		}
-		st.Why = exit + then + timeSeenFrom(next.From, at)
-		if r.ExitUnknown {
-			st.Role = "unknown"
-			st.Certainty = "unknown"
-			st.Why = "logged nothing from " + timeSeenFrom(r.To, at) + " until it restarted at " +
-				timeSeenFrom(next.From, at)
-		}
-		if start := cmp.Or(next.Start, next.FirstLine); start != nil {
-			st.Source, st.Line = start.Source, start.Line
-		} else if next.Failed {
-			st.Source, st.Line = next.End.Source, next.End.Line
-		}
-	}
+	return "unknown"
 }
 
 // raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.

@@ -4,7 +4,10 @@ package views
 
 import (
 	"slices"
+	"time"
 
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 )
@@ -28,6 +31,12 @@ func New(hist *history.History, incidents []Incident) *Views {
 		}
 	}
 	return v
+}
+
+// IsRunning reports whether a node was running at a time, or had been seen running shortly before.
+func (v *Views) IsRunning(node string, at time.Time) bool {
+	p := v.PeriodsOf(node).At(at)
+	return p.IsProven() || p.State == diagnosis.MemberRunning && at.Sub(p.LastSeen) <= event.Settled
 }
 
 // clusters returns the views of each cluster.

@@ -93,7 +93,7 @@ func (f *filter) apply(r *diagnosis.Result) {
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
 		f.Rules.AddQuotedIDs(d, r.Signatures)
-		if f.selects(d) && (!f.Ongoing || d.Current(r.Diagnoses)) {
+		if f.selects(d) && (!f.Ongoing || !d.Past()) {
 			kept = append(kept, *d)
 		} else if slices.Contains(incidents, d) {
 			q.LeftOutIncidents++

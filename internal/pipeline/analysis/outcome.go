@@ -6,10 +6,8 @@ import (
 	"zlog/internal/base/panics"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
-	"zlog/internal/model/process"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/decide"
-	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -70,26 +68,14 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	if res.Verdict == diagnosis.Healthy && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
 		res.Unrecovered = unrecoveredDials(clusters, filter.client)
 		res.Disconnected = out.Views.Disconnected()
-		res.Stopped = stoppedNodes(clusters, a.Node)
 	}
+	res.Stopped = history.Stopped(a.Node)
 	if a.ClipDials {
 		out.Network = dialsOf(filter.client, out.Network)
 	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
-}
-
-// stoppedNodes returns the nodes whose logs end with an orderly shutdown. Unless asked is "", only that node counts.
-func stoppedNodes(clusters []*finding.Scope, asked string) (all []diagnosis.Stop) {
-	for _, s := range clusters {
-		for _, m := range s.Of("fact:stayed-down") {
-			if m.Capture("how") == string(process.ExitClean) && (asked == "" || s.Inventory.NodeName(asked) == m.Node) {
-				all = append(all, diagnosis.Stop{Node: m.Node, At: diagnosis.Time{Time: m.At}})
-			}
-		}
-	}
-	return all
 }
 
 // listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
 	"zlog/internal/model/views"
 )
@@ -96,12 +97,12 @@ func (logs logChecker) leaderHasDataOf(n *nodes.Node, members []*nodes.Node) boo
 	own := dataOriginOf(n).own
 	had, known := n.LastIndex(n.Last)
 	hasOwnData := own != nil && own.Effect != effect.Configured
-	if !known || n.State == "leader" || hasOwnData {
+	if !known || n.LastPeriod().Role.Name == process.Leader || hasOwnData {
 		return false
 	}
 	for _, o := range members {
 		has, known := o.LastIndex(o.Last)
-		isUpToDateLeader := o.State == "leader" && known && has >= had
+		isUpToDateLeader := o.LastPeriod().Role.Name == process.Leader && known && has >= had
 		if isUpToDateLeader && logs.HaveInteracted(o, n) && !logs.InDifferentClusters(o, n) {
 			return true
 		}
@@ -281,7 +282,7 @@ func (logs logChecker) checkHealth(members []*nodes.Node) diagnosis.Check {
 	case !slices.ContainsFunc(members, func(m *nodes.Node) bool { return !cluster.IsWaitingToJoin(m) }):
 		return c.Problem("preflight-initialize-one", "There is no cluster to join: every controller is uninitialized.")
 	case !slices.ContainsFunc(members,
-		func(m *nodes.Node) bool { return cluster.IsWaitingToJoin(m) || m.State != "stopped" }):
+		func(m *nodes.Node) bool { return cluster.IsWaitingToJoin(m) || !m.LastPeriod().State.IsDown() }):
 		return c.Unknown("preflight-list-members", "Every member's log ends with its shutdown.")
 	}
 	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")

@@ -54,7 +54,7 @@ func Actions(r *diagnosis.Result, d *diagnosis.Diagnosis) []Section {
 	for _, c := range d.Confirm {
 		confirm.add(Item{Command: c.Command, Paste: c.Command, Check: labeled("Expected", c.Expect)})
 	}
-	return append(StepList(StepsTitle(r, d), d.Remediation), nonEmpty(confirm)...)
+	return append(StepList(StepsTitle(d), d.Remediation), nonEmpty(confirm)...)
 }
 
 // StepList returns a section for steps, if there are any.

@@ -144,7 +144,7 @@ func dropSimilar(rows []EvidenceLine, d *diagnosis.Diagnosis) []EvidenceLine {
 		sameEntities := func(o EvidenceLine) bool { return shownByKey(o) && o.Message == l.Message }
 		switch {
 		case d.Dial != nil && slices.ContainsFunc(rows, shownByKey) && !slices.ContainsFunc(rows, sameEntities):
-		case len(d.Place) > 0 && !l.Key && l.Count == 1 && slices.ContainsFunc(rows, shownByKey):
+		case d.HasInferredPlace() && !l.Key && l.Count == 1 && slices.ContainsFunc(rows, shownByKey):
 		case i < 0:
 			kept = append(kept, l)
 		case l.Count > dominant*kept[i].Count && kept[i].Note == "":

@@ -34,10 +34,6 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	changes := a.Clock.membershipNotes(r)
 	if len(changes) > 0 {
 		a.Members = a.Clock.Members(&r.Memberships[0].Table, false)
-		if a.Members != nil && !slices.ContainsFunc(a.Members.Rows, func(m MemberRow) bool { return m.IsAway }) &&
-			len(r.Stopped) > 0 {
-			a.Members.Title = "Members before the shutdown"
-		}
 	}
 	a.Explanation = cmp.Or(a.Explanation, strings.Join(append(a.openFailureNotes(r), changes...), " "))
 	a.Notes = slices.Concat(a.eventNotes(r), dispositionNotes(r))

@@ -28,7 +28,7 @@ func (a *Answer) listLimitations(r *diagnosis.Result) []string {
 	} else { // another controller's log would not change an answer that is not about the cluster
 		a.Details = append(a.Details, missingLogNotes(r)...)
 	}
-	if d := a.Finding; d != nil && d.Dial != nil && len(d.Place) == 0 {
+	if d := a.Finding; d != nil && d.Dial != nil && !d.HasInferredPlace() {
 		for _, log := range d.Dial.Missing {
 			out = append(out, "Missing: "+EnsurePeriod(log))
 		}

@@ -30,6 +30,8 @@ func (c Clock) Members(t *diagnosis.MemberTable, isPast bool) *MemberList {
 	list := &MemberList{Title: "Members"}
 	if isPast {
 		list.Title = "Members during the incident"
+	} else if t.BeforeShutdown {
+		list.Title = "Members before the shutdown"
 	}
 	for i := range t.Members {
 		m := &t.Members[i]
@@ -68,6 +70,9 @@ var awayPhrases = map[diagnosis.MemberState]string{
 }
 
 func (c Clock) describeMember(t *diagnosis.MemberTable, m *diagnosis.Member) string {
+	if loop := m.CrashLoop; loop != nil && m.State == diagnosis.MemberCrashed {
+		return "in a crash loop since " + c.At(loop.Since) + " (" + textutil.Thousands(loop.Count) + " crashes)"
+	}
 	if m.State.IsAway() {
 		return awayPhrases[m.State] + c.At(m.Since)
 	}

@@ -21,8 +21,8 @@ func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
 
 // StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for
 // its next occurrence.
-func StepsTitle(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
-	if statusOf(r, d) == StatusResolved && !d.AfterRecovery {
+func StepsTitle(d *diagnosis.Diagnosis) string {
+	if d.Past() && !d.AfterRecovery {
 		return "Next steps, if it recurs"
 	}
 	return "Next steps"

@@ -10,8 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
 )
 
@@ -72,7 +74,7 @@ func ForResult(r *diagnosis.Result) *Answer {
 		}
 		a.Notes = append(a.Notes, fileNameNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, a.Clock.otherOccurrenceNotes(a.Finding)...)
-		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
+		a.Notes = append(a.Notes, a.shutdownNote(r)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
 		a.Details = slices.Concat(a.interruptionNote(r), untimedNote(found), a.Clock.membershipNotes(r))
 	case r.Verdict == diagnosis.Healthy:
@@ -107,24 +109,24 @@ func Findings(r *diagnosis.Result) []*diagnosis.Diagnosis {
 	return found
 }
 
-func statusOf(r *diagnosis.Result, d *diagnosis.Diagnosis) Status {
-	if d.Current(r.Diagnoses) {
-		return StatusProblem
+func statusOf(d *diagnosis.Diagnosis) Status {
+	if d.Past() {
+		return StatusResolved
 	}
-	return StatusResolved
+	return StatusProblem
 }
 
 // ForFinding returns the answer for d as if it were the only finding in r.
 func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	a := &Answer{
-		Clock: ClockOf(r), Finding: d, Status: statusOf(r, d), Headline: Title(d), Evidence: selectEvidence(r, d),
+		Clock: ClockOf(r), Finding: d, Status: statusOf(d), Headline: Title(d), Evidence: selectEvidence(r, d),
 	}
 	severity := string(d.Severity)
 	if d.Confidence == diagnosis.Possible && !d.Permanent {
 		severity += ", unconfirmed"
 	}
 	nodes := nodesUnlessIn(a.Headline, d)
-	if len(d.Place) > 0 || len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
+	if d.HasInferredPlace() || len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
 		nodes = ""
 	}
 	when := a.Clock.When(d)
@@ -168,14 +170,18 @@ func (a *Answer) withoutQuotation() string {
 	return strings.Join(strings.Fields(strings.Replace(d.Summary, d.Quotation, "", 1)), " ")
 }
 
-// consequenceNote names a consequence of d that has outlasted it.
-func consequenceNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
-	for _, c := range r.Diagnoses {
-		if d.Past() && c.IsExplainedBy(d) && c.Alarming() && c.Status == diagnosis.Ongoing {
-			return []string{"Still ongoing as a consequence: " + EnsurePeriod(Title(&c))}
-		}
+// shutdownNote names the nodes of an ongoing finding that were stopped after it began, unless its table shows that.
+func (a *Answer) shutdownNote(r *diagnosis.Result) []string {
+	d := a.Finding
+	stops := generic.Filter(r.Stopped, func(stop diagnosis.Stop) bool {
+		isShown := d.Members != nil && !stop.At.After(d.Members.At.Time)
+		isInvolved := slices.Contains(d.Place, stop.Node) || len(d.Place) == 0 && slices.Contains(d.Nodes, stop.Node)
+		return isInvolved && !isShown && stop.At.Sub(d.From.Time) > event.Simultaneous
+	})
+	if d.Status != diagnosis.Ongoing || len(stops) == 0 || len(r.Nodes) == 1 && isNamedAfterFile(&r.Nodes[0]) {
+		return nil
 	}
-	return nil
+	return []string{"Afterward, " + a.describeStops(stops) + "."}
 }
 
 // ruledOutNote names the possible causes of d that evidence files exclude.
@@ -210,7 +216,7 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 	occurrences := 0
 	for _, d := range found {
 		occurrences += max(len(d.Occurrences), 1)
-		row := FindingRow{Finding: d, Status: statusOf(r, d), Title: d.TitleOfAll(), When: "now"}
+		row := FindingRow{Finding: d, Status: statusOf(d), Title: d.TitleOfAll(), When: "now"}
 		if d.Status != diagnosis.Ongoing || d.SeenOnce() {
 			row.When = a.Clock.daysOrTime(d)
 		}

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -54,10 +55,7 @@ func NodeTable(nodes []diagnosis.Node) Table {
 		{Name: "Starts", Numeric: true}, {Name: "Clock offset"}, {Name: "Cluster ID"},
 	}}
 	for _, n := range nodes {
-		state, offset := n.LastState, "not compared"
-		if state == "unknown" {
-			state = "none"
-		}
+		state, offset := cmp.Or(n.DescribeState(), "none"), "not compared"
 		if n.HasEstimatedDates() {
 			offset = "no dates"
 		} else if n.ClockCompared() {

@@ -33,9 +33,8 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 			summary = d.Summary
 		}
 	}
-	d.Place = fault.Place.Names()
 	if d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
-		d.Dial = failingAt(d.Dial, d.Place)
+		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	d.Cause = ""
 	if summary != d.Summary {
@@ -44,7 +43,8 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	d.Alternatives = []diagnosis.AlternativeCause{}
 	d.Confirm = []diagnosis.Confirm{}
 	d.AfterRecovery = false
-	at := rules.LineContext{Inferred: inferredValues(c), Installation: commonInstallation(nodes, d.Place...)}
+	installation := commonInstallation(nodes, fault.Place.Names()...)
+	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	}
@@ -54,9 +54,6 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
 	})
 	d.Fault = text.Label()
-	if fault.Observation {
-		d.Place = nil
-	}
 	return true
 }
 

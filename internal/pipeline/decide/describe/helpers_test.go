@@ -223,6 +223,7 @@ func fault(id string, place ...string) option {
 		}
 		lead := c.Incident.Lead()
 		c.Incident.Fault = &finding.Fault{ID: id, Place: entities(place...), Edges: lead.Edges}
+		c.Place = place
 		if lead.Reason != nil && lead.Reason.ID == id {
 			c.Incident.Fault.Reason = lead.Reason
 		}

@@ -52,7 +52,6 @@ func describeIncident(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnos
 	describeChanges(d, c)
 	describeReasoning(d, c)
 	d.DecidedBy = decidingRows(d, c)
-	narrowFault(d, c)
 	describeClues(d, c)
 	if d.Impact != nil {
 		impact := *d.Impact

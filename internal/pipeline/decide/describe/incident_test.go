@@ -52,7 +52,7 @@ func TestFindings_Headline(t *testing.T) {
 func TestFindings_Fault(t *testing.T) {
 	text := func(log string, options ...option) any {
 		d := described(log, options...)
-		return show(d.Headline, d.Place, strings.TrimPrefix(d.Summary, d.Quotation), instructions(d.Remediation))
+		return show(d.Headline, strings.TrimPrefix(d.Summary, d.Quotation), instructions(d.Remediation))
 	}
 	gone := fault("gone", "c1")
 	value := func(name, log string, options ...option) any {
@@ -69,11 +69,10 @@ func TestFindings_Fault(t *testing.T) {
 	}
 	const two, refused = "failed@r1 0 peer=c1; up 0", "failed 1 3 1 peer=c1 port=1 | connection refused;"
 	check(t, []row{
-		{"ongoing", text(two, gone), "Controller c1 is down [c1] Is down. Start."},
-		{"resolved", text(two, gone, resolved), "Controller c1 was down [c1] Was down. Review."},
-		{"an observation blames no node", text(two, gone, func(c *finding.Linked) { c.Incident.Fault.Observation = true }), "Controller c1 is down [] Is down. Start."},
-		{"without a text, the lead remains", text(two, fault("other", "c1")), "Failure (c1) [] Meaning. Fix."},
-		{"an error supplies the text", text("failed 0 | no space left", asRule("plain"), fault("no-space", "c1")), "The controller is full [c1] Full. List."},
+		{"ongoing", text(two, gone), "Controller c1 is down Is down. Start."},
+		{"resolved", text(two, gone, resolved), "Controller c1 was down Was down. Review."},
+		{"without a text, the lead remains", text(two, fault("other", "c1")), "Failure (c1) Meaning. Fix."},
+		{"an error supplies the text", text("failed 0 | no space left", asRule("plain"), fault("no-space", "c1")), "The controller is full Full. List."},
 		{"a dial ends at the exhausted node", path("r1"), "[false true]"},
 		{"if that is on its path", path("r2"), "[false false false]"},
 		{"a single client", value("subject", "failed 0", func(c *finding.Linked) { c.Scope.Nodes[0].Kind = diagnosis.Client }), "the client"},
@@ -131,22 +130,6 @@ func TestFindings_Impact(t *testing.T) {
 		{"beside others", untracedDials(&impact{UntracedDials: 2, Dials: make([]diagnosis.DialTally, 1)}), "At least 2 more dials failed whose service is not logged."},
 		{"not a single one", counts(1, diagnosis.DialTally{Failed: 1}), ""},
 		{"not for only some services", counts(2, diagnosis.DialTally{Failed: 2}), ""},
-	})
-}
-
-func TestFindings_MapNarrowsToNamedNode(t *testing.T) {
-	states := func(log string, options ...option) any {
-		c := linked(log+"; up@c9 0", append(list(incident()), options...)...)
-		c.Map = &diagnosis.IncidentMap{Elements: []diagnosis.MapElement{{Name: "c1", State: diagnosis.MapFailed}, {Name: "c2", State: diagnosis.MapFailed}}}
-		return each(describeAll(c)[0].Map.Elements, func(e diagnosis.MapElement) any { return e.State })
-	}
-	const full = "failed 0 | no space left"
-	check(t, []row{
-		{"a rule about a resource", states(full, asRule("plain")), "[failed affected]"},
-		{"its headline names no node", states(full, asRule("quorum")), "[failed failed]"},
-		{"another error", states("failed 0", asRule("plain")), "[failed failed]"},
-		{"a signature", states(full), "[failed failed]"},
-		{"a fault", states(full, asRule("plain"), fault("gone", "c1")), "[failed failed]"},
 	})
 }
 

@@ -8,8 +8,8 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
+	"zlog/internal/model/raftlog"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -19,9 +19,6 @@ import (
 func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if t := c.Trouble(); t != nil {
 		d.Members = t.Snapshot.Table()
-		if names := cluster.Names(t.Members); !slices.Equal(names, d.Nodes) {
-			d.Place = names
-		}
 		markLosses(d, t)
 		return
 	}
@@ -31,7 +28,11 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 	s := h.Now()
 	if c.Status == diagnosis.Resolved {
-		s = h.At(c.From.Add(c.Until.Sub(c.From.Time) / 2))
+		from, until := c.From.Time, c.Until.Time
+		if told := c.Best.Evidence[0]; told.LastAt.After(told.At) && !told.At.Before(from) { // the turn that the text describes
+			from, until = told.At, told.LastAt
+		}
+		s = h.At(from.Add(until.Sub(from) / 2))
 	}
 	isMissing := func(st *cluster.Status) bool { return st.State.IsAway() && slices.Contains(c.Nodes, st.Name) }
 	if len(s.Members) > 1 && slices.ContainsFunc(s.Members, isMissing) {
@@ -72,7 +73,7 @@ func memberValue(c *finding.Linked, name string) string {
 	case name == "missing-members":
 		return describeMissing(t.Members, past)
 	case name == "member-losses":
-		return describeLosses(t.Members, c.Scope.History.Begin(), past)
+		return describeLosses(t, c.Scope.History.Begin(), past)
 	case t.Witness != nil:
 		return describeShortfall(t, past)
 	case t.Snapshot.HasLeader():
@@ -118,21 +119,26 @@ var lossSentences = map[diagnosis.MemberState]string{
 	diagnosis.MemberSilent:   "%s became unreachable at %s.",
 }
 
-// describeLosses tells how each member was lost, in order. Those that went together share a sentence.
-func describeLosses(members []*cluster.Status, logsBegin time.Time, past bool) string {
+// describeLosses tells how each member was lost, in order. Those that went in the same second share a sentence.
+func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
+	members, at := t.Members, t.Snapshot.At
 	lost := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return !st.State.IsAway() })
 	slices.SortStableFunc(lost, func(a, b *cluster.Status) int { return a.Since.Compare(b.Since) })
 	var sentences []string
 	for len(lost) > 0 {
 		first, n := lost[0], 1
 		for n < len(lost) && lost[n].State == first.State && lost[n].HasLog == first.HasLog &&
-			lost[n].Since.Sub(first.Since) <= event.Nearby {
+			lost[n].CrashLoopAt(at) == nil && first.CrashLoopAt(at) == nil &&
+			lost[n].Since.Truncate(time.Second).Equal(first.Since.Truncate(time.Second)) {
 			n++
 		}
 		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
 		sentence := fmt.Sprintf(lossSentences[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
-		switch {
-		case !first.HasLog && first.Since.Sub(logsBegin) <= event.Nearby:
+		switch loop := first.CrashLoopAt(at); {
+		case loop != nil:
+			sentence = fmt.Sprintf("%s crashed %s times, starting at %s.",
+				names, textutil.Thousands(loop.Count), loop.Since.UTC().Format(time.RFC3339))
+		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !slices.ContainsFunc(lost[:n], (*cluster.Status).WasSeen):
 			sentence = fmt.Sprintf("%s %s already missing when the logs begin.", names, be(n, true))
 		case first.State == diagnosis.MemberSilent && first.HasLog:
 			sentence = strings.TrimSuffix(sentence, ".") +

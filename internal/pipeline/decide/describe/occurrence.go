@@ -11,7 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/cluster"
+	"zlog/internal/model/raftlog"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -110,7 +110,7 @@ func commonErrors(c *finding.Linked, lines []*event.Match) []string {
 func predatesLogs(c *finding.Linked) bool {
 	history := c.Scope.History
 	if t := c.Trouble(); t != nil {
-		return t.From.Sub(history.Begin()) <= cluster.MaxDetectionTime
+		return t.From.Sub(history.Begin()) <= raftlog.MaxDetectionTime
 	}
 	isRepeated := c.Count >= 2 && !c.From.IsZero() && c.Last.After(c.From.Time)
 	if history == nil || !isRepeated || len(c.Nodes) == 0 {

@@ -162,7 +162,7 @@ func describeShape(d *diagnosis.Diagnosis, c *finding.Linked) {
 			Do: "Find the scheduled job that runs every " + every + ", last at " + inc.From.Format("15:04") + ".",
 		})
 	}
-	if len(d.Place) > 0 {
+	if d.HasInferredPlace() {
 		return
 	}
 	if common := c.Scope.Dials.CommonFactor(inc.Services.Names(), inc.From.Time, inc.End()); common != "" {

@@ -49,6 +49,7 @@ type Incident struct {
 	Members []*Failure // the most fundamental first; the first is the lead
 	health.Outcome
 
+	Place     inventory.Set // the nodes or servers at fault; empty if the logs do not show them
 	Fault     *Fault        // set if the cause follows from the failing connections
 	Changes   []Change      // the changes shortly before the incident, in order
 	Cause     *event.Match  // an earlier line whose signature produces such failures; may be nil

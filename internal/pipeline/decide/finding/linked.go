@@ -20,6 +20,7 @@ type Linked struct {
 	// AlsoFollows is set if it leads some incidents and is a consequence in others, which its occurrences leave out.
 	AlsoFollows bool
 	Preceding   *event.Match // a line with a known error, directly before the first line; may be nil
+	Place       []string     // the nodes at fault
 	Impact      *diagnosis.Impact
 	Map         *diagnosis.IncidentMap
 }
@@ -39,7 +40,7 @@ func (c *Linked) Outline() *diagnosis.Diagnosis {
 		Severity: c.Severity, Confidence: c.Confidence, Nodes: c.Nodes, First: c.First, Last: c.Last, Count: c.Count,
 		Status: c.Status, From: c.From, Until: c.Until, Occurrences: c.Occurrences, Stale: c.Stale, Pattern: c.Pattern,
 		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt,
-		Role: c.Role, Explains: c.Explains, Impact: c.Impact, Map: c.Map,
+		Role: c.Role, Explains: c.Explains, Place: c.Place, Impact: c.Impact, Map: c.Map,
 	}
 	if c.Origin != nil && c.Role != "" {
 		d.ExplainedBy = c.Origin.ID

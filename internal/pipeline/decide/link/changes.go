@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/health"
@@ -56,11 +57,11 @@ func (n *network) findChanges(g *group) {
 	}
 }
 
-// stoppedAtOnset reports whether the node's start at the given time completes a restart that began no later than the
-// first failure of g. A restart that followed the first failure cannot have caused it.
+// stoppedAtOnset reports whether the node's start at the given time completes a restart that began, with an orderly
+// shutdown, no later than the first failure of g. A start that follows a crash or the first failure is no cause.
 func (n *network) stoppedAtOnset(node string, start time.Time, g *group) bool {
-	stop := n.History.LastShutdown(node, start)
-	return start.Sub(g.start) <= event.Nearby && (stop == nil || stop.At.Sub(g.start) <= event.Simultaneous)
+	before := n.History.PeriodsOf(node).At(g.start.Add(event.Simultaneous))
+	return start.Sub(g.start) <= event.Nearby && before.State == diagnosis.MemberStopped
 }
 
 // canFollowLocalChange reports whether a restart or a reload of the involved node can have caused the incident. That is

@@ -27,7 +27,8 @@ func TestRun_Changes(t *testing.T) {
 		{"but no other address", "a dial 30-40 t1>s1 dns; t1 fails 35 s1 server; c1 edits 25 server s1", "listed"},
 
 		{"a restart of the only node", "a link 30 r1>" + restart, "trigger"},
-		{"a restart that ends just after the onset", "a link 24.5 r1>" + restart, "trigger"},
+		{"a restart that ends just after the onset", "a link 24.5 r1>; r1 stops 24.5" + restart, "trigger"},
+		{"but not one that follows a crash", "a link 24.5 r1>" + restart, ""},
 		{"a restart of the node at fault", "a link 30-40 r2,r3>r1 trust" + restart, "trigger"},
 		{"a restart before a full disk", "a host 30-40 r1> disk-full" + restart, "trigger"},
 		{"a restart of another node", "a link 30-40 r2>" + restart, "listed"},

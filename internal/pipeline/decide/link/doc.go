@@ -7,7 +7,7 @@
 //
 //  1. Split each candidate into failures, and find the nodes and the error of each (failure.go).
 //  2. Group the failures into incidents (group.go, with the table in bonds.go), and choose each lead (precedence.go).
-//  3. Find the fault behind each incident (blame.go, with the table in explanations.go).
+//  3. Find the fault behind each incident (blame.go, with the table in explanations.go), and its place (place.go).
 //  4. Find its times and status (date.go), its impact (impact.go), its clues (clues.go) and its map (map.go).
 //
 // It uses these terms:
@@ -20,7 +20,7 @@
 //   - An incident is the failures with one cause, and a group is an incident that is still being assembled. The lead is
 //     the failure closest to the cause, and the other failures are its consequences.
 //   - The core of a group is the nodes and services that its earliest layers are about.
-//   - A fault is the inferred cause of an incident. Its place is the nodes at fault.
+//   - A fault is the inferred cause of an incident. The place of an incident is the nodes at fault.
 //   - A failure is own if a node reports it about itself, as with a crash or a full disk. It is vague if it names
 //     neither an error nor a target, and on demand if it shows only when a client makes a request.
 //   - A failure is displaced if its timestamps lie far outside the period that most logs cover, as with a wrong clock.

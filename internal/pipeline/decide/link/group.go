@@ -164,3 +164,6 @@ func merge(groups []*group) []*group {
 	}
 	return groups
 }
+
+// midpoint returns the time halfway between the first and the last failure of g.
+func (g *group) midpoint() time.Time { return g.start.Add(g.last.Sub(g.start) / 2) }

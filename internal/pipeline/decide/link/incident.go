@@ -68,6 +68,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 			lead(c, led, severities)
 			c.AlsoFollows = len(led) < len(in[c])
 			g := reported(led)
+			g.Place = n.findPlace(g)
 			n.findChanges(g)
 			n.findClues(g)
 			c.Map, g.Dialers = n.mapOf(g)

@@ -41,7 +41,7 @@ func TestRun_LinksIncidents(t *testing.T) {
 		{"a slow upgrade breaks nothing", "a raft 10-40 c1> rule transient resolved; z api 200 t1>c1", "a routine; z"},
 		{"a quick upgrade causes nothing", "a raft 10-20 c1> rule transient; z api 15 t1>c1", "a routine; z"},
 		{"only Raft events are planned", "a control 10-40 c1> rule transient; z api 11 t1>c1", "a routine; z"},
-		{"a link outage during link failures", linksDown + "z link 15 r2> rule transient", explained},
+		{"a link outage during link failures", linksDown + "z link 15 r2> rule transient resolved", explained},
 		{"a link outage on another router", linksDown + "z link 15 r3> rule transient", "a; z routine"},
 		{"a link outage at another time too", linksDown + "z link 15 r2> rule transient; z link 90 r2>", "a; z routine"},
 		{"a link outage during other failures", "a api 10-30 r2>; z link 15 r2> rule transient", "a; z routine"},

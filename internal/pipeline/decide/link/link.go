@@ -61,6 +61,10 @@ func Run(judged []*finding.Judged) Result {
 	for _, c := range finding.OfKind(out.Found, finding.Check) {
 		dateCheck(c, out.Found)
 	}
+	settleOutlasted(out.Found)
+	for _, c := range out.Found {
+		c.Place = namePlace(c)
+	}
 	assignRoles(out.Found)
 	out.Dropped = slices.DeleteFunc(slices.Clone(all),
 		func(c *finding.Linked) bool { return slices.Contains(out.Found, c) })

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"maps"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
-	"zlog/internal/model/views"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -31,12 +31,9 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	for _, f := range g.Members {
 		n.mapFailure(m, f, g.core)
 	}
-	var dialed []*inventory.Entity // the failed hops of the lead
-	for i, f := range g.Members {
+	for _, f := range g.Members {
 		if d := n.dialOf(f.Of); d != nil && isLastRun(f) {
-			if failed := n.mapDial(m, d); i == 0 {
-				dialed = failed
-			}
+			n.mapDial(m, d)
 		}
 	}
 	n.mapFailingClients(m, g)
@@ -48,7 +45,8 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 			m.connect(e, n.Inventory.Find(inventory.Router, name), diagnosis.MapWorking)
 		}
 	}
-	n.mapFault(m, g, dialed)
+	n.mapRaftPeers(m, g)
+	n.mapPlace(m, g)
 	m.addDependencies()
 	dialers := maps.Clone(m.clients)
 	for at := range m.dials {
@@ -57,8 +55,7 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 	return m.build(), dialers
 }
 
-// mapFailure adds the observers of f, its services and its failing connections to the map. A line without a known error
-// counts only if one end of its connection is in the core of the incident.
+// mapFailure adds the observers of f, its services and its failing connections to the map.
 func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.Set) {
 	for _, e := range f.Observers.Sorted() {
 		if isWitness(e, f) {
@@ -70,14 +67,8 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 	for _, e := range f.Targets.OfKind(inventory.Service).Sorted() {
 		m.add(e, diagnosis.MapAffected)
 	}
-	failsAtCore := func(e finding.Edge) bool {
-		touchesCore := core[e.Observer] || core[e.Target]
-		return touchesCore && (n.isWarning(e.Line.Signature) || isLoss(e))
-	}
-	for _, e := range f.Edges {
-		if e.Class != "" || failsAtCore(e) {
-			m.fail(e.Observer, e.Target, e.Reason, e.Line.Count)
-		}
+	for _, e := range n.failingEdges(f, core) {
+		m.fail(e.Observer, e.Target, e.Reason, e.Line.Count)
 	}
 	for _, line := range f.Lines {
 		r := n.readings[line]
@@ -95,6 +86,15 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 			}
 		}
 	}
+}
+
+// failingEdges returns the edges of f that show a failing connection. A line without a known error counts only if one
+// end of its connection is in the core of the incident.
+func (n *network) failingEdges(f *finding.Failure, core inventory.Set) []finding.Edge {
+	return generic.Filter(f.Edges, func(e finding.Edge) bool {
+		touchesCore := core[e.Observer] || core[e.Target]
+		return e.Class != "" || touchesCore && (n.isWarning(e.Line.Signature) || isLoss(e))
+	})
 }
 
 // mapFailingClients adds the clients that fail to dial a service of an incident while it lasts. Their lines need not be
@@ -170,23 +170,18 @@ var hopKinds = map[string]inventory.Kind{
 	"host": inventory.Tunneler, "server": inventory.Backend,
 }
 
-// mapDial adds the path of some failing dials, and returns the entity at which they fail, if any.
-func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) (failed []*inventory.Entity) {
+// mapDial adds the path of some failing dials.
+func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) {
 	service := n.Inventory.Find(inventory.Service, d.Service)
 	var previous *inventory.Entity // the last hop that carries data
 	linkFails := false
-	for i, hop := range d.Path {
+	for _, hop := range d.Path {
 		if hop.Role == "link" {
 			linkFails = true
 			continue
 		}
 		e := n.entityAt(hop)
 		state := diagnosis.MapRelated
-		// The initiating router and the controller usually only enforce a policy.
-		enforcesPolicy := hop.Role == "controller" || hop.Role == "router" && i <= 1
-		if hop.State == diagnosis.StepFailed && !enforcesPolicy {
-			failed = append(failed, e)
-		}
 		if hop.Role == "client" || hop.State == diagnosis.StepFailed && hop.Role != "server" {
 			state = diagnosis.MapAffected
 		}
@@ -209,7 +204,6 @@ func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) (failed []*i
 			previous = e
 		}
 	}
-	return failed
 }
 
 // entityAt returns the entity at a hop, or nil if the logs do not name it.
@@ -224,72 +218,47 @@ func (n *network) entityAt(hop diagnosis.Hop) *inventory.Entity {
 	return n.Inventory.Add(rules.Reference{Kind: string(kind), ID: hop.Node}, "")
 }
 
-// mapFault marks the elements at fault as failed. It marks none if the fault is in a connection, or if its place is
-// unknown. dialed holds the hop at which the dials of the lead fail, if they were traced.
-func (n *network) mapFault(m *mapBuilder, g *group, dialed []*inventory.Entity) {
+// mapPlace marks the place of an incident as failed, unless the fault is in the connections that lead there.
+func (n *network) mapPlace(m *mapBuilder, g *group) {
 	lead := g.Lead()
-	var place []*inventory.Entity
-	var reason *rules.Reason // other errors of the lead are about its connections
-	if lead.Class == rules.Resource || lead.Layer == rules.TrustLayer || lead.Layer == rules.BackendLayer {
-		reason = lead.Reason
-	}
-	switch {
-	case g.Fault != nil && g.Fault.Observation:
-	case g.Fault != nil && marks[g.Fault.ID] == markPorts:
+	if g.Fault != nil && !g.Fault.Observation && marks[g.Fault.ID] == markPorts {
 		for _, e := range g.Fault.Edges {
 			m.add(e.Observer, diagnosis.MapAffected)
 			if target := m.add(e.Target, diagnosis.MapRelated); target != nil && e.Class != "" {
 				target.Error = n.Rules.PortOf(e.Layer) + " port unreachable"
 			}
 		}
-	case g.Fault != nil:
-		place = g.Fault.Place.Sorted()
-		reason = g.Fault.Reason
-	case lead.Own:
-		place = lead.Observers.Sorted()
-	case len(dialed) > 0:
-		place = dialed
-	case fromHistory(lead) && lead.Layer == rules.TrustLayer:
-		// When a node rejects a controller, either may be at fault.
-		if len(lead.Targets.OfKind(inventory.Controller)) == 0 || isClusterRule(lead.Of) {
-			place = lead.Observers.Sorted()
-		}
-	case fromHistory(lead):
-		place = n.mapCluster(m, g)
-		reason = nil
+		return
 	}
-	for _, e := range place {
-		if element := m.add(e, diagnosis.MapFailed); element != nil && reason != nil {
+	var reason *rules.Reason // other errors of the lead are about its connections
+	if g.Fault != nil {
+		reason = g.Fault.Reason
+	} else if lead.Class == rules.Resource || lead.Layer == rules.TrustLayer || lead.Layer == rules.BackendLayer {
+		reason = lead.Reason
+	}
+	isPartition := lead.Of.Trouble() != nil && len(lead.Of.Trouble().Others) > 0
+	for _, e := range g.Place.Sorted() {
+		if isPartition && m.isCutOff(e) {
+			m.add(e, diagnosis.MapAffected)
+		} else if element := m.add(e, diagnosis.MapFailed); element != nil && reason != nil {
 			element.Error = reason.Summary
 		}
 	}
 }
 
-// mapCluster adds the connections between the controllers during a Raft incident, and returns the controllers at fault.
-// Those are the controllers that were down or, if no connection fails, those that the finding is about. A single
-// observer of a problem below critical is not returned, because it may only be reporting the fault of a peer.
-func (n *network) mapCluster(m *mapBuilder, g *group) []*inventory.Entity {
-	controller := func(name string) *inventory.Entity { return n.Inventory.Find(inventory.Controller, name) }
-	stopped := inventory.Set{}
-	for _, s := range views.New(n.History, nil).StatesAt(g.start.Add(g.last.Sub(g.start) / 2)) {
-		e := controller(s.Node)
-		isDown := s.Role == "gone" || s.Role == "stopped"
-		if e != nil && m.isCutOff(e) && isDown {
-			stopped.Add(e)
-		}
-		for _, l := range s.Links {
-			peer := controller(l.Peer)
-			isConnectedPeer := l.Kind == diagnosis.RaftPeer && l.Up == "yes"
-			if isConnectedPeer && (g.Lead().Observers[e] || g.Lead().Observers[peer]) {
+// mapRaftPeers adds the connections that the observers of a Raft incident had to other controllers in its middle.
+func (n *network) mapRaftPeers(m *mapBuilder, g *group) {
+	lead := g.Lead()
+	if g.Fault != nil || lead.Own || lead.Layer == rules.TrustLayer || !fromHistory(lead) {
+		return
+	}
+	for _, node := range n.History.Nodes {
+		e := n.Inventory.Find(inventory.Controller, node.Name)
+		for _, s := range n.History.RaftSpans(node).At(g.midpoint()) {
+			peer := n.Inventory.Find(inventory.Controller, s.Peer)
+			if s.State == connection.Up && (lead.Observers[e] || lead.Observers[peer]) {
 				m.connect(e, peer, diagnosis.MapRelated)
 			}
 		}
 	}
-	lead := g.Lead()
-	observersAtFault := lead.Layer == rules.RaftLayer &&
-		(lead.Of.Rule.Severity == diagnosis.Critical || len(lead.Observers) != 1)
-	if !observersAtFault || m.hasFailing(diagnosis.RaftConnection) {
-		return stopped.Sorted()
-	}
-	return lead.Observers.Sorted()
 }

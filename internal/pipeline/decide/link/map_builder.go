@@ -120,12 +120,6 @@ func (m *mapBuilder) isCutOff(e *inventory.Entity) bool {
 	return false
 }
 
-// hasFailing reports whether a connection of a kind fails.
-func (m *mapBuilder) hasFailing(kind diagnosis.ConnectionKind) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(m.connections)),
-		func(c *mapConnection) bool { return c.kind == kind && c.state == diagnosis.MapFailed })
-}
-
 // entities returns the entities that have been added to the map.
 func (m *mapBuilder) entities() inventory.Set {
 	return inventory.NewSet(slices.Collect(maps.Keys(m.elements))...)

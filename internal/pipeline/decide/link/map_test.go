@@ -33,7 +33,9 @@ func drawMap(m *diagnosis.IncidentMap) string {
 }
 
 func mapped(s *scenario) any {
-	m, _ := s.net.mapOf(s.incident())
+	g := s.incident()
+	g.Place = s.net.findPlace(g)
+	m, _ := s.net.mapOf(g)
 	return drawMap(m)
 }
 
@@ -139,6 +141,7 @@ func TestMap_Cluster(t *testing.T) {
 	check(t, func(s *scenario) any {
 		g := s.incident()
 		s.History, g.start, g.last = history, history.Begin(), history.End()
+		g.Place = s.net.findPlace(g)
 		m, _ := s.net.mapOf(g)
 		return drawMap(m)
 	}, []row{

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
+	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -226,7 +227,7 @@ func loggedShutdown(h *hypothesis) answer {
 		if stop == nil || h.g.start.Sub(stop.At) > lag {
 			return no.because(nil, "%s logged no shutdown", node)
 		}
-		half := h.g.start.Add(h.g.last.Sub(h.g.start) / 2)
+		half := h.g.midpoint()
 		if next := h.n.History.NextLine(node, stop.At.Add(event.Nearby)); next != nil && next.At.Before(half) {
 			return no.because(next, "%s was running again", node)
 		}
@@ -247,13 +248,17 @@ func keptRunning(h *hypothesis) answer {
 		history := h.n.History
 		start := history.NextStart(node, from)
 		line := history.NextLine(node, from)
-		stop := history.LastShutdown(node, from)
+		then := history.PeriodsOf(node).At(from)
 		loggedBeforeRestart := line != nil && (start.IsZero() || start.Sub(line.At) > event.Nearby)
 		switch {
 		case !history.Observed(node, from) || !history.EndOf(node).After(from):
 			return notObserved.because(nil, "the log of %s does not cover the incident", node)
-		case stop != nil && history.NextStart(node, stop.At).Equal(start):
-			return no.because(stop, "%s had shut down", node)
+		case then.State == diagnosis.MemberStopped:
+			return no.because(then.Line, "%s had shut down", node)
+		case then.CrashLoopAt(from) != nil:
+			return no.because(then.Loop().Line, "%s was in a crash loop", node)
+		case then.State.IsDown() && then.Basis == process.Logged:
+			return no.because(then.Line, "%s had exited", node)
 		case loggedBeforeRestart && line.At.Before(to):
 			return yes.because(line, "%s kept logging", node)
 		case h.n.HidesSuccesses(node):

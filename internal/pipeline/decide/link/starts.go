@@ -19,8 +19,8 @@ const startupWindow = 10 * time.Second
 
 // startOf returns the process of the node whose startup includes the line m, or nil.
 func (s search) startOf(m *event.Match) *process.Lifetime {
-	for _, l := range s.node.Lifetimes {
-		if isStartLogged(l) && l.From.Sub(m.At) <= event.Simultaneous && m.At.Sub(l.From) <= startupWindow {
+	for _, l := range s.node.StartedBetween(m.At.Add(-startupWindow), m.At.Add(event.Simultaneous)) {
+		if isStartLogged(l) {
 			return l
 		}
 	}

@@ -29,14 +29,10 @@ func Findings(all []diagnosis.Diagnosis) {
 // have a rule, then the most severe, most certain and oldest.
 func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 	type key struct{ cluster, subject, id string }
-	lasting := map[key]bool{} // the findings with an ongoing consequence
-	lines := map[key]int{}    // of each finding and its consequences
+	lines := map[key]int{} // of each finding and its consequences
 	for i := range list {
 		d := of(list[i])
 		lines[key{d.Cluster, d.Subject, cmp.Or(d.ExplainedBy, d.ID)}] += d.Count
-		if d.Alarming() && d.Status == diagnosis.Ongoing {
-			lasting[key{d.Cluster, d.Subject, d.ExplainedBy}] = true
-		}
 	}
 	section := func(d *diagnosis.Diagnosis) int {
 		switch {
@@ -46,7 +42,7 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 			return consequenceSection
 		case !d.Alarming():
 			return infoSection
-		case d.Past() && !lasting[key{d.Cluster, d.Subject, d.ID}]:
+		case d.Past():
 			return earlierSection
 		}
 		return currentSection

@@ -78,10 +78,6 @@ func TestFindings_Order(t *testing.T) {
 
 func TestFindings_ConsequencesCountForTheirCause(t *testing.T) {
 	for _, tc := range []struct{ name, effect, rival, want string }{
-		{"an ongoing one keeps it current", "ongoing", "warning", "cause"},
-		{"a resolved one does not", "over", "warning", "another"},
-		{"information does not", "ongoing info", "warning", "another"},
-		{"one in another cluster does not", "ongoing elsewhere", "warning", "another"},
 		{"its lines add to the impact", "over dense", "over long", "cause"},
 		{"the ID breaks a tie", "elsewhere", "over", "another"},
 	} {

@@ -1,0 +1,84 @@
+package nodes
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
+)
+
+// FindPeriods dates the exit of every process, and gives each node the periods that follow from its processes. The gaps
+// in the logs must already be known. For controllers, cluster.Raft.CompletePeriods then adds the roles and what their
+// peers saw.
+func (s *Set) FindPeriods() {
+	for _, n := range s.Nodes {
+		s.dateExits(n)
+		process.FindLoops(n.Lifetimes)
+		for i := range n.Lifetimes {
+			n.addPeriodsOf(i)
+		}
+	}
+}
+
+// addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
+func (n *Node) addPeriodsOf(i int) {
+	l, before := n.Lifetimes[i], n.Periods.Last()
+	end := l.Ended
+	down := process.Period{
+		From: end.At, State: end.State, Basis: end.Basis, Since: end.At, AwaySince: end.At, Line: end.Line, Process: l,
+	}
+	if l.NeverRan = n.neverFinishedStarting(l, before); l.NeverRan {
+		down.From = l.From
+		if before.State.IsDown() {
+			down.AwaySince = before.AwaySince
+		}
+		if l.Loop != nil && before.Loop() == l.Loop && before.State.IsDown() {
+			down.State, down.Basis, down.Since, down.Line = before.State, before.Basis, before.Since, before.Line
+		}
+		n.Periods = n.Periods.Append(down)
+		return
+	}
+	running := process.Period{From: l.From, State: diagnosis.MemberRunning, Basis: process.Logged, Process: l}
+	if running.Line = l.StartLine(); running.Line != nil {
+		running.Since = l.From
+	}
+	if i == 0 && (running.Line == nil || l.From.Sub(n.First) <= process.MaxStorageOpenDelay) {
+		running.From = n.First // the first lines match no rule
+	}
+	n.Periods = n.Periods.Append(running)
+	switch {
+	case end.State != "":
+		n.Periods = n.Periods.Append(down)
+	case i == len(n.Lifetimes)-1: // an idle process logs nothing
+		running.From, running.Basis, running.LastSeen = end.At, process.Unproven, end.At
+		n.Periods = n.Periods.Append(running)
+	case end.At.Before(n.Lifetimes[i+1].From):
+		n.Periods = n.Periods.Append(process.Period{
+			From: end.At, State: diagnosis.MemberUnknown, LastSeen: end.At, Line: end.Line, Process: l,
+		})
+	}
+}
+
+// neverFinishedStarting reports whether a process was over before it could serve anything. Its lines then do not show
+// that the node was running. before is the period that precedes its start.
+func (n *Node) neverFinishedStarting(l *process.Lifetime, before process.Period) bool {
+	if l.StartLine() == nil || l.Ended.At.Sub(l.From) >= raftlog.MaxListenDelay {
+		return false
+	}
+	if l.Exit == process.ExitLogEnd && l.Ended.State == "" { // the log ends during a further turn of a loop
+		return l.Loop != nil && before.Loop() == l.Loop && before.Process.NeverRan
+	}
+	if l.Ended.State != diagnosis.MemberCrashed {
+		return false
+	}
+	cameUp := slices.ContainsFunc(n.matchesBetween(l.From, l.Ended.At), raftlog.ShowsStartupComplete)
+	return l.Failed || l.Loop != nil || n.HasController && !cameUp && l.Ended.Basis == process.Logged
+}
+
+// LastPeriod returns the period in which the node logged its last line.
+func (n *Node) LastPeriod() process.Period {
+	return n.Periods.At(event.Later(n.Last, cmp.Or(n.LastLifetime(), &process.Lifetime{}).From))
+}

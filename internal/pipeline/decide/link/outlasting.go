@@ -1,0 +1,41 @@
+package link
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/process"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// settleOutlasted gives each incident one status, even if a rule declares a consequence that outlasts its cause. A cause
+// that is over no longer explains what goes on, and hands it on to its own cause, if it has one. But a process that has
+// failed again and again is not known to have recovered while the consequence goes on.
+func settleOutlasted(all []*finding.Linked) {
+	for range all { // that is enough passes for the longest chain
+		changed := false
+		for _, c := range all {
+			cause := c.Origin
+			if cause == nil || !cause.Past() || !c.IsProblem() || c.Status != diagnosis.Ongoing {
+				continue
+			}
+			if changed = true; cause.Origin == nil && keepsFailing(cause) && cause.Reopen(c.Last.Time) {
+				continue
+			}
+			cause.Explains = slices.DeleteFunc(cause.Explains, func(id string) bool { return id == c.ID })
+			if c.Origin = cause.Origin; c.Origin == c {
+				c.Origin = nil
+			} else if c.Origin != nil {
+				c.Origin.Explains = append(c.Origin.Explains, c.ID)
+			}
+		}
+		if !changed {
+			return
+		}
+	}
+}
+
+// keepsFailing reports whether c is a failure of a node's own process that has happened several times, such as a stall.
+func keepsFailing(c *finding.Linked) bool {
+	return c.Incident != nil && c.Incident.Lead().Own && len(c.Facts()) >= process.MinLoopCrashes
+}
