@@ -30,7 +30,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps = about.Steps
 	case r.Reason == diagnosis.MemberLogMissing:
-		a.Headline = "Not enough data: a cluster member is unreachable and its log is missing"
+		a.Headline = "Not enough data: a cluster member is unreachable, and no log shows why"
 		a.Explanation = capitalize(EnsurePeriod(UnreachableMemberNote(r)))
 	case r.Reason == diagnosis.UnknownErrors:
 		a.describeUnknownErrors(r)
