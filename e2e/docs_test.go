@@ -69,10 +69,10 @@ func TestDocs_LinksResolve(t *testing.T) {
 	}
 }
 
-// The direct dependencies in go.mod must be those that docs/dependencies.md lists.
+// The direct dependencies in go.mod must be those that docs/design/dependencies.md lists.
 func TestDocs_ListEveryDependency(t *testing.T) {
 	t.Parallel()
-	page := readText(t, filepath.Join("docs", "dependencies.md"))
+	page := readText(t, filepath.Join("docs", "design", "dependencies.md"))
 	asked := map[string]bool{}
 	for _, m := range regexp.MustCompile(`(?m)^(?:require )?\t?([a-z0-9.-]+\.[a-z]+/\S+) v\S+( // indirect)?$`).FindAllStringSubmatch(readText(t, "go.mod"), -1) {
 		if m[2] == "" {
@@ -84,12 +84,12 @@ func TestDocs_ListEveryDependency(t *testing.T) {
 	}
 	for module := range asked {
 		if !strings.Contains(page, "| `"+module+"` |") {
-			t.Errorf("%s is in go.mod but not in docs/dependencies.md", module)
+			t.Errorf("%s is in go.mod but not in docs/design/dependencies.md", module)
 		}
 	}
 	for _, m := range regexp.MustCompile("(?m)^\\| `([^`]+)` \\|").FindAllStringSubmatch(page, -1) {
 		if !asked[m[1]] {
-			t.Errorf("docs/dependencies.md lists %s, which is not a direct dependency in go.mod", m[1])
+			t.Errorf("docs/design/dependencies.md lists %s, which is not a direct dependency in go.mod", m[1])
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // alarms decides which episodes are an outage. All rows are tried, in order, and each takes the episodes that it
-// reports from the backlogs. What no row takes is an interruption. docs/outages.md explains the rows to operators,
+// reports from the backlogs. What no row takes is an interruption. docs/design/outages.md explains the rows,
 // and their thresholds are in pattern.go.
 var alarms = table.New([]table.Row[*Retries, []Problem]{
 	// A hosting tunneler fails to reach a backend at 09:00, 12:00 and 15:00, and connects no dial in between.

@@ -1,4 +1,4 @@
-// Package health decides when something failed and when it recovered. docs/outages.md states its rules for operators,
+// Package health decides when something failed and when it recovered. docs/design/outages.md states its rules,
 // and docs/design/thresholds.md has the remaining numbers.
 //
 // It uses these terms, from the smallest to the largest:

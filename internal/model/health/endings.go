@@ -26,7 +26,7 @@ var stillOngoing = ending{status: diagnosis.Ongoing}
 
 func endedAt(t time.Time) ending { return ending{diagnosis.Resolved, t} }
 
-// endings decides whether an incident is over. docs/outages.md explains it to operators.
+// endings decides whether an incident is over. docs/design/outages.md explains its rows.
 var endings = table.New([]table.Row[*Incident, ending]{
 	// A router's clock is a year ahead until 09:20, when it is set right and its failures stop.
 	{Name: "clock-corrected", Says: "It ended when the node's clock was set right.",

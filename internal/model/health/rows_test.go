@@ -11,7 +11,7 @@ import (
 )
 
 func TestRows_AreExplainedToOperators(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/outages.md")
+	page, err := os.ReadFile("../../../docs/design/outages.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,10 +23,10 @@ func TestRows_AreExplainedToOperators(t *testing.T) {
 	for _, name := range names {
 		var found bool
 		if _, rest, found = strings.Cut(rest, fmt.Sprintf("`%s`", name)); !found {
-			t.Fatalf("docs/outages.md lacks the row %s, or has it out of order", name)
+			t.Fatalf("docs/design/outages.md lacks the row %s, or has it out of order", name)
 		}
 	}
 	if words := len(strings.Fields(string(page))); words > 700 {
-		t.Errorf("docs/outages.md has %d words; simplify the rules instead", words)
+		t.Errorf("docs/design/outages.md has %d words; simplify the rules instead", words)
 	}
 }

@@ -1,6 +1,7 @@
 // Package judge is the second stage of a decision. It decides which lines of each candidate are a problem, and sets the
 // severity and the confidence that follow from them. Package health decides what is an outage and when it ended; judge
-// gives it the failed attempts and the successes that the rules describe. docs/outages.md states those rules.
+// gives it the failed attempts and the successes that the rules describe. docs/design/outages.md
+// states those rules.
 //
 // Run judges the candidates of one cluster in this order:
 //
