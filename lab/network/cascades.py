@@ -5,17 +5,17 @@ ziti-edge-tunnel 1.18.7.
 """
 
 import json
-import sys
 import weakref
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from netgen import simulation
 from netgen import statements as s
 from netgen.connections import raft_server
-from netgen.model import FOREVER, HOUR, MINUTE, UNITS, Failure, bad_certificate
+from netgen.extras import Label, erase, make_busy, refused_hello, schedule, unknown_router
+from netgen.model import FOREVER, HOUR, MINUTE, UNITS, bad_certificate
 from netgen.noise import SCANNER_ERRORS
 from netgen.render import iso
-from netgen.scenario import Truth, any_of, incident
+from netgen.scenario import any_of, incident
 
 RESTORE_EXIT = s.ziti(
     "info",
@@ -28,9 +28,6 @@ FULL_SYNC = s.ziti(
     "controller/sync_strats/rtx.go:229",
     "(*RouterSender).handleModelChange",
     "could not send events for router sync, attempting full state",
-)
-ROUTER_UNKNOWN = s.ziti(
-    "error", "controller/handler_ctrl/connect.go:116", "(*ConnectHandler).HandleConnection", "unknown/unenrolled router"
 )
 WRONG_FINGERPRINT = s.ziti(
     "error",
@@ -99,63 +96,7 @@ class RuledTraffic(simulation.Traffic):
         return (rule and rule(self, usual, *args)) or usual(*args)
 
 
-@dataclass
-class Label(Truth):
-    never: tuple = ()  # false claims beyond the usual ones
-    harmless: bool = False
-
-
-def with_labels(describe):
-    def extended(seed, net, planned):
-        case = describe(seed, net, planned)
-        if len(planned) == 1 and isinstance(label := planned[0][2], Label):
-            case["never"] += label.never
-            if label.harmless:
-                case.update(visible="harmless", says=[], never=[], incidents=0)
-                del case["status"], case["details"]
-        return case
-
-    return extended
-
-
 simulation.Traffic = RuledTraffic
-if hasattr(generator := sys.modules["__main__"], "describe"):
-    generator.describe = with_labels(generator.describe)
-
-
-def erase(node, start, end, *statements):
-    """Remove lines that the simulation wrote, and return them."""
-    kept, removed = [], []
-    for entry in node.entries:
-        (removed if start <= entry[0] < end and entry[1] in statements else kept).append(entry)
-    node.entries = kept
-    return removed
-
-
-def schedule(net, window, period, length):
-    """Return the (start, end) of four runs of a job. The logs end during the last one."""
-    last = (net.end - HOUR) // period * period
-    net.end = last + 0.8 * length
-    runs = [
-        (last - i * period + net.rng.uniform(2, 20), last - i * period + length * net.rng.uniform(0.9, 1.2))
-        for i in (3, 2, 1, 0)
-    ]
-    window.start, window.end, window.ongoing = runs[0][0], FOREVER, True
-    return runs
-
-
-def refused_hello(reason):
-    return Failure("EOF", -4095, "end of file", on_hello=reason)
-
-
-def unknown_router(t, router, controller):
-    controller.log(t, ROUTER_UNKNOWN, routerId=router.id)
-    return f"unknown/unenrolled router, routerId: {router.id}"
-
-
-def make_busy(services, gap=2 * MINUTE):
-    for service in services:
-        service.dial_gap = gap
 
 
 # Incidents

@@ -5,19 +5,18 @@ The labels are model-labelled.
 """
 
 import json
-import sys
 import weakref
-from dataclasses import dataclass
 
 from netgen import render, simulation
 from netgen import statements as s
 from netgen.cluster import Cluster, state_field
 from netgen.connections import BUILD, go_error, raft_server
-from netgen.model import FOREVER, HOUR, MINUTE, REFUSED, TIMEOUT, UNITS, Failure, Outage
+from netgen.extras import Label, erase, is_down, make_busy, refused_hello
+from netgen.model import FOREVER, HOUR, MINUTE, REFUSED, TIMEOUT, UNITS, Outage
 from netgen.noise import log_jwt_failure
 from netgen.polling import api_url
 from netgen.render import iso
-from netgen.scenario import Truth, incident
+from netgen.scenario import incident
 
 DATA_DIR = "/var/lib/ziti-controller/raft"
 
@@ -154,68 +153,14 @@ class RuledTraffic(simulation.Traffic):
         return (rule and rule(self, *args)) or super().create_circuit(*args)
 
 
-@dataclass
-class Label(Truth):
-    never: tuple = ()  # false claims beyond the usual ones
-    harmless: bool = False
-    other_starts: tuple = ()  # further times that count as the start
-    second: tuple = ()  # (cause, subject) of a second, unrelated fault; either may come first
-
-
-def with_labels(describe):
-    def extended(seed, net, planned):
-        case = describe(seed, net, planned)
-        if len(planned) == 1 and isinstance(label := planned[0][2], Label):
-            case["never"] += label.never
-            case["details"] += [
-                dict(case["details"][0], says=list(label.second or case["says"]), **{"from": iso(t) + "Z"})
-                for t in label.other_starts
-            ]
-            if label.second:
-                either = "|".join(
-                    rf"\A(?=.*(?:{cause}))(?=.*(?:{subject}))" for cause, subject in (case["says"], label.second)
-                )
-                case.update(says=[either], incidents=2)
-            if label.harmless:
-                case.update(visible="harmless", says=[], never=[], incidents=0)
-                del case["status"], case["details"]
-        return case
-
-    return extended
-
-
 simulation.Traffic = RuledTraffic
 simulation.Cluster = lambda net, usual=simulation.Cluster: CLUSTERS.get(net, usual)(net)
-if hasattr(generator := sys.modules["__main__"], "describe"):
-    generator.describe = with_labels(generator.describe)
-
-
-def erase(node, start, end, *statements):
-    """Remove lines that the simulation wrote, and return them."""
-    kept, removed = [], []
-    for entry in node.entries:
-        (removed if start <= entry[0] < end and entry[1] in statements else kept).append(entry)
-    node.entries = kept
-    return removed
 
 
 def spare(nodes):
     """Keep the background noise from restarting these nodes."""
     for node in nodes:
         node.halt = lambda *_: None
-
-
-def make_busy(services, gap=2 * MINUTE):
-    for service in services:
-        service.dial_gap = gap
-
-
-def is_down(node):
-    return rf"(?:{node.pattern}) (is|was|went) (down|stopped|not running)"
-
-
-def refused_hello(reason):
-    return Failure("EOF", -4095, "end of file", on_hello=reason)
 
 
 def server_list(voters, non_voters=()):

@@ -2,6 +2,7 @@
 
 from netgen import statements as s
 from netgen.connections import raft_server
+from netgen.extras import ROUTER_UNKNOWN, refused_hello
 from netgen.model import DAY, FOREVER, HOUR, MINUTE, NO_DNS, Failure, bad_certificate
 from netgen.polling import api_url, log_connected, log_disconnected, log_session_rejected
 from netgen.render import iso
@@ -24,9 +25,6 @@ ROUTER_DELETED = s.ziti(
     "(*RouterManager).HandleRouterDelete",
     "connected router deleted, disconnecting router",
 )
-ROUTER_UNKNOWN = s.ziti(
-    "error", "controller/handler_ctrl/connect.go:116", "(*ConnectHandler).HandleConnection", "unknown/unenrolled router"
-)
 IDENTITY_DISABLED = s.ziti(
     "error",
     "controller/model/authenticator_mod_cert.go:269",
@@ -40,10 +38,6 @@ TOO_MANY = (
     "SERVER_TOO_MANY_REQUESTS: Too many requests to alter state have been issued. Please slow your request rate or "
     "try again later."
 )
-
-
-def refused_hello(reason):
-    return Failure("EOF", -4095, "end of file", on_hello=reason)
 
 
 @incident()

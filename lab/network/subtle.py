@@ -3,18 +3,17 @@
 The statements are those of ziti 1.6.8, channel 4.2.28 and raft 1.7.3.
 """
 
-import sys
 import weakref
-from dataclasses import dataclass
 
 from netgen import simulation
 from netgen import statements as s
 from netgen.cluster import state_field
 from netgen.connections import BUILD, raft_server
-from netgen.model import FOREVER, HOUR, MINUTE, REFUSED, Failure
+from netgen.extras import Label, erase, is_down, make_busy, refused_hello, schedule, unknown_router
+from netgen.model import FOREVER, HOUR, MINUTE, REFUSED
 from netgen.polling import log_connected, log_session_rejected
 from netgen.render import duration
-from netgen.scenario import Truth, any_of, incident
+from netgen.scenario import any_of, incident
 
 BOOTSTRAPPING = s.ziti("info", "controller/raft/raft.go:795", "(*Controller).Bootstrap", "bootstrapping cluster")
 BOOTSTRAPPED = s.ziti(
@@ -42,9 +41,6 @@ READ_WRITE = s.ziti(
 SNAPSHOT_STARTED = s.raft("info", "snapshot.go", "(*Raft).takeSnapshot", "starting snapshot up to")
 SNAPSHOT_FILE = s.raft("info", "file_snapshot.go", "(*FileSnapshotStore).Create", "creating new snapshot")
 SNAPSHOT_DONE = s.raft("info", "snapshot.go", "(*Raft).takeSnapshot", "snapshot complete up to")
-ROUTER_UNKNOWN = s.ziti(
-    "error", "controller/handler_ctrl/connect.go:116", "(*ConnectHandler).HandleConnection", "unknown/unenrolled router"
-)
 CHURN_REFUSED = s.ziti(
     "error",
     "controller/handler_ctrl/connect.go:96",
@@ -79,67 +75,7 @@ class RuledTraffic(simulation.Traffic):
         return (rule and rule(self, usual, *args)) or usual(*args)
 
 
-@dataclass
-class Label(Truth):
-    never: tuple = ()  # false claims beyond the usual ones
-    harmless: bool = False
-
-
-def with_labels(describe):
-    def extended(seed, net, planned):
-        case = describe(seed, net, planned)
-        if len(planned) == 1 and isinstance(label := planned[0][2], Label):
-            case["never"] += label.never
-            if label.harmless:
-                case.update(visible="harmless", says=[], never=[], incidents=0)
-                del case["status"], case["details"]
-        return case
-
-    return extended
-
-
 simulation.Traffic = RuledTraffic
-if hasattr(generator := sys.modules["__main__"], "describe"):
-    generator.describe = with_labels(generator.describe)
-
-
-def erase(node, start, end, *statements):
-    """Remove lines that the simulation wrote, and return them."""
-    kept, removed = [], []
-    for entry in node.entries:
-        (removed if start <= entry[0] < end and entry[1] in statements else kept).append(entry)
-    node.entries = kept
-    return removed
-
-
-def schedule(net, window, period, length):
-    """Return the (start, end) of four runs of a job. The logs end during the last one."""
-    last = (net.end - HOUR) // period * period
-    net.end = last + 0.8 * length
-    runs = [
-        (last - i * period + net.rng.uniform(2, 20), last - i * period + length * net.rng.uniform(0.9, 1.2))
-        for i in (3, 2, 1, 0)
-    ]
-    window.start, window.end, window.ongoing = runs[0][0], FOREVER, True
-    return runs
-
-
-def refused_hello(reason):
-    return Failure("EOF", -4095, "end of file", on_hello=reason)
-
-
-def unknown_router(t, router, controller):
-    controller.log(t, ROUTER_UNKNOWN, routerId=router.id)
-    return f"unknown/unenrolled router, routerId: {router.id}"
-
-
-def make_busy(services, gap=2 * MINUTE):
-    for service in services:
-        service.dial_gap = gap
-
-
-def is_down(node):
-    return rf"(?:{node.pattern}) (is|was|went) (down|stopped|not running)"
 
 
 def fail_to_dial(t, dialer, peer, cause, wait):
