@@ -71,9 +71,6 @@ func detectContainer(head []byte) containerKind {
 	return containerNone
 }
 
-// IsCompressedOrArchive reports whether an input that starts with head is compressed or an archive.
-func IsCompressedOrArchive(head []byte) bool { return detectContainer(head) != containerNone }
-
 // isTar reports whether head starts with a tar header. It verifies the checksum, because old tar formats have no magic
 // number.
 func isTar(head []byte) bool {

@@ -38,7 +38,6 @@ type Set struct {
 	memberLists    []*MemberList
 	terminators    entityList[Terminator]
 	routers        entityList[Router]
-	services       map[string]string // name by ID
 	collections    []*Collection
 	hasEmptyList   bool
 	skipped        []Skip
@@ -116,22 +115,6 @@ func (s *Set) addPart(p part) error {
 		s.skipped = append(s.skipped, Skip{p.Source, UnknownForm})
 	}
 	return nil
-}
-
-// ServiceName returns the name of a service, or "" if no terminator list has the ID.
-func (s *Set) ServiceName(id string) string { return s.services[id] }
-
-// RouterName returns the name of a router, or "" if no list has the ID.
-func (s *Set) RouterName(id string) string {
-	if router, ok := s.routers.get(id); ok {
-		return router.Name
-	}
-	for _, t := range s.terminators.Rows {
-		if t.RouterID == id {
-			return t.RouterName
-		}
-	}
-	return ""
 }
 
 // Terminators returns the rows of all terminator lists, without duplicates.

@@ -82,13 +82,9 @@ func (s *Set) addTerminators(p part) error {
 }
 
 func (s *Set) mergeTerminators(rows []Terminator, total int) {
-	if s.services == nil {
-		s.services = map[string]string{}
-	}
 	s.terminators.Total = max(s.terminators.Total, total)
 	for _, t := range rows {
 		s.terminators.add(t.ID, t)
-		s.services[t.ServiceID] = t.ServiceName
 	}
 }
 
