@@ -2,42 +2,22 @@ package judge
 
 import (
 	"fmt"
-	"strings"
-	"testing"
 	"time"
 
+	"zlog/internal/base/testcase"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/logtest"
 )
 
-// A row is one case of a table. Its values are compared as they print.
-type row struct {
-	name      string
-	got, want any
-}
+type row = testcase.Row
 
-func check(t *testing.T, rows []row) {
-	t.Helper()
-	for _, r := range rows {
-		if got, want := fmt.Sprint(r.got), fmt.Sprint(r.want); got != want {
-			t.Errorf("%s:\ngot  %q\nwant %q", r.name, got, want)
-		}
-	}
-}
+var check, show = testcase.Check, testcase.Show
 
 func list[T any](items ...T) []T { return items }
 
-// show prints values with spaces between them, leaving out empty ones.
-func show(values ...any) string { return strings.Join(strings.Fields(fmt.Sprintln(values...)), " ") }
-
-func each[T any](items []T, of func(T) any) (out []any) {
-	for _, item := range items {
-		out = append(out, of(item))
-	}
-	return out
-}
+func each[T any](items []T, of func(T) any) []any { return testcase.Each(items, of) }
 
 var minute, newHistory = logtest.Minute, logtest.Build
 
