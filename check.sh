@@ -32,6 +32,10 @@ trap 'rm -rf "$scratch"' EXIT
 export XDG_CONFIG_HOME="$scratch/config" NO_COLOR=1
 # With fewer garbage collections, the compiler and the tests use less CPU time. The tests hide this setting from zlog.
 export GOGC=400
+# Compile as a release does, so that the tests run what ships and the steps share their compiled packages. The quick step
+# keeps Go's defaults, because it shares its packages with a developer's own go test.
+user_goflags=$(go env GOFLAGS)
+[ "$*" = quick ] || export CGO_ENABLED=0 GOFLAGS="$user_goflags -trimpath"
 
 # skip REASON ends the current step as skipped.
 skip() {
@@ -262,8 +266,9 @@ do_cross() {
   done
 }
 
-# Builds in two directories must be identical.
+# Builds in two directories must be identical. They get only the flags of a release, and none from this script.
 do_reproducible() {
+  export GOFLAGS=$user_goflags
   mkdir "$scratch/elsewhere"
   tar -cf - --exclude=.git --exclude=./zlog . | tar -xf - -C "$scratch/elsewhere"
   CGO_ENABLED=0 go build -trimpath -buildvcs=false -o "$scratch/a" .
