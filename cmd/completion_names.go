@@ -43,7 +43,7 @@ func (e *env) completeServices(
 	c *cobra.Command, args []string, typed string,
 ) ([]cobra.Completion, cobra.ShellCompDirective) {
 	return e.completeNames(c, args, typed, func(o *analysis.Outcome) []string {
-		return mapSlice(o.Network.ServiceSummaries(o.Result), func(s diagnosis.DialSummary) string { return s.Service })
+		return o.Network.Services()
 	}), cobra.ShellCompDirectiveNoFileComp
 }
 

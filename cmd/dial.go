@@ -26,7 +26,7 @@ func dialCommand(e *env) *cobra.Command {
 			"edge router lists supply the names of services and routers. Clocks do not need to agree.\n\n" +
 			"Without a service, list the services that were dialed. If a file or directory has the same name as the " +
 			"service, use --service.\n\n" +
-			"Exit status: 0 dials succeed, 1 dials fail, 2 unknown service, not enough data or an error.",
+			"Exit status: 0 dials succeed, 1 dials fail or may fail, 2 unknown service, not enough data or an error.",
 		Example: `  zlog dial billing client.log router-a.log ctrl1.log router-b.log host.log
   zlog dial billing events.json terminators.json
   zlog dial *.log`,
@@ -58,7 +58,7 @@ func dialCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		a.Service, a.ClipDials = service, true
+		a.Node = "" // it selects dials, which any finding may explain
 		o, err := e.analyzeWithProgress(cc.Context(), a, sources, bad)
 		if err != nil {
 			return err
@@ -68,9 +68,9 @@ func dialCommand(e *env) *cobra.Command {
 		}
 		e.warnUnobserved(o.Result)
 		if service == "" {
-			return e.listDials(outs, o)
+			return e.listDials(outs, o, in.node)
 		}
-		return e.reportDial(outs, a, o)
+		return e.reportDial(outs, o, service, in.node)
 	}
 	return c
 }
@@ -80,14 +80,13 @@ func pathExists(path string) bool {
 	return err == nil || path == "-"
 }
 
-// listDials lists the services that were dialed.
-func (e *env) listDials(outs []output, o *analysis.Outcome) error {
-	services := o.Network.ServiceSummaries(o.Result)
-	isFailing := func(s diagnosis.DialSummary) bool { return s.IncidentFailures > 0 || s.Outdated }
+// listDials lists the services that were dialed, by one client or by any if node is "".
+func (e *env) listDials(outs []output, o *analysis.Outcome, node string) error {
+	services := o.DialedServices(node)
 	switch {
 	case o.ReadFailed || len(services) == 0:
 		e.exitCode = exitError
-	case slices.ContainsFunc(services, isFailing):
+	case slices.ContainsFunc(services, diagnosis.DialSummary.NeedsAttention):
 		e.exitCode = exitFound
 	}
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
@@ -97,17 +96,12 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 }
 
 // reportDial reports on the dials of one service.
-func (e *env) reportDial(outs []output, a *analysis.Analyzer, o *analysis.Outcome) error {
-	d := o.Network.ServiceReport(a.Service, o.Result)
-	for i := range d.Changed {
-		if sig := a.Rules.Signature(d.Changed[i].Signature); sig != nil && d.Changed[i].Label == "" {
-			d.Changed[i].Label = sig.Title
-		}
-	}
+func (e *env) reportDial(outs []output, o *analysis.Outcome, service, node string) error {
+	d := o.DialReport(service, node)
 	switch {
-	case o.ReadFailed || d.Unknown || d.Step == "" && d.Diagnosis == nil && d.Incident == nil:
+	case o.ReadFailed || d.Status == diagnosis.NoDials:
 		e.exitCode = exitError
-	case d.Step != diagnosis.StepNone:
+	case d.NeedsAttention() || d.Status == diagnosis.DialsBlocked: // whoever asks expects the client to have access
 		e.exitCode = exitFound
 	}
 	return e.writeJSONOrText(outs, d, func() error { return report.Dial(e.out, d, o.Result, e.textOptions()) })

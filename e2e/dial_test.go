@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -347,5 +348,71 @@ func TestDial_ResolvedOutageWithoutSuccessIsNoRecovery(t *testing.T) {
 	}
 	if code, out, _ := runZlog(t, "", "dial", "billing", dir); code != 1 || !strings.HasPrefix(out, "●") {
 		t.Errorf("exit status %d:\n%s", code, out)
+	}
+}
+
+// The list, the report on one service and their exit statuses show one state, and asking changes no finding.
+func TestDial_ViewsShowOneState(t *testing.T) {
+	t.Parallel()
+	repeat := func(log, level, msg string) func(dialLogs) {
+		return func(logs dialLogs) {
+			for i := range 20 {
+				logs[log] += cLine(secondsAfterEight(30*i), level, msg)
+			}
+		}
+	}
+	const arrival = "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection"
+	const limit = "failed to allocate tcp pcb - TCP connection limit is 512"
+	type change = func(dialLogs)
+	for name, c := range map[string]struct {
+		changes []change
+		status  diagnosis.DialStatus
+		symbol  string
+		code    int
+	}{
+		"an outage": {[]change{func(l dialLogs) { l.failDials("service sv1 has no terminators") }}, diagnosis.DialsFail, "✘", 1},
+		"one failed dial": {[]change{func(l dialLogs) {
+			l["host.log"] += cLine("08:00:00", "ERROR", "hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: connection refused") +
+				cLine("08:30:00", "INFO", "still running")
+		}}, diagnosis.DialsUnconfirmed, "?", 1},
+		"dials succeed without a controller": {[]change{
+			repeat("client.log", "WARN", "ztx[a.json] failed to connect to controller due to ziti controller is not available"),
+			repeat("host.log", "INFO", arrival),
+		}, diagnosis.DialsSucceed, "✔", 0},
+		"the client drops connections": {
+			[]change{repeat("client.log", "ERROR", limit), repeat("host.log", "INFO", arrival)}, diagnosis.DialsAtRisk, "?", 1,
+		},
+		"and none has arrived since": {[]change{repeat("client.log", "ERROR", limit)}, diagnosis.DialsOutdated, "?", 1},
+	} {
+		logs := workingNetwork()
+		for _, change := range c.changes {
+			change(logs)
+		}
+		dir := logs.write(t, "")
+		for _, args := range [][]string{{"dial", dir}, {"dial", "billing", dir}, {"dial", "billing", dir, "--node", "anna"}} {
+			if code, out, _ := runZlog(t, "", args...); code != c.code || !strings.HasPrefix(out, c.symbol) {
+				t.Errorf("%s: %v: exit status %d, want %d and %s:\n%s", name, args, code, c.code, c.symbol, out)
+			}
+		}
+		_, d := runJSON[diagnosis.Dial](t, "dial", "billing", dir)
+		if d.Status != c.status || d.Failed > 0 && d.Diagnosis == nil {
+			t.Errorf("%s: status %s, want %s; diagnosis %v", name, d.Status, c.status, d.Diagnosis)
+		}
+	}
+}
+
+func TestDial_FiltersSelectDialsButKeepTheImpact(t *testing.T) {
+	t.Parallel()
+	logs := workingNetwork()
+	for i := range 20 {
+		logs["host.log"] += cLine(secondsAfterEight(30*i), "ERROR",
+			fmt.Sprintf("hosted_service[billing] client[u%d]: connect to 10.1.1.5:5432 failed: connection refused", i%4))
+	}
+	dir := logs.write(t, "")
+	for want, filter := range map[int][]string{20: nil, 5: {"--node", "u1"}, 10: {"--since", "2026-04-02T08:05:00Z"}} {
+		_, d := runJSON[diagnosis.Dial](t, append([]string{"dial", "billing", dir}, filter...)...)
+		if all, _ := cmp.Or(d.Incident, d.Diagnosis).DialsOf("billing"); d.IncidentFailures != want || all.Failed != 20 {
+			t.Errorf("%v: %d of the incident's %d failed dials, want %d of 20", filter, d.IncidentFailures, all.Failed, want)
+		}
 	}
 }

@@ -93,7 +93,10 @@ func (m *Model) dialItems(s *diagnosis.Subject, runs []diagnosis.DialRun) (items
 	for _, run := range runs {
 		text := plural(run.Dials, "dial")
 		if run.Failed {
-			failed += run.Dials
+			failed, succeeded = failed+run.Dials, succeeded+run.Succeeded
+			if run.Succeeded > 0 {
+				text = textutil.Thousands(run.Dials) + " of " + plural(run.Dials+run.Succeeded, "dial")
+			}
 			text = m.symbols.critical + " " + text + " failed"
 		} else {
 			succeeded += run.Dials

@@ -25,12 +25,25 @@ var dialFailureLocations = map[string]string{
 	"server":         "at the backend server",
 }
 
+// dialMarks has the symbol of a service in every view.
+var dialMarks = map[diagnosis.DialStatus]summary.Status{
+	diagnosis.DialsSucceed:     summary.StatusHealthy,
+	diagnosis.DialsRecovered:   summary.StatusHealthy,
+	diagnosis.DialsFail:        summary.StatusProblem,
+	diagnosis.DialsResolved:    summary.StatusResolved,
+	diagnosis.DialsUnconfirmed: summary.StatusInconclusive,
+	diagnosis.DialsOutdated:    summary.StatusInconclusive,
+	diagnosis.DialsAtRisk:      summary.StatusInconclusive,
+	diagnosis.DialsBlocked:     summary.StatusInconclusive,
+	diagnosis.NoDials:          summary.StatusInconclusive,
+}
+
 const changesTitle = "Changes before the first failure"
 
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
-	mark, head := t.dialHeadline(d)
+	mark, head := dialMarks[d.Status], t.dialHeadline(d)
 	status := t.dialStatus(d)
 	if o.Quiet {
 		t.quietHeadline(mark, head, status)
@@ -42,8 +55,12 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	var steps []diagnosis.Step
 	stepsTitle := "Next steps"
 	var a *summary.Answer
+	path := d.Path
 	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
 		a = summary.ForFinding(r, f)
+		if d.Incident != nil {
+			path = PathToFault(r, f, path)
+		}
 		if d.Resolved {
 			stepsTitle = summary.StepsTitle(f)
 		}
@@ -56,6 +73,11 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		case d.Outdated:
 			why = fmt.Sprintf("That dial succeeded, but an outage began at %s: %s %s", t.dialTime(f.From),
 				summary.EnsurePeriod(summary.Title(f)), a.Explanation)
+		case d.Status == diagnosis.DialsAtRisk:
+			why = fmt.Sprintf("An outage began at %s: %s %s", t.dialTime(f.From),
+				summary.EnsurePeriod(summary.Title(f)), a.Explanation)
+		case d.Status == diagnosis.DialsUnconfirmed:
+			why = a.Explanation + " These failures are too few, too brief or too old to be reported as an outage."
 		case strings.Contains(a.Explanation, why):
 			why = a.Explanation
 		default:
@@ -63,7 +85,9 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		}
 	}
 	t.paragraph(strings.TrimSpace(why + " " + t.otherDials(d)))
-	t.dialPath(d.Path)
+	if d.Status != diagnosis.DialsAtRisk { // the path is that of the dials that succeeded
+		t.dialPath(path)
+	}
 	changes := linesNotIn(d.Changed, d.Evidence)
 	if o.Verbose && a != nil { // the evidence can be long, so it comes last
 		t.stepList(stepsTitle, steps)
@@ -80,7 +104,8 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		t.dialEvidence(changesTitle, changes, status, "")
 		t.stepList(stepsTitle, steps)
 	}
-	if len(d.Missing) > 0 && !d.Unknown && (d.Incident == nil || !d.Incident.HasInferredPlace()) {
+	isExplained := d.Incident != nil && (d.Incident.HasInferredPlace() || d.IncidentFailures == 0)
+	if len(d.Missing) > 0 && !d.Unknown && !isExplained {
 		t.blank()
 		for _, missing := range d.Missing {
 			t.wrapped(indentBy(0), "Missing: "+missing+".", plain)
@@ -89,43 +114,37 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	return t.flushWithSources(w)
 }
 
-func (t *textReport) dialHeadline(d *diagnosis.Dial) (summary.Status, string) {
-	row, from := d.Summary(), ""
+func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
+	subject := "to service " + d.Service
 	if d.Client != "" {
-		from = " from " + d.Client
+		subject = "from " + d.Client + " " + subject
 	}
+	f := cmp.Or(d.Incident, d.Diagnosis)
 	switch {
 	case d.Suggestion != "":
-		return summary.StatusInconclusive, fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
+		return fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
 	case d.Unknown:
-		return summary.StatusInconclusive, fmt.Sprintf("Service %q does not appear in these logs", d.Service)
-	case d.Outdated:
-		return summary.StatusInconclusive,
-			fmt.Sprintf("No dial%s to service %s since %s", from, d.Service, t.dialTime(d.LastAttempt))
-	case d.Step == diagnosis.StepNone && !row.IsRecent(t.r):
-		return summary.StatusHealthy, fmt.Sprintf("The last dial%s to service %s succeeded", from, d.Service)
-	case d.Step == diagnosis.StepNone && d.Failed == 0:
-		return summary.StatusHealthy, fmt.Sprintf("Dials%s to service %s succeed", from, d.Service)
-	case d.Step == diagnosis.StepNone:
-		return summary.StatusHealthy, fmt.Sprintf("Dials%s to service %s have recovered", from, d.Service)
-	case d.Resolved:
-		return summary.StatusResolved, summary.Title(cmp.Or(d.Incident, d.Diagnosis))
-	case d.Incident != nil:
-		return summary.StatusProblem, summary.Title(d.Incident)
-	case d.Why == "not-caught":
-		client := cmp.Or(d.Steps[0].Node, "the client")
-		return summary.StatusInconclusive,
-			fmt.Sprintf("The logs show no dials from %s to service %s", client, d.Service)
-	case d.Diagnosis != nil:
-		return summary.StatusProblem, cmp.Or(d.Diagnosis.Headline, d.Diagnosis.Title)
-	case d.Step != "":
-		return summary.StatusProblem,
-			fmt.Sprintf("Dials to service %s fail %s", d.Service, dialFailureLocations[d.Step])
-	case d.IncidentFailures > 0:
-		return summary.StatusInconclusive,
-			fmt.Sprintf("Dials to service %s fail, but these logs do not show why", d.Service)
+		return fmt.Sprintf("Service %q does not appear in these logs", d.Service)
+	case d.Status == diagnosis.NoDials, d.Why == "not-caught":
+		return "The logs show no dials " + subject
+	case d.Status == diagnosis.DialsOutdated:
+		return "No dial " + subject + " since " + t.dialTime(d.LastAttempt)
+	case d.Status == diagnosis.DialsAtRisk:
+		return "The logged dials " + subject + " succeed, but others may fail"
+	case dialMarks[d.Status] == summary.StatusHealthy && !d.IsRecent(t.r):
+		return "The last dial " + subject + " succeeded"
+	case d.Status == diagnosis.DialsSucceed:
+		return "Dials " + subject + " succeed"
+	case d.Status == diagnosis.DialsRecovered:
+		return "Dials " + subject + " have recovered"
+	case d.Status == diagnosis.DialsBlocked && d.Step == "client-login":
+		return d.Blocked + " is not authenticated, so it cannot dial service " + d.Service
+	case d.Status == diagnosis.DialsUnconfirmed:
+		return strings.TrimSpace("The last dial " + subject + " failed " + dialFailureLocations[d.Step])
+	case f != nil:
+		return summary.Title(f)
 	}
-	return summary.StatusInconclusive, fmt.Sprintf("The logs show no current dial failures for service %s", d.Service)
+	return "Dials " + subject + " fail " + dialFailureLocations[d.Step]
 }
 
 // dialTime formats the time of a dial, with the date if the logs have one.
@@ -145,7 +164,7 @@ func (t *textReport) otherDials(d *diagnosis.Dial) (text string) {
 	default:
 		text = "Another client last dialed it successfully at " + t.dialTime(d.Others.At) + ". "
 	}
-	if d.Failed == 0 && !d.Unknown {
+	if d.Failed == 0 && !d.Unknown && d.Incident == nil {
 		text += untracedNote(d.UntracedDials)
 	}
 	return text
@@ -166,17 +185,20 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	}
 	f := cmp.Or(d.Incident, d.Diagnosis)
 	var parts []string
-	switch row := d.Summary(); {
+	switch {
 	case d.Resolved, d.Incident != nil && d.IncidentFailures == 0:
 		parts = append(parts, t.cite.Clock.When(f))
 	case d.Failed > 0, d.Dials > 0 && f == nil:
-		parts = append(parts, t.dialCounts(&row))
+		parts = append(parts, t.dialCounts(&d.DialSummary))
 	}
 	if summary.HasDate(d.LastAttempt) && !d.Outdated && (f == nil || d.Client != "") {
 		parts = append(parts, "last dial "+t.dialTime(d.LastAttempt))
 	}
 	if f != nil {
-		parts = append(append([]string{string(f.Severity)}, parts...), f.ID)
+		if d.Status != diagnosis.DialsUnconfirmed && d.Status != diagnosis.DialsBlocked { // they are no findings
+			parts = append([]string{string(f.Severity)}, parts...)
+		}
+		parts = append(parts, f.Label())
 	}
 	return strings.Join(parts, " · ")
 }
@@ -186,17 +208,13 @@ func (t *textReport) dialCounts(s *diagnosis.DialSummary) string {
 	dials := textutil.Count(s.Dials, "dial", "dials")
 	switch {
 	case s.IncidentFailures > 0:
-		tally := diagnosis.DialTally{Failed: s.IncidentFailures}
-		if s.HasTotal {
-			tally.Dials = s.IncidentDials
-		}
 		if s.Resolved {
-			return tally.Phrase() + " failed earlier"
+			return s.Tally.Phrase() + " failed earlier"
 		}
-		if !summary.HasDate(s.First) {
-			return tally.Phrase() + " failed"
+		if !summary.HasDate(s.Tally.First) {
+			return s.Tally.Phrase() + " failed"
 		}
-		return tally.Phrase() + " failed since " + t.dialTime(s.First)
+		return s.Tally.Phrase() + " failed since " + t.dialTime(s.Tally.First)
 	case s.Failed > 0:
 		return textutil.Thousands(s.Failed) + " of " + dials + " failed earlier"
 	case s.UntracedDials > 0:
@@ -242,42 +260,24 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	p := newTextReport(r, o)
 	const maxNameWidth = 40
 	width := 0
-	var failing []string
 	for _, s := range services {
 		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
-		if s.IncidentFailures > 0 && !s.Resolved || s.Outdated {
-			failing = append(failing, s.Service)
-		}
 	}
 	if o.Quiet {
-		mark, head := dialedServicesHeadline(services, failing)
+		mark, head := dialedServicesHeadline(services)
 		p.quietHeadline(mark, head, "")
 		return p.flush(w, o)
 	}
 	for _, s := range services {
-		status, outcome := summary.StatusHealthy, p.dialCounts(&s)
-		switch {
-		case s.Outdated:
-			status, outcome = summary.StatusInconclusive, "not dialed since an outage began"
-		case s.Resolved:
-			status, outcome = summary.StatusResolved, outcome+"; no later success is logged"
-		case s.IncidentFailures > 0:
-			status, outcome = summary.StatusProblem, strings.TrimSuffix(outcome+", "+dialFailureLocations[s.Step], ", ")
-		case s.Failed > 0:
-			outcome += "; recovered"
-		}
-		if s.Outdated || !s.IsRecent(r) && s.IncidentFailures == 0 {
-			outcome += "; last dial " + p.dialTime(s.LastAttempt)
-		}
-		mark := statusSymbols[status]
+		mark := statusSymbols[dialMarks[s.Status]]
 		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
-		p.wrapped(span{mark.text + name + "  ", mark.style}, outcome, plain)
+		p.wrapped(span{mark.text + name + "  ", mark.style}, p.dialRow(&s), plain)
 	}
 	if len(services) > 0 && services[0].UntracedDials > 0 {
 		p.blank()
 		p.wrapped(indentBy(0), untracedNote(services[0].UntracedDials), plain)
 	}
-	if len(failing) > 0 {
+	if slices.ContainsFunc(services, diagnosis.DialSummary.NeedsAttention) {
 		p.blank()
 		p.wrapped(indentBy(0), `Run "zlog dial SERVICE PATH..." for the cause and next steps.`, dim)
 	}
@@ -288,20 +288,59 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	return p.flushWithSources(w)
 }
 
+// dialRow says how a service is, for the list of services.
+func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
+	counts := t.dialCounts(s)
+	switch {
+	case s.Outdated:
+		return "not dialed since an outage began; last dial " + t.dialTime(s.LastAttempt)
+	case s.Resolved:
+		return counts + "; no later success is logged"
+	case s.IncidentFailures > 0:
+		return strings.TrimSuffix(counts+", "+dialFailureLocations[s.Step], ", ")
+	case s.Blocked != "" && s.Step == "intercept":
+		counts += "; " + s.Blocked + " has no access to it"
+	case s.Blocked != "":
+		counts += "; " + s.Blocked + " is not authenticated"
+	case s.Status == diagnosis.DialsAtRisk:
+		counts = textutil.Count(s.Dials-s.Failed, "dial", "dials") + " succeeded, but an outage may affect others"
+	case s.Status == diagnosis.DialsRecovered:
+		counts += "; recovered"
+	}
+	if !s.IsRecent(t.r) {
+		counts += "; last dial " + t.dialTime(s.LastAttempt)
+	}
+	return counts
+}
+
 const noDialsHeadline = "The logs show no dials"
 
-func dialedServicesHeadline(services []diagnosis.DialSummary, failing []string) (summary.Status, string) {
+// dialedServicesHeadline sums up the list of services in one line, with the most serious symbol among them.
+func dialedServicesHeadline(services []diagnosis.DialSummary) (summary.Status, string) {
 	const maxNamed = 3
-	dialed := len(services)
-	switch {
-	case dialed == 0:
-		return summary.StatusInconclusive, noDialsHeadline
-	case len(failing) == 0 && slices.ContainsFunc(services, func(s diagnosis.DialSummary) bool { return s.Resolved }):
-		return summary.StatusResolved, "Dials failed earlier, and no later success is logged"
-	case len(failing) == 0:
-		return summary.StatusHealthy, "Dials to " + textutil.Count(dialed, "service", "services") + " succeed"
-	case len(failing) > maxNamed:
-		return summary.StatusProblem, fmt.Sprintf("Dials to %d of %d services fail", len(failing), dialed)
+	for _, worst := range []struct {
+		mark summary.Status
+		says string
+	}{
+		{summary.StatusProblem, "fail"},
+		{summary.StatusInconclusive, "may fail"},
+		{summary.StatusResolved, "failed earlier, and no later success is logged"},
+	} {
+		var names []string
+		for _, s := range services {
+			if dialMarks[s.Status] == worst.mark {
+				names = append(names, s.Service)
+			}
+		}
+		if len(names) > maxNamed {
+			names = []string{fmt.Sprintf("%d of %d services", len(names), len(services))}
+		}
+		if len(names) > 0 {
+			return worst.mark, "Dials to " + textutil.And(names) + " " + worst.says
+		}
 	}
-	return summary.StatusProblem, "Dials to " + textutil.And(failing) + " fail"
+	if len(services) == 0 {
+		return summary.StatusInconclusive, noDialsHeadline
+	}
+	return summary.StatusHealthy, "Dials to " + textutil.Count(len(services), "service", "services") + " succeed"
 }

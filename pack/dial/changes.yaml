@@ -80,16 +80,20 @@ signatures:
       no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]']
 
   - id: dial-service-named
-    title: Controller named the service of a failed circuit
+    title: Controller logged a service's name and ID
     category: dial
     severity: info
     effect: dial-name
-    when: [{msg: {is: '{quote:route-attempt-failed}'}, serviceName: {exists: true}}]
-    capture: {service: serviceName, service-id: serviceId}
+    when:
+      - {msg: {is: '{quote:route-attempt-failed}'}, serviceName: {exists: true}}
+      - {msg: {is: '{quote:controller-refused-request}'}, service: {exists: true}, serviceId: {exists: true}} # a failed bind
+    capture: {service: [serviceName, service], service-id: serviceId}
     harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: This line has the name of a service that most other lines give only by ID.
     samples:
-      match: ['{"level":"warning","msg":"route attempt for circuit failed","serviceId":"sv1","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}']
+      match:
+        - '{"level":"warning","msg":"route attempt for circuit failed","serviceId":"sv1","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"error":"invalid session","level":"error","msg":"responded with error","service":"billing","serviceId":"sv1","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"level":"warning","msg":"route attempt for circuit failed","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-named

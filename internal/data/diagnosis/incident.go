@@ -32,6 +32,10 @@ type Impact struct {
 	Dials []DialTally `json:"dials,omitempty"` // for each of Services with failed dials in the logs
 	// UntracedDials counts the other failed dials, whose lines name no service.
 	UntracedDials int `json:"untraced_dials,omitempty"`
+
+	FailsDials bool `json:"-"` // dials are among the operations that fail, whether or not the logs count them
+	// FailedAtOnset is set if dials kept working, except in the first minute.
+	FailedAtOnset bool `json:"-"`
 }
 
 // A DialTally counts the dials during an incident whose lines name one service. There may have been more.

@@ -44,12 +44,13 @@ func (s *Subject) Compact() {
 
 // A DialRun is a sequence of dials that all succeeded or all failed.
 type DialRun struct {
-	From, To time.Time
-	Dials    int
-	Failed   bool
-	Services []string
-	Source   string // the most telling line of a failure
-	Line     int
+	From, To  time.Time
+	Dials     int
+	Failed    bool
+	Succeeded int // the other dials among failed ones
+	Services  []string
+	Source    string // the most telling line of a failure
+	Line      int
 }
 
 // Concerns reports whether a subject logged d, is at fault in its incident or is affected by it. A service and a node

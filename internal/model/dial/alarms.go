@@ -8,8 +8,8 @@ import (
 )
 
 // alarms decides whether the dials of a service that are failing at the end of the logs are an outage. A failed dial
-// usually succeeds when it is retried, so failures that no row applies to are traced only if the user asks about that
-// service. The table health.alarms still judges their lines.
+// usually succeeds when it is retried, so failures that no row applies to are traced only by "zlog
+// dial". The table health.alarms still judges their lines.
 var alarms = table.New([]table.Row[inquiry, bool]{
 	// Circuit events report NO_TERMINATORS at 09:00:00, 09:00:10 and 09:00:20.
 	{Name: "circuits-keep-failing", Says: "Circuit events show that the last three circuits failed with one cause.",

@@ -15,30 +15,30 @@ const (
 	maxListedServices = 10
 )
 
-// ServiceReport returns the answer of "zlog dial" for a service, given by name or ID. r is the diagnosis of the same
-// input.
-func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.Dial {
-	d, resolved := n.analyzeWithResult(service, r)
+// Report returns the answer of "zlog dial" for the service of a state.
+func (n *Network) Report(state *ServiceState) *diagnosis.Dial {
+	d := state.Trace
 	suggestion, known := n.suggestOrResetIfUnknown(d)
 	out := &diagnosis.Dial{
-		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.Services.IDOf[d.Service],
-		Unknown: !known, Suggestion: suggestion, Resolved: resolved,
-		Dials: d.Dials, Failed: d.Failed, Others: n.others[d.Service], UntracedDials: n.countUnnamedFailures(),
-		Step: d.Step, Why: d.Why, Affected: d.scope, Path: n.path(d),
+		Schema: diagnosis.DialSchema, DialSummary: n.Summary(state), ServiceID: n.names.Services.IDOf[d.Service],
+		Unknown: !known, Suggestion: suggestion, Why: d.Why, Affected: d.scope, Path: n.path(d),
 		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: n.PrecedingChanges(d),
+	}
+	if !known {
+		out.Status = diagnosis.NoDials
 	}
 	for _, m := range d.evidence() {
 		out.Evidence = append(out.Evidence, n.evidence(m))
 	}
-	for _, o := range d.all {
-		out.First.Time = cmp.Or(out.First.Time, o.firstTime())
-		out.Last.Time = event.Later(out.Last.Time, o.lastTime())
-	}
-	if out.LastAttempt = out.Last; len(d.failing) > 0 {
-		out.Count(n.currentTally(d))
+	out.First, out.Last, out.Among = state.Tally.First, state.Tally.Last, out.IncidentDials
+	if out.IncidentFailures == 0 {
+		for _, o := range d.all {
+			out.First.Time = cmp.Or(out.First.Time, o.firstTime())
+		}
+		out.Last = out.LastAttempt
 	}
 	if n.onlyClient != nil {
-		out.Client = n.onlyClient.Name
+		out.Client, out.Others = n.onlyClient.Name, n.others.lastOutcome(d.Service)
 	}
 	nodes := n.nodesByStep(d)
 	for _, step := range Steps {
@@ -49,10 +49,37 @@ func (n *Network) ServiceReport(service string, r *diagnosis.Result) *diagnosis.
 		}
 		out.Steps = append(out.Steps, s)
 	}
-	if suggestion == "" {
-		out.Explain(r)
+	if known {
+		out.Incident = state.Incident
 	}
 	return out
+}
+
+// Summary returns the row of a state in the list of services.
+func (n *Network) Summary(state *ServiceState) diagnosis.DialSummary {
+	d, tally := state.Trace, state.Tally
+	row := diagnosis.DialSummary{
+		Service: d.Service, Status: state.Status, Dials: d.Dials, Failed: d.Failed, Step: d.Step,
+		IncidentFailures: tally.Failed, IncidentDials: max(tally.Dials, tally.Failed), Tally: tally,
+		Resolved: state.Status == diagnosis.DialsResolved, Outdated: state.Status == diagnosis.DialsOutdated,
+		LastAttempt: diagnosis.Time{Time: d.lastAttempt()}, UntracedDials: n.unnamedFailures(),
+	}
+	if d.client != nil && d.isBlocked() {
+		row.Blocked = d.client.node.Label()
+	}
+	return row
+}
+
+// lastOutcome returns whether the dials of a service last failed, and since when. It returns nil if there are none.
+func (n *Network) lastOutcome(service string) *diagnosis.DialState {
+	switch p := n.lastPeriod(service); {
+	case p.Last.IsZero():
+		return nil
+	case p.endsFailing():
+		return &diagnosis.DialState{Failing: true, At: diagnosis.Time{Time: p.From}}
+	default:
+		return &diagnosis.DialState{At: diagnosis.Time{Time: p.Last}}
+	}
 }
 
 // countUnnamedFailures counts the failed dials of clients whose service no log names.
@@ -64,7 +91,11 @@ func (n *Network) countUnnamedFailures() int {
 // PrecedingChanges returns the last changes before the dials of d began to fail.
 func (n *Network) PrecedingChanges(d *Dial) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
-	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
+	// A connection that goes down is a symptom.
+	changes := slices.DeleteFunc(slices.Clone(d.changes), func(c *change) bool {
+		return c.match.Capture("connection-type") != "" && c.match.Capture("state") == "down"
+	})
+	for _, c := range changes[max(0, len(changes)-maxEvidence):] {
 		e := n.evidence(c.match)
 		e.Label = c.description
 		out = append(out, e)
@@ -94,40 +125,6 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 		d.scope = "The logs mention " + textutil.And(services) + "."
 	}
 	return suggestion, false
-}
-
-// analyzeWithResult analyzes a service so that the answer agrees with the diagnosis r. If r has no current outage of
-// the service, a later success of any client shows the recovery, because many clients do not dial again. If there is no
-// such success, the failures keep their analysis, and resolved says whether r found that their outage ended.
-func (n *Network) analyzeWithResult(service string, r *diagnosis.Result) (d *Dial, resolved bool) {
-	d = n.AnalyzeService(service)
-	if len(d.failing) == 0 || r.CurrentOutage(d.Service) != nil {
-		return d, false
-	}
-	past, failure := r.ResolvedOutage(d.Service), d.lastFailure()
-	last := failure.lastTime()
-	until := last.Add(1)
-	if past != nil {
-		until = past.Until.Add(routerWait)
-	}
-	// If the clocks cannot be compared, the failure's own log must show that it is old.
-	isOld := failure.log.node.Last.Sub(last) > maxIncidentAge
-	follows := func(o *observation) bool {
-		return (isOld || failure.isComparableWith(o.log)) && o.lastTime().After(event.Earlier(last, until))
-	}
-	if !last.IsZero() && slices.ContainsFunc(d.successes, follows) {
-		return n.analyzeSince(service, until), false
-	}
-	return d, past != nil && !last.IsZero() && last.Before(until)
-}
-
-// ServiceSummaries returns a row for each service that was dialed. r is the result of the same input.
-func (n *Network) ServiceSummaries(r *diagnosis.Result) []diagnosis.DialSummary {
-	out := []diagnosis.DialSummary{}
-	for _, service := range textutil.SortedKeys(n.byService) {
-		out = append(out, n.ServiceReport(service, r).Summary())
-	}
-	return out
 }
 
 // evidence converts a line to its form in the report.
@@ -208,7 +205,7 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 		switch o.loggedBy {
 		case "client":
 			set("intercept", o.log.node.Label())
-			set("ingress-router", o.log.ingress)
+			set("ingress-router", o.log.onlyRouter())
 		case "host", "server":
 			set("host", o.log.node.Label())
 			set("server", o.server)
@@ -271,6 +268,9 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 	}
 	return hops
 }
+
+// Services returns the services that were dialed, in order of name.
+func (n *Network) Services() []string { return textutil.SortedKeys(n.byService) }
 
 // HasDials reports whether the logs show a dial of a service.
 func (n *Network) HasDials(service string) bool { return len(n.outcomes(service)) > 0 }

@@ -11,9 +11,9 @@ import (
 )
 
 // currentFailures returns the failures of one service that belong to its outage at the end of the logs. Those come
-// after the last success of their client, after the time resolved, and after the last new terminator if they found
-// none. Isolated bursts are left out, unless there is nothing else.
-func (n *Network) currentFailures(failures, successes []*observation, resolved time.Time) []*observation {
+// after the last success of their client, and after the last new terminator if they found none.
+// Isolated bursts are left out, unless there is nothing else.
+func (n *Network) currentFailures(failures, successes []*observation) []*observation {
 	type key struct {
 		client string // "" is any client
 		clock  *nodes.Node
@@ -28,7 +28,7 @@ func (n *Network) currentFailures(failures, successes []*observation, resolved t
 	hosted := n.lastHostedBefore(failures)
 	var since []*observation
 	for _, o := range failures {
-		from := event.Later(lastSuccess[key{o.route().client, o.log.ownClock()}], resolved)
+		from := lastSuccess[key{o.route().client, o.log.ownClock()}]
 		if isServiceWide(o.reason) && !o.log.node.IsUnplaced {
 			from = event.Later(from, hosted)
 		}

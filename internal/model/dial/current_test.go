@@ -85,7 +85,7 @@ func TestAnalyzeService_RouterServesManyUsers(t *testing.T) {
 func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
 	for want, minutes := range [][]int{{0, 1, 40}, {0, 20, 40}} {
 		n := newNetwork(endingAt(at("08:45:00"), failedDials("controller", "host nobody-hosts", "service wiki", minutes...))...)
-		if got := len(n.Conclude("").Facts); got != want {
+		if got := len(n.Conclude().Facts); got != want {
 			t.Errorf("failures at %v: %d facts, want %d", minutes, got, want)
 		}
 	}

@@ -43,18 +43,20 @@ type Dial struct {
 	captures    map[string]string // values for the diagnosis, in addition to the captures of decisive
 }
 
-// AnalyzeService analyzes the dials of a service, given by name or ID.
-func (n *Network) AnalyzeService(service string) *Dial { return n.analyzeSince(service, time.Time{}) }
+// AnalyzeService traces the dials of a service, given by name or ID, that fail at the end of the logs.
+func (n *Network) AnalyzeService(service string) *Dial {
+	d, failures := n.newDial(service)
+	n.trace(d, n.currentFailures(failures, d.successes))
+	return d
+}
 
-// analyzeSince is AnalyzeService for a service whose failures before the time since are known to be over.
-func (n *Network) analyzeSince(service string, since time.Time) *Dial {
-	d := &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
+// newDial returns the dials of a service before they are traced, and all of their failures.
+func (n *Network) newDial(service string) (d *Dial, failures []*observation) {
+	d = &Dial{Service: n.names.Services.Name(service), captures: map[string]string{}}
 	d.all = n.byService[d.Service]
-	var failures []*observation
-	overruled := supersededObservations(d.all)
 	for _, o := range d.all {
 		switch {
-		case overruled[o]:
+		case o.superseded:
 		case o.ok:
 			d.successes = append(d.successes, o)
 		default:
@@ -63,13 +65,16 @@ func (n *Network) analyzeSince(service string, since time.Time) *Dial {
 	}
 	d.Failed = countDials(failures)
 	d.Dials = d.Failed + countDials(d.successes)
-	d.failing = n.currentFailures(failures, d.successes, since)
-	if len(d.failing) == 0 {
+	return d, failures
+}
+
+// trace finds the step at which some of the dials of d fail or, if there are none, what keeps a client from dialing.
+func (n *Network) trace(d *Dial, failing []*observation) {
+	if d.failing = failing; len(failing) == 0 {
 		n.classifyWithoutFailures(d)
-		return d
+	} else {
+		n.classifyFailures(d)
 	}
-	n.classifyFailures(d)
-	return d
 }
 
 // AnalyzeAllServices analyzes every service that was dialed, in order of name.
@@ -92,84 +97,6 @@ func (n *Network) knownServices() []string {
 	}
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
-}
-
-// vantagePoint returns the kind of log in which an observation was made, such as the client's or the controller's.
-// Circuit events repeat the controller's log, so they count as a separate vantage point.
-func (o *observation) vantagePoint() string {
-	if o.isEvent {
-		return "events"
-	}
-	return o.loggedBy
-}
-
-// countDials returns the number of dials behind some observations. Each kind of log (client, router, controller) sees
-// some or all of the dials, so the highest of their counts is the best. A hosting tunneler also sees every retry of a
-// failed dial, so its failures count only if no other log shows any.
-func countDials(observations []*observation) int {
-	counts, accepted := map[string]int{}, 0
-	seen := map[sighting]bool{}
-	for _, o := range observations {
-		if o.circuit != 0 {
-			key := sighting{place: o.vantagePoint(), circuit: o.circuit}
-			if seen[key] {
-				continue
-			}
-			seen[key] = true
-		}
-		if o.ok && o.loggedBy == "host" {
-			accepted += o.dials
-		}
-		counts[o.vantagePoint()] += o.dials
-	}
-	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
-		counts["egress-router"], accepted)
-	if n == 0 {
-		return max(counts["host"], counts["server"])
-	}
-	return n
-}
-
-// supersededObservations returns the observations that do not show the final outcome of their dial: failed attempts
-// whose retry succeeded, and lines that report progress for a dial that then failed. The observations of each log must
-// be in order.
-func supersededObservations(observations []*observation) map[*observation]bool {
-	if !slices.ContainsFunc(observations, func(o *observation) bool { return !o.ok }) {
-		return nil
-	}
-	established := map[uint64]bool{}
-	failed := map[uint64]bool{}
-	for _, o := range observations {
-		switch {
-		case o.circuit == 0:
-		case !o.ok:
-			failed[o.circuit] = true
-		case stepIndex(o.loggedBy) <= stepIndex("controller"): // these steps log a success only for a complete circuit
-			established[o.circuit] = true
-		}
-	}
-	type caller struct {
-		in              *processLog
-		service, client string
-	}
-	out := map[*observation]bool{}
-	unpaired := map[caller][]*observation{} // the later failures that no arrival has matched, the earliest last
-	for _, o := range slices.Backward(observations) {
-		if o.refuted || failed[o.circuit] && o.ok != established[o.circuit] {
-			out[o] = true
-		}
-		if o.loggedBy == "host" && !o.folded { // a host logs no circuit IDs
-			c := caller{o.log, o.service, o.client}
-			switch later := unpaired[c]; {
-			case !o.ok:
-				unpaired[c] = append(later, o)
-			case len(later) > 0 && later[len(later)-1].time.Sub(o.time) < routerWait:
-				out[o] = true
-				unpaired[c] = later[:len(later)-1]
-			}
-		}
-	}
-	return out
 }
 
 // lastTime returns the time of the last dial that an observation stands for, on the common clock.
@@ -279,7 +206,7 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 			routerLogRequest(n.routers.Name(last.capture("egress")), "the terminating router"),
 		)
 	default:
-		router := routerLogRequest(last.log.ingress, "the client's edge router")
+		router := routerLogRequest(last.log.onlyRouter(), "the client's edge router")
 		d.Missing = append(d.Missing, router+", at the time of the dial")
 		if !slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool { return l.steps["controller"] }) {
 			d.Missing = append(d.Missing, "the log from each controller")
@@ -322,79 +249,6 @@ func (n *Network) firstHostLog(service string) *processLog {
 	return nil
 }
 
-// classifyWithoutFailures sets the step of d for a service without current failures. Either the service works, or its
-// dials never leave the client.
-func (n *Network) classifyWithoutFailures(d *Dial) {
-	if n.blameClientAccess(d) {
-		return
-	}
-	succeeded := map[string]bool{} // by client
-	attributed := false
-	for _, o := range d.successes {
-		succeeded[o.clientKey] = true
-		attributed = attributed || o.clientKey != ""
-	}
-	for _, l := range n.possibleClients() {
-		isClient := l.intercepts || l.steps["client"]
-		if isClient && (d.client == nil || !succeeded[n.names.Clients.Find(l.clientKey())]) {
-			d.client = l
-		}
-	}
-	knownToWork := len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].isEvent)
-	switch {
-	case d.client == nil && knownToWork:
-		d.Step = stepNone
-	case d.client == nil:
-		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
-	case len(d.successes) == 0:
-		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
-	case succeeded[n.names.Clients.Find(d.client.clientKey())]:
-		d.Step = stepNone
-	case attributed && d.client.intercepted[d.Service] != nil:
-		d.Step = "intercept"
-		d.Why = "not-caught"
-		d.originLines = append(d.originLines, d.client.intercepted[d.Service])
-		d.captures["client"] = d.client.node.Label()
-	default:
-		d.Missing = append(
-			d.Missing,
-			hostLogRequest(d)+" or from the client's edge router, to show whose dials succeeded",
-		)
-	}
-}
-
-// blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the
-// service. If so, it records that in d.
-func (n *Network) blameClientAccess(d *Dial) bool {
-	for _, l := range n.possibleClients() {
-		if _, hosts := l.hosts[d.Service]; !hosts && n.isLoggedOut(d, l) {
-			d.Step = "client-login"
-			d.Why = "not-logged-in"
-			d.client = l
-			d.originLines = append(d.originLines, l.authFailure)
-			d.captures["client"] = l.node.Label()
-			return true
-		}
-	}
-	for _, l := range n.possibleClients() {
-		sees, known := l.hasAccess[d.Service]
-		neverOffered := l.hasStartup && !known
-		withdrawn := known && !sees
-		if l.intercepts && (neverOffered || withdrawn) {
-			d.Step = "intercept"
-			d.Why = "not-offered"
-			d.client = l
-			d.captures["client"] = l.node.Label()
-			if m := l.removed[d.Service]; m != nil {
-				d.originLines = append(d.originLines, m)
-				d.captures["withdrawn"] = n.timeOfDay(m)
-			}
-			return true
-		}
-	}
-	return false
-}
-
 // timeOfDay formats the time of a line on the common clock. It returns "" if that time has no date, because it may then
 // count from a startup.
 func (n *Network) timeOfDay(m *event.Match) string {
@@ -415,6 +269,9 @@ func (d *Dial) Since() time.Time {
 }
 
 // lastFailure returns the latest failure of the current outage. d must have one.
-func (d *Dial) lastFailure() *observation {
-	return slices.MaxFunc(d.failing, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
+func (d *Dial) lastFailure() *observation { return latest(d.failing) }
+
+// latest returns the observation with the last dial among some, of which there must be at least one.
+func latest(all []*observation) *observation {
+	return slices.MaxFunc(all, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
 }

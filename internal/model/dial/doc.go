@@ -10,11 +10,12 @@
 //   - Read reads the lines of each node (read.go). Their Traffic lets package clock align the logs.
 //   - Correlate finds the service and the client of each line (correlate.go). The Identifiers then let package nodes
 //     identify the routers.
-//   - New indexes the lines (network.go).
+//   - New decides how each dial ended (outcome.go), and divides the dials of each service into periods (period.go).
 //
 // The name, the router ID, the clock and the rotated files of a log are always those of its node. AnalyzeService finds
 // the failing step (dial.go) and follows it back to its origin (origin.go), and Conclude passes the result to the
-// rules.
+// rules. Once those have been applied, StateOf says how a service is at the end of the logs (state.go). Every view of
+// the dials shows that state.
 //
 // The package uses these terms:
 //
@@ -23,6 +24,7 @@
 //   - A reason is the pack's word for why a step failed, such as "nobody-hosts" for a service without terminators.
 //   - Old observations of one kind are folded into a run, which keeps only the time of each dial.
 //   - An observation is superseded if another shows that the dial ended differently, as when a retry succeeds.
+//   - A ledger holds the other observations of a service in order of time. Its periods and all tallies come from it.
 //   - A route is the dials to one service, from one client or from all.
 //   - The common clock is the time to which all logs are converted. A log without dates is unplaced if package clock
 //     could not put it on that clock. Its times can then be compared only with each other.

@@ -23,10 +23,6 @@ const (
 	maxBurst            = health.RetryGap
 )
 
-// maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
-// intentional.
-const maxInaccessibleServices = 3
-
 // Conclusions are the facts that a Network gives the rules, together with that Network.
 type Conclusions struct {
 	*Network
@@ -36,23 +32,15 @@ type Conclusions struct {
 }
 
 // Conclude returns a fact for each service whose dials keep failing, and the facts about access and router links.
-// Services that fail for the same reason at the same place share one fact. asked is the service that the user asks
-// about, if any. That service has a fact of its own, however few of its dials failed.
-func (n *Network) Conclude(asked string) *Conclusions {
+// Services that fail for the same reason at the same place share one fact.
+func (n *Network) Conclude() *Conclusions {
 	out := n.WithoutFacts()
-	if asked != "" {
-		d := n.AnalyzeService(asked)
-		asked = d.Service
-		if d.hasKnownReason() {
-			out.addDialFailsFact([]*Dial{d})
-		}
-	}
 	if n.failed {
 		groups := map[string][]*Dial{}
 		var order []string
 		for _, d := range n.AnalyzeAllServices() {
 			isOutage, row := alarms.Decide(inquiry{n, d})
-			if d.Service == asked || !isOutage || !d.hasKnownReason() {
+			if !isOutage || !d.hasKnownReason() {
 				continue
 			}
 			d.reportedBy = row
@@ -72,6 +60,16 @@ func (n *Network) Conclude(asked string) *Conclusions {
 		}
 	}
 	out.Facts = slices.Concat(out.Facts, n.inaccessibleServiceFacts(), n.linkFacts())
+	return out
+}
+
+// ConcludeFrom returns the dial-fails fact for d, however few of its dials failed, or no fact if their reason is
+// unknown. It serves to describe the trace, and is never part of a diagnosis.
+func (n *Network) ConcludeFrom(d *Dial) *Conclusions {
+	out := n.WithoutFacts()
+	if d.hasKnownReason() {
+		out.addDialFailsFact([]*Dial{d})
+	}
 	return out
 }
 
@@ -135,32 +133,12 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 // Incident returns the traced dials behind a dial-fails fact, or nil for any other match.
 func (c *Conclusions) Incident(fact *event.Match) *diagnosis.DialIncident { return c.incidents[fact] }
 
-// inaccessibleServiceFacts returns a fact for the services that other identities use and that a client has no access
-// to. No line shows that the client wants those services, so the fact is given only if the logs include exactly one
-// client.
+// inaccessibleServiceFacts returns a fact for the services that other identities use and that the only client has no
+// access to.
 func (n *Network) inaccessibleServiceFacts() []*event.Match {
-	var client *processLog
-	for _, l := range n.orderedLogs {
-		if l.intercepts && len(l.hosts) == 0 {
-			if client != nil {
-				return nil
-			}
-			client = l
-		}
-	}
-	if client == nil || !client.hasStartup {
-		return nil
-	}
-	var lacks []string
-	for _, service := range slices.Sorted(maps.Keys(n.byService)) {
-		if _, wasOffered := client.hasAccess[service]; wasOffered { // a removal has a rule of its own
-			continue
-		}
-		if d := n.AnalyzeService(service); d.Why == "not-offered" && len(d.successes) > 0 {
-			lacks = append(lacks, service)
-		}
-	}
-	if len(lacks) == 0 || len(lacks) > maxInaccessibleServices {
+	client := n.soleClient()
+	lacks := n.inaccessibleServices(client)
+	if len(lacks) == 0 {
 		return nil
 	}
 	offered := slices.Sorted(maps.Keys(client.intercepted))
@@ -236,7 +214,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 		switch {
 		case o.loggedBy == "client":
 			all["client"] = cmp.Or(all["client"], o.log.client)
-			all["ingress"] = cmp.Or(all["ingress"], o.log.ingress)
+			all["ingress"] = cmp.Or(all["ingress"], o.log.onlyRouter())
 		case o.loggedBy == "ingress-router" && all["router"] == "":
 			all["router"] = o.log.node.Label()
 		}

@@ -88,7 +88,7 @@ func (f *folder) flush(n int) {
 	for _, o := range f.pending[:n] {
 		switch {
 		case !o.canFold:
-			o.refuted = overruled[o] && o.loggedBy == "host"
+			o.superseded = overruled[o] && o.loggedBy == "host" // the line that shows it may be folded
 			o.run = nil
 		case overruled[o] || f.fold(o):
 			f.spare = append(f.spare, o)

@@ -40,7 +40,7 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 	if got := n.Tally("billing", timeOf(successes+5000), timeOf(successes+5099)); got.Failed != 100 {
 		t.Errorf("a period has %d failed dials, want 100", got.Failed)
 	}
-	d := n.ServiceReport("billing", &diagnosis.Result{})
+	d := n.Report(n.StateOf("billing", &diagnosis.Result{}))
 	if d.Dials != successes+failures || d.Failed != failures || d.IncidentFailures != failures {
 		t.Errorf("dials, failed, trouble = %d, %d, %d; want %d, %d, %[5]d",
 			d.Dials, d.Failed, d.IncidentFailures, successes+failures, failures)
@@ -48,7 +48,7 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 	if first, last := timeOf(successes), timeOf(successes+failures-1); !d.First.Equal(first) || !d.Last.Equal(last) {
 		t.Errorf("failures from %s to %s, want %s to %s", d.First, d.Last, first, last)
 	}
-	if rare := n.ServiceReport("wiki", &diagnosis.Result{}); rare.Failed != 1 {
+	if rare := n.AnalyzeService("wiki"); rare.Failed != 1 {
 		t.Errorf("an early failure of another service was counted %d times, want 1", rare.Failed)
 	}
 }
@@ -61,7 +61,7 @@ func TestFold_SuccessInsideARunEndsOnlyTheFailuresBeforeIt(t *testing.T) {
 		lines = append(lines, failedDial("ctrl", i, timeOf(i), "controller", "server refused", "service billing"))
 	}
 	lines = append(lines, successfulDial("other", 1, timeOf(before).Add(-time.Second), "client", "service billing"))
-	if got := newNetwork(lines...).ServiceReport("billing", &diagnosis.Result{}).IncidentFailures; got != failures-before {
+	if got := countDials(newNetwork(lines...).AnalyzeService("billing").failing); got != failures-before {
 		t.Errorf("%d failures since the success, want %d", got, failures-before)
 	}
 }

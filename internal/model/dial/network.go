@@ -24,16 +24,21 @@ type Network struct {
 	routers *nodes.Routers
 	around  Surroundings
 
-	onlyClient *diagnosis.Subject              // see OfClient
-	others     map[string]*diagnosis.DialState // by service; see OfClient
+	whole      *Network           // of which this is a selection, or nil; see Select
+	onlyClient *diagnosis.Subject // see Select
+	others     *Network           // the dials of the other clients, if onlyClient is set
 
 	byService map[string][]*observation // in time order
+	periods   map[string][]Period       // by service
+	ledgers   map[string]*ledger        // see ledgerOf
 	hostedAt  map[string][]time.Time    // the times of registered, in order, by service
 	lastLine  time.Time                 // the time of the last line of any log
 
-	successes         map[route][]time.Time     // cache for successesOn
-	outcomesOf        map[string][]*observation // cache for outcomes
-	isolatedInNetwork func() health.Periods     // isolatedAmong for all dials, computed once
+	successes         map[route][]time.Time                // cache for successesOn
+	outcomesOf        map[string][]*observation            // cache for outcomes
+	clients           func() map[string]*diagnosis.Subject // clientsByKey, computed once
+	unnamedFailures   func() int                           // countUnnamedFailures, computed once
+	isolatedInNetwork func() health.Periods                // isolatedAmong for all dials, computed once
 }
 
 // Surroundings is what the history knows besides the dials.
@@ -56,14 +61,19 @@ func New(lines *Lines, routers *nodes.Routers, around Surroundings) *Network {
 		n.hostedAt[m.Capture("service")] = append(n.hostedAt[m.Capture("service")], n.timeOf(m))
 	}
 	n.indexByService()
+	n.markSuperseded()
+	n.findPeriods()
 	return n
 }
 
 // indexByService sets n.byService, and clears the caches that were derived from it.
 func (n *Network) indexByService() {
 	n.outcomesOf = map[string][]*observation{}
+	n.ledgers = map[string]*ledger{}
 	n.successes = map[route][]time.Time{}
 	n.isolatedInNetwork = sync.OnceValue(func() health.Periods { return n.isolatedAmong(n.outcomes("")) })
+	n.clients = sync.OnceValue(n.clientsByKey)
+	n.unnamedFailures = sync.OnceValue(n.countUnnamedFailures)
 	n.byService = map[string][]*observation{}
 	for _, l := range n.orderedLogs {
 		l.failures = nil
@@ -75,6 +85,14 @@ func (n *Network) indexByService() {
 	}
 	for _, ks := range n.byService {
 		sortByTime(ks)
+	}
+}
+
+// findPeriods sets n.periods.
+func (n *Network) findPeriods() {
+	n.periods = map[string][]Period{}
+	for service := range n.byService {
+		n.periods[service] = n.ledgerOf(service).periods(service)
 	}
 }
 

@@ -98,7 +98,7 @@ func TestDial_FailingStep(t *testing.T) {
 			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
 			newMatch("client", 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
-		}, "intercept", ""},
+		}, "", "the log from the client that cannot dial billing"},
 		"no client log": {[]*event.Match{successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -185,7 +185,7 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 			}
 		}
 		got := ""
-		for _, f := range newNetwork(endingAt(last.Add(max(c.back, 10*time.Minute)), lines)...).Conclude("").Facts {
+		for _, f := range newNetwork(endingAt(last.Add(max(c.back, 10*time.Minute)), lines)...).Conclude().Facts {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
 		if got != c.want {

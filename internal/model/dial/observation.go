@@ -21,12 +21,12 @@ type observation struct {
 	match     *event.Match // nil for a success
 	clientKey string       // the client's canonical name across all logs; see identifyClients
 
-	folded  bool            // the observation stands for several lines; see folder
-	refuted bool            // a host's next line, which may since have been folded, shows that the dial failed
-	canFold bool            // the line is neither recent nor quotable
-	repeats []time.Duration // from the first dial to each later one
-	dials   int             // how many dials the observation stands for
-	span    time.Duration   // from the first dial to the last
+	folded     bool            // the observation stands for several lines; see folder
+	superseded bool            // the dial ended differently, or may have; see markSuperseded
+	canFold    bool            // the line is neither recent nor quotable
+	repeats    []time.Duration // from the first dial to each later one
+	dials      int             // how many dials the observation stands for
+	span       time.Duration   // from the first dial to the last
 }
 
 // A kind holds what the observations share whose lines differ only in their time and their circuit.
@@ -42,6 +42,7 @@ type kind struct {
 	loggedService, serviceID string // the name, or else the ID; and the ID, if the line has it
 	peer, clientID, client   string // the client's hostname or ID as its router logs it, its identity ID, and its name
 	server                   string
+	target                   string // of a failure; see Error
 
 	run *observation // the latest run of this kind; see folder.fold
 }
@@ -93,6 +94,7 @@ func (r *reader) newKind(model *event.Match) *kind {
 		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
 	}
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
+	k.target = cmp.Or(k.server, get("to"), get("instance-id"))
 	l.steps[k.loggedBy] = true
 	return k
 }

@@ -51,6 +51,15 @@ func (l *processLog) ownClock() *nodes.Node {
 	return nil
 }
 
+// onlyRouter returns the edge router through which a tunneler dials, or "" if it has several. Its lines about a dial do
+// not say which one that took.
+func (l *processLog) onlyRouter() string {
+	if l.connections.HasOneEdgeRouter() {
+		return l.ingress
+	}
+	return ""
+}
+
 // commonTime converts a time in l to the common clock.
 func (l *processLog) commonTime(t time.Time) time.Time { return t.Add(-l.node.Offset) }
 

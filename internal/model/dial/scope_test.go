@@ -61,7 +61,7 @@ func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 	} {
 		n := newNetwork(successfulDial("client", 1, at("07:29:00"), "client", "service billing"), changeMatch("ctrl", 1, at("07:30:00"), c.captures...),
 			failedDial("client", 2, at("07:31:00"), "client", "ingress-router no-policy", "service billing"))
-		if got := n.Conclude("billing").Facts[0].Capture("whom"); got != c.want {
+		if got := n.ConcludeFrom(n.AnalyzeService("billing")).Facts[0].Capture("whom"); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
@@ -77,11 +77,11 @@ func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 			newMatch(source, 2, at("07:00:01"), effect.DialName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
 	}
 	used := successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")
-	got := newNetwork(append(client("anna"), used)...).Conclude("").Facts
+	got := newNetwork(append(client("anna"), used)...).Conclude().Facts
 	if len(got) != 1 || got[0].Capture("service") != "billing" || got[0].Capture("client") != "anna" || got[0].Capture("gets") != "wiki" {
 		t.Errorf("%d facts: %+v", len(got), got)
 	}
-	if got := newNetwork(append(append(client("anna"), client("carl")...), used)...).Conclude("").Facts; len(got) != 0 {
+	if got := newNetwork(append(append(client("anna"), client("carl")...), used)...).Conclude().Facts; len(got) != 0 {
 		t.Errorf("got %d facts with two clients, want none", len(got))
 	}
 }

@@ -1,14 +1,17 @@
 package dial
 
-import "testing"
+import (
+	"testing"
+	"time"
+)
 
-func TestOfClient_LeavesTheNetworkUnchanged(t *testing.T) {
+func TestSelect_LeavesTheNetworkUnchanged(t *testing.T) {
 	all := newNetwork(
 		failedDial("host", 1, at("08:00:00"), "host", "server refused", "service wiki", "client anna"),
 		successfulDial("host", 2, at("08:05:00"), "host", "service wiki", "client ben"),
 		successfulDial("host", 3, at("08:06:00"), "host", "service wiki", "client ben"),
 	)
-	anna := all.OfClient(all.Client("anna"))
+	anna := all.Select(all.Client("anna"), time.Time{})
 	if d := anna.AnalyzeService("wiki"); d.Dials != 1 || d.Failed != 1 || anna.Client("ben") != nil {
 		t.Errorf("anna: %d of %d dials failed, and the clients are %v", d.Failed, d.Dials, anna.Clients())
 	}

@@ -6,50 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 )
-
-// outcomes returns the observations of a service that show how a dial ended. The empty service stands for all,
-// including the dials whose service no line names.
-func (n *Network) outcomes(service string) []*observation {
-	service = n.names.Services.Name(service)
-	if known, ok := n.outcomesOf[service]; ok {
-		return known
-	}
-	all := slices.Clone(n.byService[service])
-	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
-		all = append(all, n.orderedLogs[i].observations...)
-	}
-	superseded := supersededObservations(all)
-	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
-		// A router reports that it passed a dial on, whatever becomes of it.
-		onlyForwarded := o.ok && o.loggedBy == "egress-router"
-		return superseded[o] || o.firstTime().IsZero() || onlyForwarded
-	})
-	return n.outcomesOf[service]
-}
-
-// Tally counts the dials of a service that failed within a period, and all dials from the first of them to the last. A
-// dial that several nodes logged counts once. An empty service stands for all.
-func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally {
-	all := n.outcomes(service)
-	failures := selectDials(all, false, from, to)
-	tally := diagnosis.DialTally{Service: service, Failed: countDials(failures)}
-	for _, o := range failures {
-		if tally.First.IsZero() || o.firstTime().Before(tally.First.Time) {
-			tally.First.Time = o.firstTime()
-		}
-		tally.Last.Time = event.Later(tally.Last.Time, o.lastTime())
-	}
-	// The total is unknown if no log would have shown a success, or if some successes were only counted.
-	logged := slices.ContainsFunc(all, func(o *observation) bool { return o.ok })
-	if logged && !slices.ContainsFunc(all, func(o *observation) bool {
-		return o.dials > len(o.repeats)+1 && o.firstTime().Before(to) && o.lastTime().After(from)
-	}) {
-		tally.Dials = tally.Failed + countDials(selectDials(all, true, tally.First.Add(1), tally.Last.Add(-1)))
-	}
-	return tally
-}
 
 // currentTally counts the dials during the current outage of d.
 func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
@@ -57,19 +14,6 @@ func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
 		return diagnosis.DialTally{Service: d.Service, Failed: countDials(d.failing)}
 	}
 	return n.Tally(d.Service, d.Since(), d.lastFailure().lastTime())
-}
-
-// stateOf returns whether the last of some dials failed, and since when. dials must be in order. It returns nil if
-// there are none.
-func stateOf(dials []*observation) (state *diagnosis.DialState) {
-	for _, o := range dials {
-		if o.ok {
-			state = &diagnosis.DialState{At: diagnosis.Time{Time: o.lastTime()}}
-		} else if state == nil || !state.Failing {
-			state = &diagnosis.DialState{Failing: true, At: diagnosis.Time{Time: o.firstTime()}}
-		}
-	}
-	return state
 }
 
 // CountFailed counts the dials that failed within a period: those of some services, and those that some nodes logged
@@ -134,17 +78,16 @@ func timesOf(all []*observation, ok bool) []time.Time {
 	return times
 }
 
-// AllSucceeded reports whether dials were made between two times, and none of them failed.
+// AllSucceeded reports whether dials succeeded between two times, and no line shows a failure.
 func (n *Network) AllSucceeded(from, to time.Time) bool {
-	from = from.Add(event.Nearby)
-	made := false
 	for _, l := range n.orderedLogs {
 		if len(selectDials(l.observations, false, from, to)) > 0 {
 			return false
 		}
-		made = made || len(selectDials(l.observations, true, from, to)) > 0
 	}
-	return made
+	return slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
+		return len(selectDials(l.observations, true, from, to)) > 0
+	})
 }
 
 // HostSuccesses returns the sorted times at which a hosting node connected a dial to the backend of a service. A
@@ -163,9 +106,8 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 			}
 		}
 	}
-	superseded := supersededObservations(all)
 	all = slices.DeleteFunc(all, func(o *observation) bool {
-		return superseded[o] || end.Sub(o.firstTime()) < routerWait // the dial may have failed after the log ended
+		return o.superseded || end.Sub(o.firstTime()) < routerWait // the dial may have failed after the log ended
 	})
 	return timesOf(all, true), logged
 }
@@ -174,22 +116,15 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 // the end of the logs, or must have lasted for minutes.
 func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
 	const minLastingDials = 5
-	if !n.failed {
-		return nil
-	}
 	for _, service := range textutil.SortedKeys(n.byService) {
-		from := end.Add(-maxIncidentAge)
-		d := n.AnalyzeService(service)
-		if countDials(d.failing) >= minLastingDials && !n.seriesOf(d.failing).IsTwoBursts() {
-			from = event.Earlier(from, d.Since())
+		p := n.lastPeriod(service)
+		if !p.endsFailing() {
+			continue
 		}
-		for _, o := range n.outcomes(service) {
-			if o.ok {
-				from = event.Later(from, o.lastTime())
-			}
-		}
-		if tally := n.Tally(service, from, end); tally.Failed > 0 {
-			all = append(all, tally)
+		failures := selectDials(n.outcomes(service), false, p.From, p.Last)
+		lasted := p.Failures.Failed >= minLastingDials && !n.seriesOf(failures).IsTwoBursts()
+		if lasted || end.Sub(p.Last) <= maxIncidentAge {
+			all = append(all, p.Failures)
 		}
 	}
 	return all
@@ -210,6 +145,21 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 			return !cutOff || !slices.Contains(nodes, o.log.node.Name)
 		})
 		if countDials(failures) >= minDials {
+			services = append(services, service)
+		}
+	}
+	return services
+}
+
+// ServicesBehind returns the services with dials, within a period, that failed because one of some routers was offline.
+func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services []string) {
+	for _, service := range textutil.SortedKeys(n.byService) {
+		isOffline := func(o *observation) bool { return o.reason == "router-gone" }
+		if !slices.ContainsFunc(selectDials(n.outcomes(service), false, from, to), isOffline) {
+			continue
+		}
+		terminating := n.terminatingRouters(&Dial{Service: service, all: n.byService[service]})
+		if textutil.Intersect(terminating, routers) {
 			services = append(services, service)
 		}
 	}

@@ -44,8 +44,6 @@ type Analyzer struct {
 	Ongoing      bool                // omit resolved findings
 	Accepted     *diagnosis.Accepted // findings accepted by .zlogignore and --baseline; may be nil
 	NoIgnore     bool                // show the findings that files in the working directory hide
-	Service      string              // the service that the user asks about, if any
-	ClipDials    bool                // count only the dials after Since
 
 	Progress func(name string, bytes int64) // may be called concurrently
 	IsCopy   func(name string) bool         // reports whether zlog wrote the file; may be nil
@@ -76,6 +74,7 @@ type Outcome struct {
 	commands map[string][]parser.Command // by source
 	record   *record.Store
 	scopes   []*finding.Scope
+	whole    *finding.Scope // all clusters together
 }
 
 // InputOf returns the matches and facts of the cluster in which a diagnosis was found, or else of the first.

@@ -35,15 +35,6 @@ func (f *filter) selectClient(network *dial.Network) {
 	}
 }
 
-// failingClient returns the client whose dials alone are to be diagnosed, or nil. If its last dial succeeded, only
-// those of the others can show that a service has failed since.
-func (f *filter) failingClient() *diagnosis.Subject {
-	if n := len(f.clientRuns); !f.ClipDials || n > 0 && !f.clientRuns[n-1].Failed {
-		return nil
-	}
-	return f.client
-}
-
 // concernsNode reports whether d concerns Node, or a service that Node failed to dial at the time or has not dialed
 // since.
 func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {

@@ -31,10 +31,9 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	if a.Node != "" {
 		filter.selectClient(history.Dials)
 	}
-	clusters, whole := sess.buildScopes(history, all, unknown, filter.failingClient())
+	clusters, whole := sess.buildScopes(history, all, unknown)
 	res.Excerpt = whole.Excerpt
-	out.scopes = clusters
-	out.Network = out.networkOf(a.Service)
+	out.scopes, out.whole = clusters, whole
 
 	var missingLogs []diagnosis.Unassessed
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
@@ -70,9 +69,6 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Disconnected = out.Views.Disconnected()
 	}
 	res.Stopped = history.Stopped(a.Node)
-	if a.ClipDials {
-		out.Network = dialsOf(filter.client, out.Network)
-	}
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out

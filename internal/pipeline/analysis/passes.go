@@ -71,12 +71,9 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 		s.dumps = streams.FindSplitDumps(p.sources)
 		s.programs = findInheritedPrograms(p.sources)
 	}
-	endMoved := !s.to.Equal(assumed.to)
-	startMoved := a.ClipDials && !s.from.Equal(assumed.from)
-	clips := !s.to.IsZero() || a.ClipDials && !s.from.IsZero()
+	rangeMoved := !s.to.Equal(assumed.to)
 	rejoins := s.overlaps.Any() || s.dumps.Any() || s.programs.changeMatches(a.Rules, p.tentative)
-	rangeMoved := endMoved || startMoved
-	clipsSkewedClocks := clips && len(s.offsets) > 0
+	clipsSkewedClocks := !s.to.IsZero() && len(s.offsets) > 0
 	switch again := rangeMoved || rejoins || clipsSkewedClocks; {
 	case again && rewind():
 		run(s)
@@ -135,8 +132,7 @@ func statedYear(sources []diagnosis.Source) time.Time {
 func (sess *Session) settleTimeRange() settled {
 	a := sess.analyzer
 	s := sess.settled
-	clipsStart := a.ClipDials && a.Since != (timespec.Spec{})
-	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) && !clipsStart {
+	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) {
 		return s
 	}
 	history := sess.buildHistory()

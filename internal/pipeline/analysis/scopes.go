@@ -12,13 +12,13 @@ import (
 )
 
 // buildScopes returns the input of each cluster, and that of all clusters together. With several clusters, one more
-// scope holds what belongs to none or concerns several. Unless client is nil, only its dials count.
+// scope holds what belongs to none or concerns several.
 func (sess *Session) buildScopes(
-	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup, client *diagnosis.Subject,
+	hist *history.History, all []diagnosis.Source, unknown []rules.UnknownGroup,
 ) (scopes []*finding.Scope, whole *finding.Scope) {
 	parts := hist.Parts()
 	scopeOf := func(h *history.History, sources []diagnosis.Source) *finding.Scope {
-		return sess.newScope(h, sources, h.View(), dialsOf(client, h.Dials).Conclude(sess.analyzer.Service))
+		return sess.newScope(h, sources, h.View(), h.Dials.Conclude())
 	}
 	if len(parts) == 1 {
 		whole = scopeOf(hist, all)

@@ -161,8 +161,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 		if len(others) > 0 {
 			sess.History.Add(others...)
 		}
-		clipped := sess.analyzer.ClipDials && !e.Time.IsZero() && sess.commonTime(e).Before(sess.from)
-		if len(traced) > 0 && !clipped {
+		if len(traced) > 0 {
 			sess.History.Record.Add(traced...)
 		}
 		if !explained {

@@ -177,7 +177,7 @@ func (o *Outcome) precedingChanges(d *diagnosis.Diagnosis, known []diagnosis.Mom
 		return nil
 	}
 	var events []diagnosis.Moment
-	network := o.networkOf(d.Dial.Service)
+	network := o.scopeOf(d.Dial.Service).Dials
 	for _, c := range network.PrecedingChanges(network.AnalyzeService(d.Dial.Service)) {
 		cites := func(m diagnosis.Moment) bool { return m.Source == c.Source && m.Line == c.Line }
 		if c.Label != "" && !slices.ContainsFunc(known, cites) {

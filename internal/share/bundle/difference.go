@@ -65,7 +65,7 @@ func findingFigures(d *diagnosis.Diagnosis) []string {
 // dialFigures returns the counts that zlog dial lists, without the names of the services.
 func dialFigures(o *analysis.Outcome) []string {
 	var figures []string
-	for _, s := range o.Network.ServiceSummaries(o.Result) {
+	for _, s := range o.DialedServices("") {
 		figures = append(figures, fmt.Sprintln(s.Dials, s.Failed, s.IncidentFailures, s.Step))
 	}
 	slices.Sort(figures)

@@ -237,6 +237,7 @@ type dialHop struct {
 // A dialedService is a diagnosis.DialSummary with its time as text, which the schema of a tool can describe.
 type dialedService struct {
 	Service          string `json:"service"`
+	Status           string `json:"status"`
 	Dials            int    `json:"dials"`
 	Failed           int    `json:"failed"`
 	IncidentFailures int    `json:"trouble"`
@@ -271,7 +272,7 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 	}
 	out.Services = []dialedService{{
 		Service: d.Service, Dials: d.Dials, Failed: d.Failed, IncidentFailures: d.IncidentFailures, Step: d.Step,
-		Resolved: d.Resolved, Outdated: d.Outdated,
+		Status: string(d.Status), Resolved: d.Resolved, Outdated: d.Outdated,
 	}}
 	if !d.LastAttempt.IsZero() {
 		out.Services[0].LastAttempt = d.LastAttempt.UTC().Format(time.RFC3339)
@@ -284,8 +285,8 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 		}
 		out.Path = append(out.Path, hop)
 	}
-	if d.Diagnosis != nil {
-		out.Finding = new(s.finding(d.Diagnosis))
+	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
+		out.Finding = new(s.finding(f))
 	}
 	return out, nil
 }

@@ -30,7 +30,7 @@ func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), 
 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 
-func traceDials(log string) *dial.Conclusions { return logtest.Build(log).Dials.Conclude("") }
+func traceDials(log string) *dial.Conclusions { return logtest.Build(log).Dials.Conclude() }
 
 var testRules = logtest.LoadRules(`
 attempts:

@@ -18,7 +18,8 @@ import (
 func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
 	inc := c.Incident
 	var sentences []string
-	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand })
+	dialed := slices.ContainsFunc(inc.Members, func(f *finding.Failure) bool { return f.OnDemand }) ||
+		len(impact.Dials) > 0 && len(impact.Dials) == len(impact.Services)
 	switch services := withKinds(c.Scope.Rules, inc.Services); {
 	case services != "" && dialed:
 		sentences = append(sentences,
@@ -36,11 +37,19 @@ func impactStatement(c *finding.Linked, impact *diagnosis.Impact) string {
 	case len(inc.Connected) > 0:
 		sentences = append(sentences, api, connectedClients(c, impact, api != ""))
 	case impact.Redundant:
-		sentences = append(sentences, api, "Every dial in the logs succeeded in the meantime.")
+		sentences = append(sentences, api, "Every dial in the logs succeeded "+workingPeriod(impact)+".")
 	default:
 		sentences = append(sentences, api)
 	}
 	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// workingPeriod says during which part of an incident no dial failed.
+func workingPeriod(impact *diagnosis.Impact) string {
+	if impact.FailedAtOnset {
+		return "after the first minute"
+	}
+	return "in the meantime"
 }
 
 // dialCounts returns how many dials failed, as " (at least 42 of 50)", or "" if that is not known for every service.
@@ -131,7 +140,7 @@ func connectedClients(c *finding.Linked, impact *diagnosis.Impact, afterAPI bool
 	}
 	sentence := subject + pick(c, textutil.Plural(n, " is", " are")+" still", " stayed") + " connected to " + routers
 	if impact.Redundant {
-		sentence += ", and every dial in the logs succeeded"
+		sentence += ", and every dial in the logs succeeded " + workingPeriod(impact)
 	}
 	return sentence + "."
 }

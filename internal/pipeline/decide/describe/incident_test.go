@@ -118,7 +118,7 @@ func TestFindings_Impact(t *testing.T) {
 		{"a stranded client in a single log", statement("up 0", inc{Stranded: t1}, impact{}, resolved), "The tunneler had no edge router, so it could not dial or host services."},
 		{"one router is left", statement("up@t1 0", inc{Connected: t1}, impact{Routers: list("r1")}), "t1 is still connected to r1, now its only router."},
 		{"only the API fails", statement("rejected@t1 0", inc{Connected: t1}, impact{Redundant: true}),
-			"t1 cannot authenticate. It is still connected to an edge router, and every dial in the logs succeeded."},
+			"t1 cannot authenticate. It is still connected to an edge router, and every dial in the logs succeeded in the meantime."},
 		{"other clients are named", statement("rejected@t1 0", inc{Connected: both}, impact{}), "t1 cannot authenticate. t1 and t2 are still connected to edge routers."},
 		{"several API clients", statement("rejected@t1 0; rejected@t2 0", inc{}, impact{}), "t1 and t2 cannot authenticate."},
 		{"a singular phrase does not fit them", statement("failed@t1 0; failed@t2 0 layer=api", inc{}, impact{}), ""},

@@ -26,13 +26,18 @@ func (n *network) findImpact(g *group) {
 	if g.Lead().Layer.IsConnection() {
 		linksDown := g.Lead().Layer == rules.LinkLayer
 		end := event.Earlier(g.end(), g.last.Add(lag))
-		for _, name := range n.Dials.ServicesCutOff(observers.Names(), linksDown, g.start, end) {
+		services := n.Dials.ServicesCutOff(observers.Names(), linksDown, g.start, end)
+		if lead := g.Lead(); lead.Layer == rules.ControlLayer {
+			routers := inventory.Union(lead.Observers, lead.Targets).OfKind(inventory.Router)
+			services = append(services, n.Dials.ServicesBehind(routers.Names(), g.start, end)...)
+		}
+		for _, name := range services {
 			g.Services.Add(n.Inventory.Add(rules.Reference{Kind: string(inventory.Service), ID: name}, ""))
 		}
 	}
 	affectsServices := failed || len(g.Services) > 0
 	canTell := g.last.Sub(g.start) > event.Nearby
-	g.Working = !affectsServices && canTell && n.Dials.AllSucceeded(g.start, g.last)
+	g.Working = !affectsServices && canTell && n.Dials.AllSucceeded(g.start.Add(event.Nearby), g.last)
 	n.findRemainingRouters(g)
 }
 
@@ -83,21 +88,30 @@ func leastSeverity(inc *finding.Incident) diagnosis.Severity {
 // impactOf returns the clients, services and operations that an incident affects. It returns nil if the logs show
 // nothing beyond the lines of the lead.
 func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
-	impact := &diagnosis.Impact{Services: inc.Services.Names(), Redundant: inc.Working}
+	impact := &diagnosis.Impact{Services: inc.Services.Names()}
+	if end := inc.End(); inc.Working {
+		if inc.Status != diagnosis.Resolved {
+			end = event.Later(end, n.History.End())
+		}
+		impact.Redundant = n.Dials.AllSucceeded(inc.From.Add(event.Nearby), end)
+		impact.FailedAtOnset = !n.Dials.AllSucceeded(inc.From.Add(-event.Simultaneous), end)
+	}
 	if len(impact.Services) == 0 {
 		impact.Routers = inc.Routers
 	}
 	clients := inventory.Union(inc.Observers(rules.DialLayer), inc.Observers(rules.APILayer), inc.Stranded,
 		inc.Dialers).OfKind(inventory.Tunneler)
 	for _, f := range inc.Members {
+		impact.FailsDials = impact.FailsDials || f.OnDemand && f.Layer == rules.DialLayer
 		if op := f.Of.Operation(); op != "" && !f.Vague && !slices.Contains(impact.Operations, op) {
 			impact.Operations = append(impact.Operations, op)
 		}
 	}
 	n.countDials(inc, impact)
+	impact.FailsDials = impact.FailsDials || impact.UntracedDials > 1
 	impact.Clients = clients.Names()
 	affected := len(inc.Services) + len(inc.Stranded) + len(inc.Connected) + impact.UntracedDials
-	if len(inc.Members) == 1 && affected == 0 && !impact.Redundant {
+	if len(inc.Members) == 1 && affected == 0 && !impact.Redundant && !impact.FailsDials {
 		return nil
 	}
 	return impact

@@ -32,7 +32,7 @@ func TestRun_Impact(t *testing.T) {
 		{"a backend cuts no path", "a backend 10-20 r1>; r1 fails 12-14 s1 path", "none"},
 		{"a router names no service", "a dial 10-20 r1> op=dial; r1 fails 12-14 - path", "operations=dial 3 untraced"},
 		{"another log names it for some", "a dial 10-20 r1>s1; r1 fails 12-14 - path; t2 fails 18 s1 server", "services=s1 1 failed 3 untraced"},
-		{"a node outside the incident", "a dial 10-20 r1> op=dial; r2 fails 12-14 - path", "none"},
+		{"a node outside the incident", "a dial 10-20 r1> op=dial; r2 fails 12-14 - path", "operations=dial"},
 		{"a client has no router", "a edge 10-20 t1>r1; t1 starts 0; t1 loses 10 r1", "clients=t1"},
 		{"a client keeps a router", "a edge 10-20 t1>r1; t1 starts 0; t1 connects 1 r2", "routers=r2"},
 	})

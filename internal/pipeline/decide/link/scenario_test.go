@@ -305,7 +305,7 @@ func (s *scenario) buildScope() {
 // setPath makes a candidate rest on dials of s1 with a path such as "t1,r1,c?,link,r2!,t2,b1". They fail at "!", and
 // "?" is a hop without a name.
 func (s *scenario) setPath(c *finding.Judged, path string) {
-	s.Dials = s.Dials.Conclude("s1")
+	s.Dials = s.Dials.ConcludeFrom(s.Dials.AnalyzeService("s1"))
 	fact := s.Dials.Facts[0]
 	c.Best = &solve.Solution{Evidence: []*event.Match{c.Lines[0], fact}}
 	roles := map[byte]string{'t': "client", 'r': "router", 'c': "controller", 'l': "link", 'b': "server"}

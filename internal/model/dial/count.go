@@ -1,0 +1,74 @@
+package dial
+
+import "slices"
+
+// vantagePoints are the kinds of log that observe dials. Circuit events repeat the controller's log, so they count as a
+// separate one. The first five each see a dial once, and a host also sees every retry of a failed dial.
+var vantagePoints = [...]string{"client", "ingress-router", "controller", "events", "egress-router", "host", "server"}
+
+// vantagePoint returns the kind of log in which an observation was made.
+func (o *observation) vantagePoint() string {
+	if o.isEvent {
+		return "events"
+	}
+	return o.loggedBy
+}
+
+// A dialCount adds up dials that several nodes may have logged.
+type dialCount struct {
+	seen     [len(vantagePoints)]int
+	accepted int // by hosts
+}
+
+// add counts some of the dials of o.
+func (c *dialCount) add(o *observation, dials int) {
+	if i := slices.Index(vantagePoints[:], o.vantagePoint()); i >= 0 {
+		c.seen[i] += dials
+	}
+	if o.isArrival() {
+		c.accepted += dials
+	}
+}
+
+// merge adds another count to c.
+func (c *dialCount) merge(other *dialCount) {
+	for i, n := range other.seen {
+		c.seen[i] += n
+	}
+	c.accepted += other.accepted
+}
+
+// total returns the number of dials. Each kind of log sees some or all of them, so the highest of their counts is the
+// best. The failures of a host count only if no other log shows any.
+func (c *dialCount) total() int {
+	const hosts = 5 // their position in vantagePoints
+	if n := max(slices.Max(c.seen[:hosts]), c.accepted); n > 0 {
+		return n
+	}
+	return slices.Max(c.seen[hosts:])
+}
+
+// sightings is a set of the circuits that each kind of log has reported.
+type sightings map[sighting]bool
+
+// newDials adds o to s, and returns how many dials it stands for that its kind of log has not reported before.
+func (s sightings) newDials(o *observation) int {
+	if o.circuit != 0 {
+		key := sighting{o.vantagePoint(), o.circuit, o.ok}
+		if s[key] {
+			return 0
+		}
+		s[key] = true
+	}
+	return o.dials
+}
+
+// countDials returns the number of dials behind some observations.
+func countDials(observations []*observation) int {
+	var c dialCount
+	seen := sightings{}
+	for _, o := range observations {
+		c.add(o, seen.newDials(o))
+	}
+	return c.total()
+}

@@ -1,0 +1,118 @@
+package dial
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// A ledger holds the outcomes of some dials in order of time. The periods of a service and every tally come from it.
+type ledger struct {
+	failures []failure
+	// successes[i] holds those just before failures[i], and the last element those after all failures.
+	successes []successes
+	hasOK     bool           // the logs would show a success
+	undivided []*observation // lines that only give the number of their dials, and not the time of each
+}
+
+// A failure is one line about a failed dial.
+type failure struct {
+	*observation
+	at    time.Time
+	count int // 0 if the same kind of log has reported the dial before
+}
+
+// successes sums up the successful dials between two failures.
+type successes struct {
+	dialCount
+	first, last time.Time
+}
+
+// newLedger returns the ledger of some outcomes.
+func newLedger(outcomes []*observation) *ledger {
+	l := &ledger{}
+	seen := sightings{}
+	for _, o := range outcomes {
+		if o.dials > len(o.repeats)+1 {
+			l.undivided = append(l.undivided, o)
+		}
+		if !o.ok {
+			o.eachDial(seen, func(at time.Time, count int) { l.failures = append(l.failures, failure{o, at, count}) })
+		}
+	}
+	slices.SortStableFunc(l.failures, func(a, b failure) int { return a.at.Compare(b.at) })
+	l.successes = make([]successes, len(l.failures)+1)
+	for _, o := range outcomes {
+		if o.ok {
+			l.hasOK = true
+			o.eachDial(seen, func(at time.Time, count int) {
+				s := &l.successes[l.index(at)]
+				s.add(o, count)
+				s.first, s.last = firstKnown(s.first, at), event.Later(s.last, at)
+			})
+		}
+	}
+	return l
+}
+
+// eachDial calls yield for each time at which o has dials, with the number of those that are not in seen.
+func (o *observation) eachDial(seen sightings, yield func(at time.Time, count int)) {
+	first, last := o.firstTime(), time.Duration(0)
+	yield(first, max(0, seen.newDials(o)-len(o.repeats)))
+	for _, last = range o.repeats {
+		yield(first.Add(last), 1)
+	}
+	if o.span > last {
+		yield(first.Add(o.span), 0)
+	}
+}
+
+// index returns the position of the first failure that is not before a time.
+func (l *ledger) index(at time.Time) int {
+	return sort.Search(len(l.failures), func(i int) bool { return !l.failures[i].at.Before(at) })
+}
+
+// tally counts the failures from i up to but not including end, and the dials from the first of them to the last.
+func (l *ledger) tally(i, end int) (tally diagnosis.DialTally) {
+	if i >= end {
+		return tally
+	}
+	var failed, succeeded dialCount
+	var failing time.Time // when the last dial is known to have failed; a host reports a timeout minutes later
+	for _, f := range l.failures[i:end] {
+		failed.add(f.observation, f.count)
+		failing = event.Later(failing, f.at.Add(-f.delay()))
+	}
+	for k := i + 1; k < end && !l.successes[k].first.After(failing); k++ {
+		succeeded.merge(&l.successes[k].dialCount)
+	}
+	tally.First.Time, tally.Last.Time, tally.Failed = l.failures[i].at, l.failures[end-1].at, failed.total()
+	overlaps := func(o *observation) bool {
+		return !o.firstTime().After(tally.Last.Time) && !o.lastTime().Before(tally.First.Time)
+	}
+	if l.hasOK && !slices.ContainsFunc(l.undivided, overlaps) {
+		tally.Dials = tally.Failed + succeeded.total()
+	}
+	return tally
+}
+
+// ledgerOf returns the ledger of a service. The empty service stands for all.
+func (n *Network) ledgerOf(service string) *ledger {
+	service = n.names.Services.Name(service)
+	if n.ledgers[service] == nil {
+		n.ledgers[service] = newLedger(n.outcomes(service))
+	}
+	return n.ledgers[service]
+}
+
+// Tally counts the dials of a service that failed between two times, and all dials from the first of them to the last.
+// A dial that several nodes logged counts once. An empty service stands for all.
+func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally {
+	l := n.ledgerOf(service)
+	tally := l.tally(l.index(from), l.index(to.Add(1)))
+	tally.Service = service
+	return tally
+}

@@ -1,0 +1,216 @@
+package dial
+
+import (
+	"slices"
+	"time"
+)
+
+const (
+	// connectTimeout is how long a hosting tunneler can wait for a backend server that does not answer. Linux gives up
+	// after six retransmissions, which take 127 to 135 seconds.
+	connectTimeout = 140 * time.Second
+	// maxAttempts is how often one dial can arrive at a host: a controller tries each circuit twice by default.
+	maxAttempts = 2
+	// maxConcurrent limits how many earlier arrivals a timeout is compared with.
+	maxConcurrent = 256
+)
+
+// outcomes returns the observations of a service that show how and when a dial ended. The empty service stands for all,
+// including the dials whose service no line names.
+func (n *Network) outcomes(service string) []*observation {
+	service = n.names.Services.Name(service)
+	if known, ok := n.outcomesOf[service]; ok {
+		return known
+	}
+	all := slices.Clone(n.byService[service])
+	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
+		all = append(all, n.orderedLogs[i].observations...)
+	}
+	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
+		// A router reports that it passed a dial on, whatever becomes of it.
+		onlyForwarded := o.ok && o.loggedBy == "egress-router"
+		return o.superseded || o.firstTime().IsZero() || onlyForwarded
+	})
+	return n.outcomesOf[service]
+}
+
+// markSuperseded marks the observations that do not show the final outcome of their dial. A hosting tunneler logs only
+// that a dial arrived, so an arrival is a success only if it cannot be one of the failures.
+func (n *Network) markSuperseded() {
+	if !n.failed {
+		return
+	}
+	var all []*observation
+	for _, l := range n.orderedLogs {
+		all = append(all, l.observations...)
+	}
+	for o := range supersededObservations(all) {
+		o.superseded = true
+	}
+	for _, observations := range n.byService {
+		supersedeUnanswered(observations)
+		supersedePending(observations)
+	}
+}
+
+// supersededObservations returns the failed attempts whose retry succeeded, and the lines that report progress for a
+// dial that then failed, as far as a circuit ID or the same log shows. The observations of each log must be in order.
+func supersededObservations(observations []*observation) map[*observation]bool {
+	if !slices.ContainsFunc(observations, func(o *observation) bool { return !o.ok }) {
+		return nil
+	}
+	established := map[uint64]bool{}
+	failed := map[uint64]bool{}
+	for _, o := range observations {
+		switch {
+		case o.circuit == 0:
+		case !o.ok:
+			failed[o.circuit] = true
+		case stepIndex(o.loggedBy) <= stepIndex("controller"): // these steps log a success only for a complete circuit
+			established[o.circuit] = true
+		}
+	}
+	type caller struct {
+		in              *processLog
+		service, client string
+	}
+	out := map[*observation]bool{}
+	unpaired := map[caller][]*observation{} // the later failures that no arrival has matched, the latest first
+	for _, o := range slices.Backward(observations) {
+		if failed[o.circuit] && o.ok != established[o.circuit] {
+			out[o] = true
+		}
+		if o.loggedBy != "host" || o.folded { // a host logs no circuit IDs
+			continue
+		}
+		c := caller{o.log, o.service, o.client}
+		later := unpaired[c]
+		for len(later) > 0 && later[0].time.Sub(o.time) >= max(routerWait, later[0].delay()) {
+			later = later[1:]
+		}
+		switch {
+		case !o.ok:
+			later = append(later, o)
+		case len(later) > 0:
+			out[o], later = true, later[1:]
+		}
+		unpaired[c] = later
+	}
+	return out
+}
+
+// An arrival is one dial of an observation at a host.
+type arrival struct {
+	*observation
+	at time.Time
+}
+
+// supersedeUnanswered discards the arrivals that other nodes may have given up on. The host logs no error for them if
+// its backend server answers late, or if the log ends first. observations are those of one service.
+func supersedeUnanswered(observations []*observation) {
+	timeouts := newLedger(slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
+		return o.ok || o.superseded || o.firstTime().IsZero() || !o.isTimeout()
+	}))
+	arrivals := arrivalsBefore(timeouts, observations)
+	clients := map[string]bool{}
+	for _, a := range arrivals {
+		clients[a.clientKey] = a.clientKey != ""
+	}
+	type claim struct {
+		arrival int
+		by      string // the kind of log
+		isFinal bool
+	}
+	claimed := map[claim]bool{}
+	unanswered := map[*observation][]time.Time{}
+	end := 0
+	for _, f := range timeouts.failures {
+		for end < len(arrivals) && !arrivals[end].at.After(f.at) {
+			end++
+		}
+		attempts := 1
+		if f.isFinal() {
+			attempts = maxAttempts
+		}
+		isNamed := f.loggedBy == "client" && clients[f.clientKey] // a router knows only the client's hostname
+		for i := end - 1; i >= max(0, end-maxConcurrent) && attempts > 0; i-- {
+			a, c := arrivals[i], claim{i, f.vantagePoint(), f.isFinal()}
+			if f.at.Sub(a.at) <= routerWait && !claimed[c] && (!isNamed || a.clientKey == f.clientKey) {
+				claimed[c], unanswered[a.observation] = true, append(unanswered[a.observation], a.at)
+				attempts--
+			}
+		}
+	}
+	for o, times := range unanswered {
+		o.discard(times)
+	}
+}
+
+// arrivalsBefore returns the arrivals among some observations that one of some timeouts follows, in order.
+func arrivalsBefore(timeouts *ledger, observations []*observation) (arrivals []arrival) {
+	seen := sightings{}
+	for _, o := range observations {
+		if len(timeouts.failures) == 0 || !o.isArrival() || o.firstTime().IsZero() {
+			continue
+		}
+		o.eachDial(seen, func(at time.Time, _ int) {
+			if i := timeouts.index(at); i < len(timeouts.failures) && timeouts.failures[i].at.Sub(at) <= routerWait {
+				arrivals = append(arrivals, arrival{o, at})
+			}
+		})
+	}
+	slices.SortStableFunc(arrivals, func(a, b arrival) int { return a.at.Compare(b.at) })
+	return arrivals
+}
+
+// discard removes the dials at some times from o, and supersedes o if none is left.
+func (o *observation) discard(times []time.Time) {
+	slices.SortFunc(times, time.Time.Compare)
+	kept := slices.DeleteFunc(o.appendTimes(nil, o.firstTime()), func(at time.Time) bool {
+		_, found := slices.BinarySearchFunc(times, at, time.Time.Compare)
+		return found
+	})
+	if len(kept) == 0 {
+		o.superseded = true
+		return
+	}
+	o.dials -= len(o.repeats) + 1 - len(kept)
+	o.time, o.span = o.time.Add(kept[0].Sub(o.firstTime())), kept[len(kept)-1].Sub(kept[0])
+	o.repeats = o.repeats[:0]
+	for _, at := range kept[1:] {
+		o.repeats = append(o.repeats, at.Sub(kept[0]))
+	}
+}
+
+// supersedePending marks the last arrivals of a host whose backend server has stopped answering, because its log ends
+// before they can time out. observations are those of one service, in order.
+func supersedePending(observations []*observation) {
+	waiting := map[*processLog]bool{} // the last outcome in that log is a timeout
+	for _, o := range observations {
+		switch {
+		case o.loggedBy != "host" || o.superseded || o.folded:
+		case !o.ok:
+			waiting[o.log] = o.delay() > 0
+		case waiting[o.log] && o.log.node.Last.Sub(o.firstTime()) < connectTimeout:
+			o.superseded = true
+		default:
+			waiting[o.log] = false
+		}
+	}
+}
+
+// isArrival reports whether o is a hosting tunneler's line about an incoming dial.
+func (o *observation) isArrival() bool { return o.ok && o.loggedBy == "host" }
+
+// isTimeout reports whether a node before the host stopped waiting for a dial, which may have reached the host.
+func (o *observation) isTimeout() bool {
+	return slices.Contains([]string{"host-silent", "unanswered", "route-timeout", "routers-silent"}, o.reason)
+}
+
+// delay returns how long after every other node a host may have logged the failure o.
+func (o *observation) delay() time.Duration {
+	if o.loggedBy == "host" && o.reason == "no-answer" {
+		return connectTimeout
+	}
+	return 0
+}

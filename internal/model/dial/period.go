@@ -1,0 +1,235 @@
+package dial
+
+import (
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+)
+
+// A Period is a time in which a service worked, or in which its dials failed with one error. A failing period ends at a
+// proven recovery, where the error or its target changes, and where nobody dials for hours. It may include successes.
+type Period struct {
+	From, Last time.Time // the first and the last dial
+	Dials      int       // all that the logs show
+	// Failures counts the failed dials, and those from the first of them to the last. It is zero if the service worked.
+	Failures diagnosis.DialTally
+	Error
+	Line event.Position // the first line with that error
+}
+
+// An Error is the way in which some dials fail, according to the log that knows most about them.
+type Error struct {
+	Step   string // "" if no line shows the step
+	Why    string // the reason
+	Target string // the backend address, the terminating router or the instance, if the lines name it
+}
+
+// IsFailing reports whether dials failed in p.
+func (p *Period) IsFailing() bool { return !p.Failures.First.IsZero() }
+
+// endsFailing reports whether the last dial of p failed.
+func (p *Period) endsFailing() bool { return p.IsFailing() && !p.Last.After(p.Failures.Last.Time) }
+
+// Periods returns the periods of a service, given by name or ID, in order.
+func (n *Network) Periods(service string) []Period { return n.periods[n.names.Services.Name(service)] }
+
+// lastPeriod returns the last period of a service, which is zero if no dial of it has a time.
+func (n *Network) lastPeriod(service string) *Period {
+	if all := n.Periods(service); len(all) > 0 {
+		return &all[len(all)-1]
+	}
+	return &Period{}
+}
+
+// periods divides the dials of a service into periods.
+func (l *ledger) periods(service string) (all []Period) {
+	addSuccesses := func(s *successes) {
+		if !s.first.IsZero() {
+			all = append(all, Period{From: s.first, Last: s.last, Dials: s.total()})
+		}
+	}
+	addSuccesses(&l.successes[0])
+	for i := 0; i < len(l.failures); {
+		end, recovered := l.endOfOutage(i)
+		for _, part := range l.phases(i, end) {
+			tally := l.tally(part.start, part.end)
+			tally.Service = service
+			p := Period{From: tally.First.Time, Last: tally.Last.Time, Dials: max(tally.Dials, tally.Failed)}
+			p.Failures, p.Error = tally, part.deciding.errorOf()
+			p.Line.Source, p.Line.Line = part.deciding.source, part.deciding.line
+			if after := &l.successes[part.end]; !after.first.IsZero() && (part.end < end || !recovered) {
+				p.Last, p.Dials = after.last, p.Dials+after.total()
+			}
+			all = append(all, p)
+		}
+		if recovered {
+			addSuccesses(&l.successes[end])
+		}
+		i = end
+	}
+	return all
+}
+
+// endOfOutage returns the position after the last failure of the outage that begins at start, and whether the successes
+// there prove a recovery.
+func (l *ledger) endOfOutage(start int) (end int, recovered bool) {
+	var failed, succeeded dialCount
+	var worked time.Time // the last success during the outage
+	for end = start + 1; ; end++ {
+		f, after := l.failures[end-1], &l.successes[end]
+		failed.add(f.observation, f.count)
+		if end == len(l.failures) {
+			half := f.at.Add(-f.at.Sub(l.failures[start].at) / 2)
+			isTotal := worked.Before(half) && !after.first.IsZero()
+			return end, isTotal || isRecovery(failed.total(), succeeded.total(), after.total())
+		}
+		next := l.failures[end]
+		switch pause := next.at.Sub(f.at); {
+		case pause <= max(event.Nearby, next.delay()): // the lines may be about the same dial
+		case after.first.IsZero() && pause > health.MaxLull:
+			return end, false
+		case after.first.IsZero():
+		case pause > maxOutagePause || isRecovery(failed.total(), succeeded.total(), after.total()):
+			return end, true
+		}
+		if !after.first.IsZero() && next.delay() == 0 {
+			succeeded.merge(&after.dialCount)
+			worked = after.last
+		}
+	}
+}
+
+// isRecovery reports whether some successes in a row are too many to be chance, after an outage in which some dials
+// failed and others succeeded. Two are enough after 30 failures in a row, and about 20 if every fourth dial failed.
+func isRecovery(failed, succeeded, inARow int) bool {
+	const chance = 0.005
+	successRate := float64(succeeded+1) / float64(failed+succeeded+2)
+	return inARow > 1 && math.Pow(successRate, float64(inARow)) < chance
+}
+
+// A phase is some consecutive failures of a ledger that have one deciding error.
+type phase struct {
+	start, end int
+	deciding   *observation // the first line with that error
+	votes      map[Error]*vote
+}
+
+// A vote counts the dials that failed with one error.
+type vote struct {
+	dialCount
+	first *observation
+}
+
+// phases divides the failures from start up to end where one error gives way to another. Errors that alternate belong
+// to one phase, and so does an error of too few dials to show a change.
+func (l *ledger) phases(start, end int) (all []*phase) {
+	const minDials = 3
+	telling := l.telling(start, end)
+	// An error is in use until its last line that is not followed by a pause.
+	usedUntil, next := make([]int, len(telling)), map[Error]int{}
+	for k, i := range slices.Backward(telling) {
+		e := l.failures[i].errorOf()
+		usedUntil[k] = k
+		if later, ok := next[e]; ok && l.failures[telling[later]].at.Sub(l.failures[i].at) <= minIncidentDuration {
+			usedUntil[k] = usedUntil[later]
+		}
+		next[e] = k
+	}
+	for k := 0; k < len(telling); {
+		p := &phase{start: telling[k], votes: map[Error]*vote{}}
+		// Sparse dials leave long pauses, so a phase also takes the lines that follow with its first error.
+		first := l.failures[p.start].errorOf()
+		for until := k; k < len(telling) && (k <= until || l.failures[telling[k]].errorOf() == first); k++ {
+			until = max(until, usedUntil[k])
+			p.add(l.failures[telling[k]])
+		}
+		dials := p.decide()
+		if len(all) > 0 {
+			previous := all[len(all)-1]
+			if dials < minDials || previous.deciding.errorOf() == p.deciding.errorOf() {
+				previous.merge(p)
+				continue
+			}
+			if len(all) == 1 && previous.decide() < minDials {
+				p.merge(previous)
+				all = nil
+			}
+		}
+		all = append(all, p)
+	}
+	all[0].start = start
+	for i, p := range all {
+		if p.end = end; i == 0 {
+			continue
+		}
+		// The other nodes log the same dial at about the same time.
+		same := l.index(l.failures[p.start].at.Add(-maxLogDelay))
+		p.start = max(same, all[i-1].start+1)
+		all[i-1].end = p.start
+	}
+	return all
+}
+
+// telling returns the positions of the failures, from start up to end, that say most about their dials: those that name
+// a step, and the others unless such a line is near.
+func (l *ledger) telling(start, end int) (positions []int) {
+	var precise []time.Time
+	for _, f := range l.failures[start:end] {
+		if f.step != stepUnsure {
+			precise = append(precise, f.at)
+		}
+	}
+	for i := start; i < end; i++ {
+		f := l.failures[i]
+		k, _ := slices.BinarySearchFunc(precise, f.at.Add(-routerWait), time.Time.Compare)
+		if f.step != stepUnsure || k == len(precise) || precise[k].Sub(f.at) > connectTimeout {
+			positions = append(positions, i)
+		}
+	}
+	return positions
+}
+
+// voteFor returns the vote for the error of o.
+func (p *phase) voteFor(o *observation) *vote {
+	e := o.errorOf()
+	if p.votes[e] == nil {
+		p.votes[e] = &vote{first: o}
+	}
+	return p.votes[e]
+}
+
+func (p *phase) add(f failure) { p.voteFor(f.observation).add(f.observation, f.count) }
+
+// merge adds the votes of another phase, without changing the deciding error.
+func (p *phase) merge(other *phase) {
+	for _, v := range other.votes {
+		p.voteFor(v.first).merge(&v.dialCount)
+	}
+}
+
+// decide sets the deciding error of p, and returns how many dials failed with it. An error that names its step beats
+// one that does not. Then the number of dials decides, and then the node that is closest to the backend server.
+func (p *phase) decide() int {
+	rank := func(v *vote) []int {
+		return []int{min(0, stepIndex(v.first.step)), v.total(), stepIndex(v.first.loggedBy),
+			-v.first.log.order, -v.first.seq}
+	}
+	best := slices.MaxFunc(slices.Collect(maps.Values(p.votes)),
+		func(a, b *vote) int { return slices.Compare(rank(a), rank(b)) })
+	p.deciding = best.first
+	return best.total()
+}
+
+// errorOf returns the error of the failure o.
+func (o *observation) errorOf() Error {
+	e := Error{Step: o.step, Why: o.reason, Target: o.target}
+	if e.Step == stepUnsure {
+		e.Step = ""
+	}
+	return e
+}

@@ -1,0 +1,161 @@
+package dial
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// A ServiceState is how a service is at the end of the logs.
+type ServiceState struct {
+	Status   diagnosis.DialStatus
+	Tally    diagnosis.DialTally  // the failures that Status is about, if any
+	Incident *diagnosis.Diagnosis // the finding that leads the incident behind Status, if any
+	Trace    *Dial                // where those failures occur
+}
+
+// StateOf returns the state of a service, given by name or ID. r is the diagnosis of the same input, which decides what
+// is an outage and whether it is over.
+func (n *Network) StateOf(service string, r *diagnosis.Result) *ServiceState {
+	d, failures := n.newDial(service)
+	current, earlier := r.Incidents()
+	failing := n.currentFailures(failures, d.successes)
+	if len(failing) > 0 && n.hasWorkedSince(d, failing) {
+		failing = nil
+	}
+	s := &ServiceState{Trace: d}
+	if s.Incident, s.Tally = n.failingIn(current, d.Service, r); n.isOver(s, failing) {
+		s.Incident, s.Tally = nil, diagnosis.DialTally{}
+	}
+	if len(failing) == 0 && s.Tally.Failed > 0 { // the outage is intermittent, and its last dial succeeded
+		failing = selectDials(failures, false, s.Tally.First.Time, s.Tally.Last.Time)
+	}
+	n.trace(d, failing)
+	if len(failing) > 0 {
+		n.judgeFailures(s, earlier, r)
+	} else {
+		n.judgeSuccesses(s, current)
+	}
+	return s
+}
+
+// hasWorkedSince reports whether any client's dial succeeded after some failures, because many clients do not dial
+// again. If the clocks cannot be compared, the last failure must be old by its own log.
+func (n *Network) hasWorkedSince(d *Dial, failures []*observation) bool {
+	last := latest(failures)
+	isOld := last.log.node.Last.Sub(last.lastTime()) > maxIncidentAge
+	return !last.time.IsZero() && slices.ContainsFunc(d.successes, func(o *observation) bool {
+		return (isOld || last.isComparableWith(o.log)) && o.lastTime().After(last.lastTime())
+	})
+}
+
+// failingIn returns the first of some incidents in which the dials of a service fail, and the part of those dials that
+// n has. The tally is zero if the incident does not count them.
+func (n *Network) failingIn(
+	incidents []*diagnosis.Diagnosis, service string, r *diagnosis.Result,
+) (*diagnosis.Diagnosis, diagnosis.DialTally) {
+	for _, f := range incidents {
+		tally, ok := f.DialsOf(service)
+		if ok && n.whole != nil {
+			tally = n.Tally(service, tally.First.Time, tally.Last.Time)
+		}
+		if tally.Failed > 0 {
+			return f, tally
+		}
+	}
+	for _, f := range incidents {
+		if f.Affects(service) || r.TracedIn(f, service) != nil {
+			return f, diagnosis.DialTally{}
+		}
+	}
+	return nil, diagnosis.DialTally{}
+}
+
+// isOver reports whether the dials of s have recovered although their incident has not ended. That takes a proven
+// recovery, of one client or in an incident whose status is unknown.
+func (n *Network) isOver(s *ServiceState, failing []*observation) bool {
+	if s.Tally.Failed == 0 || len(failing) > 0 || n.lastPeriod(s.Trace.Service).IsFailing() {
+		return false
+	}
+	return n.onlyClient != nil || s.Incident.Status != diagnosis.Ongoing
+}
+
+// judgeFailures sets the status of a service whose dials fail, or did so the last time that anyone tried.
+func (n *Network) judgeFailures(s *ServiceState, earlier []*diagnosis.Diagnosis, r *diagnosis.Result) {
+	d := s.Trace
+	s.Status = diagnosis.DialsFail
+	if s.Incident == nil {
+		s.Status = diagnosis.DialsUnconfirmed
+		last := d.lastFailure().lastTime()
+		covering := slices.DeleteFunc(slices.Clone(earlier), func(f *diagnosis.Diagnosis) bool {
+			return last.Before(f.From.Time) || last.Sub(event.Later(f.Until.Time, f.Last.Time)) > routerWait
+		})
+		if s.Incident, s.Tally = n.failingIn(covering, d.Service, r); s.Incident != nil {
+			s.Status = diagnosis.DialsResolved
+		}
+	}
+	if p := n.lastPeriod(d.Service); s.Tally.Failed == 0 && p.IsFailing() {
+		s.Tally = p.Failures
+	}
+	if s.Tally.Failed == 0 {
+		s.Tally = n.currentTally(d)
+	}
+}
+
+// judgeSuccesses sets the status of a service whose last dials succeeded, or that was not dialed. current lists the
+// incidents that have not ended.
+func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis) {
+	d := s.Trace
+	namesService := s.Incident != nil
+	if !namesService {
+		s.Incident = n.threatTo(d, current)
+	}
+	switch {
+	case d.Dials == 0 && (namesService || d.isBlocked() && d.Why != "not-caught"):
+		s.Status = diagnosis.DialsFail
+	case s.Incident != nil && d.Why == "not-offered":
+		s.Status = diagnosis.DialsFail
+	case s.Incident != nil && d.Dials > 0 && s.Incident.From.After(d.lastAttempt()):
+		s.Status = diagnosis.DialsOutdated
+		d.Step, d.Why, d.Missing, d.originLines = "", "", nil, nil // its successes say nothing about now
+	case d.isBlocked():
+		s.Status = diagnosis.DialsBlocked
+	case d.Dials == 0:
+		s.Status, s.Incident = diagnosis.NoDials, nil
+	case s.Incident != nil && (n.onlyClient == nil || !namesService):
+		s.Status = diagnosis.DialsAtRisk
+	case d.Failed > 0:
+		s.Status, s.Incident = diagnosis.DialsRecovered, nil
+	default:
+		s.Status, s.Incident = diagnosis.DialsSucceed, nil
+	}
+}
+
+// threatTo returns the first of some incidents that may affect the service of d without naming it in its impact, or
+// nil. Either a client has lost the service, or a node that dials or hosts it fails dials of unknown services.
+func (n *Network) threatTo(d *Dial, incidents []*diagnosis.Diagnosis) *diagnosis.Diagnosis {
+	for _, f := range incidents {
+		if d.Why == "not-offered" && f.Concerns(&diagnosis.Subject{Kind: diagnosis.ServiceKind, Name: d.Service}) {
+			return f
+		}
+		if f.Impact == nil || !f.Impact.FailsDials || len(f.Impact.Services) > 0 {
+			continue
+		}
+		for _, name := range f.Impact.Clients {
+			if slices.ContainsFunc(d.all, n.involves(&diagnosis.Subject{Name: name, Logged: true})) {
+				return f
+			}
+		}
+	}
+	return nil
+}
+
+// lastAttempt returns the time of the last dial, whatever its outcome.
+func (d *Dial) lastAttempt() (last time.Time) {
+	for _, o := range d.all {
+		last = event.Later(last, o.lastTime())
+	}
+	return last
+}
