@@ -98,9 +98,8 @@ func TestRuleDocs_ReferenceExamples(t *testing.T) {
 
 func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
 	t.Parallel()
-	page := readText(t, "docs/rules.md")
-	compare := func(heading, pattern string, want []string) {
-		_, section, _ := strings.Cut(page, "\n### "+heading+"\n")
+	compare := func(page, heading, pattern string, want []string) {
+		_, section, _ := strings.Cut(readText(t, page), "# "+heading+"\n")
 		section, _, _ = strings.Cut(section, "\n#")
 		_, table, _ := strings.Cut(section, "\n|")
 		var got []string
@@ -113,14 +112,14 @@ func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
 			t.Errorf("%s:\n got %v\nwant %v", heading, got, want)
 		}
 	}
-	compare("Facts", "(?m)^\\| `([a-z-]+)`¹? \\| ", slices.Concat(history.Facts, dial.Facts))
+	compare("docs/rules.md", "Facts", "(?m)^\\| `([a-z-]+)`¹? \\| ", slices.Concat(history.Facts, dial.Facts))
 	var effects []string
 	for _, s := range builtInPack(t).Signatures {
 		if s.Effect != "" {
 			effects = append(effects, string(s.Effect))
 		}
 	}
-	compare("Effects", "`([a-z-]+)`", effects)
+	compare("docs/design/pack.md", "Effects", "`([a-z-]+)`", effects)
 }
 
 func TestRuleDocs_Export(t *testing.T) {
@@ -133,23 +132,18 @@ func TestRuleDocs_Export(t *testing.T) {
 			signatures++
 		}
 	}
-	diagnoses, variants, allVariants := 0, 0, 0
+	diagnoses := 0
 	for _, dg := range set.Diagnoses {
 		only := func(kind, id string) bool { return kind == "diagnosis" && id == dg.ID }
-		data, losses, err := export.Write(set, export.Options{To: "logql", Skip: true}, only)
-		variants += strings.Count("\n\n"+string(data), "\n\n# diagnosis ")
-		allVariants += len(dg.When)
+		_, losses, err := export.Write(set, export.Options{To: "logql", Skip: true}, only)
 		if err == nil && len(losses) == 0 {
 			diagnoses++
 		}
 	}
 	const path = "docs/rules-export.md"
-	const format = "%d of %d signatures and %d of %d diagnoses export completely (%d of their %d variants)"
-	counts := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(format), "%d", `\d+`))
-	page := replayPage(t, readText(t, path), nil)
-	if !counts.MatchString(page) {
-		t.Fatalf("%s does not say how many rules can be exported", path)
+	if signatures < len(set.Signatures)*4/5 || diagnoses == 0 || diagnoses > len(set.Diagnoses)/5 {
+		t.Errorf("%s says that most signatures and few diagnoses can be exported, but it is %d of %d and %d of %d",
+			path, signatures, len(set.Signatures), diagnoses, len(set.Diagnoses))
 	}
-	checkPage(t, path, counts.ReplaceAllString(page,
-		fmt.Sprintf(format, signatures, len(set.Signatures), diagnoses, len(set.Diagnoses), variants, allVariants)))
+	checkPage(t, path, replayPage(t, readText(t, path), nil))
 }

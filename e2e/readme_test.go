@@ -10,12 +10,12 @@ import (
 	"zlog/cmd"
 )
 
-// Each example in the README must show the start of the command's actual output.
+// The README's example must show the command's actual output.
 func TestReadme_ShowsActualOutput(t *testing.T) {
 	for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
 		t.Setenv(name, "")
 	}
-	example := regexp.MustCompile("(?s)(```console\n\\$ go run \\. ([^\n]+)\n```\n.*?```text\n).*?```\n")
+	example := regexp.MustCompile("(?s)(```sh\ngo run \\. ([^\n]+)\n.*?```text\n).*?```\n")
 	page := readText(t, "README.md")
 	if !example.MatchString(page) {
 		t.Fatal("the README shows no command with its output")
@@ -26,8 +26,7 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 		if code := cmd.Main(strings.Fields(m[2]), strings.NewReader(""), &out, &errs, defaultRules); code != 1 || errs.Len() > 0 {
 			t.Errorf("%s: exit %d: %s", m[2], code, &errs)
 		}
-		start, _, _ := strings.Cut(out.String(), "\n\nNext steps")
-		return m[1] + start + "\n…\n```\n"
+		return m[1] + out.String() + "```\n"
 	})
 	switch {
 	case current == page:
@@ -42,7 +41,7 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 
 func TestReadme_CheckCommandMatchesCI(t *testing.T) {
 	t.Parallel()
-	if !strings.Contains(readText(t, "README.md"), "$ ./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\n./check.sh </dev/null") {
+	if !strings.Contains(readText(t, "README.md"), "\n./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\n./check.sh </dev/null") {
 		t.Error("the README and .ci/run do not run the same command")
 	}
 }
