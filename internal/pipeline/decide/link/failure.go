@@ -132,7 +132,7 @@ func (n *network) addMissingMembers(f *finding.Failure) {
 			}
 			f.Targets.Add(n.Inventory.Add(ref, fact.Node))
 			if st.State.IsAway() {
-				f.Start = event.Earlier(f.Start, st.Since)
+				f.Start = event.Earlier(f.Start, st.AwaySince)
 			}
 		}
 	}
