@@ -54,7 +54,7 @@ func (r *roster) findPeriods(mb *member, times []time.Time) {
 	}
 }
 
-// ownPeriods returns the periods that follow from the member's own processes. It is valid until CompletePeriods returns.
+// ownPeriods returns the periods that follow from the member's own processes, until CompletePeriods replaces them.
 func (mb *member) ownPeriods() process.Periods {
 	if mb.node == nil {
 		return nil

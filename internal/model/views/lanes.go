@@ -87,7 +87,8 @@ func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 		l.Spans = append(append(l.Spans, v.processSpans(n)...), v.roleSpans(n.Name)...)
 	}
 	for _, name := range v.UnloggedMembers() {
-		if spans := v.roleSpans(name); slices.ContainsFunc(spans, func(s diagnosis.Span) bool { return s.State == "leader" }) {
+		spans := v.roleSpans(name)
+		if slices.ContainsFunc(spans, func(s diagnosis.Span) bool { return s.State == "leader" }) {
 			laneOf(name).Spans = append(laneOf(name).Spans, spans...)
 		}
 	}

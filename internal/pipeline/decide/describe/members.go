@@ -29,7 +29,8 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 	s := h.Now()
 	if c.Status == diagnosis.Resolved {
 		from, until := c.From.Time, c.Until.Time
-		if told := c.Best.Evidence[0]; told.LastAt.After(told.At) && !told.At.Before(from) { // the turn that the text describes
+		// If it happened several times, the table shows the time that the text describes.
+		if told := c.Best.Evidence[0]; told.LastAt.After(told.At) && !told.At.Before(from) {
 			from, until = told.At, told.LastAt
 		}
 		s = h.At(from.Add(until.Sub(from) / 2))
@@ -134,11 +135,12 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 		}
 		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
 		sentence := fmt.Sprintf(lossSentences[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
+		wasSeen := slices.ContainsFunc(lost[:n], (*cluster.Status).WasSeen)
 		switch loop := first.CrashLoopAt(at); {
 		case loop != nil:
 			sentence = fmt.Sprintf("%s crashed %s times, starting at %s.",
 				names, textutil.Thousands(loop.Count), loop.Since.UTC().Format(time.RFC3339))
-		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !slices.ContainsFunc(lost[:n], (*cluster.Status).WasSeen):
+		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !wasSeen:
 			sentence = fmt.Sprintf("%s %s already missing when the logs begin.", names, be(n, true))
 		case first.State == diagnosis.MemberSilent && first.HasLog:
 			sentence = strings.TrimSuffix(sentence, ".") +

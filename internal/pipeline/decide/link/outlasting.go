@@ -8,9 +8,9 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// settleOutlasted gives each incident one status, even if a rule declares a consequence that outlasts its cause. A cause
-// that is over no longer explains what goes on, and hands it on to its own cause, if it has one. But a process that has
-// failed again and again is not known to have recovered while the consequence goes on.
+// settleOutlasted gives each incident one status, even if a rule declares a consequence that outlasts its cause. A
+// cause that is over no longer explains what goes on, and hands it on to its own cause, if it has one. But a process
+// that has failed again and again is not known to have recovered while the consequence goes on.
 func settleOutlasted(all []*finding.Linked) {
 	for range all { // that is enough passes for the longest chain
 		changed := false
