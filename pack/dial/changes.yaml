@@ -169,19 +169,16 @@ signatures:
       no-match: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
 
   - id: dial-program-ended
-    title: Component on the dial path stopped
+    title: Tunneler service ended
     category: dial
     severity: info
-    effect: dial-name
+    effect: stopping
     when:
-      - {msg: {prefix: '{quote:signal-received}'}}
       - {msg: {regex: '^=+ service ends =+$'}, hint: " service ends "}
-    capture: {ends: {text: "yes"}}
     harmless-note: This is expected when the process or its host is shut down.
-    meaning: The tunneler, router or controller handles no dials until it restarts.
+    meaning: The tunneler handles no dials until it restarts.
     samples:
       match:
-        - '(9)[      900.100]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
         - '[2026-04-02T08:00:00.000Z]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:3553 stop_tunnel_and_cleanup() ============================ service ends =================================='
       no-match: ['(9)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:446 load_id_cb() identity[/ids/db1.json] loaded']
 

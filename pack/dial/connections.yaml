@@ -51,7 +51,7 @@ signatures:
     severity: info
     effect: dial-name
     when: [{msg: {is: '{quote:router-stopping}'}}]
-    capture: {ends: {text: router}}
+    capture: {self: {text: router}}
     harmless-note: This is expected when the router is stopped or restarted.
     meaning: The router carries no circuits until it restarts.
     samples:

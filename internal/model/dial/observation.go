@@ -63,9 +63,6 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 		o.match = line.Match(i)
 		r.failed = true
 	}
-	if o.ok || l.statedRouterID == "" { // a router that is shutting down still logs failures
-		l.exit = nil
-	}
 }
 
 // kindsOf returns the kind of each match of a line, or nil for one that is about no dial.

@@ -37,11 +37,12 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// The hosting tunneler logs its shutdown at 09:00, and dials find no terminator from 09:01.
 	{Name: "host-stopped", Says: "The hosting tunneler had stopped.",
 		Try: inHostLogs(hostIsGone, func(q inquiry, l *processLog) *origin {
-			if l.node.RouterID != "" || l.exit == nil || !q.stillApplies(q.Dial, l.exit) {
+			exit := q.shutdownBefore(q.Dial, l)
+			if l.node.RouterID != "" || exit == nil {
 				return nil
 			}
-			return &origin{step: "host", why: "host-stopped", proof: []*event.Match{l.exit},
-				captures: map[string]string{"stopped": q.timeOfDay(l.exit)}}
+			return &origin{step: "host", why: "host-stopped", proof: []*event.Match{exit},
+				captures: map[string]string{"stopped": q.timeOfDay(exit)}}
 		})},
 	// The hosting tunneler has failed to authenticate since 09:00.
 	{Name: "host-logged-out", Says: "The hosting tunneler was not authenticated.",

@@ -22,13 +22,14 @@ func TestOrigins(t *testing.T) {
 	type lines = []*event.Match
 	noTerminator := fails("client", "client", "host nobody-hosts")
 	hosts, hostsOther := says("host", "hosts yes", "service wiki"), says("host", "hosts yes", "service crm")
-	router, stops := says("er1", "self router", "router er1", "router-id r1"), says("er1", "ends router")
+	router := says("er1", "self router", "router er1", "router-id r1")
+	stops, hostStops := newMatch("er1", 2, at("07:59:30"), effect.RouterStopping), newMatch("host", 2, at("07:59:30"), effect.Stopping)
 	usesRouter := says("client", "self client", "client anna", "ingress er1")
 	for name, c := range map[string]struct {
 		lines lines
 		want  string // the step, the reason and the number of lines that prove them
 	}{
-		"the host stopped":               {lines{hosts, says("host", "ends yes"), noTerminator}, "host host-stopped 1"},
+		"the host stopped":               {lines{hosts, hostStops, noTerminator}, "host host-stopped 1"},
 		"the host is logged out":         {lines{hosts, says("host", "login refused"), noTerminator}, "host host-not-logged-in 1"},
 		"its router stopped":             {lines{router, stops, says("ctrl", "hosts yes", "service wiki", "egress r1"), noTerminator}, "egress-router router-stopped 1"},
 		"the host lost its router":       {lines{hosts, connection("host", "edge-router", "er1", "up"), connection("host", "edge-router", "er1", "down"), noTerminator}, "egress-router host-lost-router 1"},

@@ -37,7 +37,6 @@ type processLog struct {
 
 	authFailure *event.Match // authentication failed and has not succeeded since
 	authRetry   *event.Match // the last failed attempt since authFailure
-	exit        *event.Match // the process exited and has not restarted
 
 	connections connection.Log
 }
@@ -96,22 +95,14 @@ func (r *reader) recordNamesAndState(l *processLog, m *event.Match) {
 	switch get("self") {
 	case "router":
 		l.statedRouterID = cmp.Or(get("router-id"), l.statedRouterID)
-		l.exit = nil
 	case "client":
 		l.authFailure = nil
 		l.client = cmp.Or(l.client, get("client"))
 		l.ingress = cmp.Or(get("ingress"), l.ingress)
 	}
-	switch {
-	case get("ends") != "":
-		l.exit = m
-		return
-	case get("starts") != "":
+	if get("starts") != "" {
 		l.hasStartup = true
-		l.exit = nil
 		l.connections.Restart()
-	case get("sees")+get("hosts") != "":
-		l.exit = nil
 	}
 	switch {
 	case get("login") != "":

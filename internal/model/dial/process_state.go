@@ -41,6 +41,21 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	return !l.commonTime(m.Time).After(last.lastTime().Add(maxLogDelay))
 }
 
+// shutdownBefore returns the line about the shutdown of the node that wrote l, if the node is still stopped at the end of
+// its log, and that can explain the last failure of d. Otherwise it returns nil.
+func (n *Network) shutdownBefore(d *Dial, l *processLog) *event.Match {
+	p := l.node.Periods.Last()
+	if p.State != diagnosis.MemberStopped || p.Process == nil {
+		return nil
+	}
+	for _, m := range []*event.Match{p.Process.Shutdown, p.Line} {
+		if m != nil && n.logOf(m) != nil && n.stillApplies(d, m) {
+			return m
+		}
+	}
+	return nil
+}
+
 // connectionsDuring returns the connections of one kind that the process of l had at the last failure of d, or at the
 // end of its log if the two clocks cannot be compared.
 func (n *Network) connectionsDuring(d *Dial, l *processLog, kind diagnosis.LinkKind) health.Spans {
@@ -139,9 +154,8 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 	}
 	if len(logs) > 0 {
 		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
-		if l.exit != nil && n.stillApplies(d, l.exit) {
-			o.stopped = l.exit
-		} else if c := n.lastLost(d, n.connectionsDuring(d, l, diagnosis.ControlChannel)); c != nil {
+		o.stopped = n.shutdownBefore(d, l)
+		if c := n.lastLost(d, n.connectionsDuring(d, l, diagnosis.ControlChannel)); c != nil && o.stopped == nil {
 			o.lost = c.Match
 			o.retry = c.Retry()
 		}

@@ -90,18 +90,18 @@ var captures = map[Effect][]Capture{
 		oneOf("role", "client"),
 		oneOf("sees", "yes no"),
 		oneOf("login", "refused"),
-		oneOf("ends", "yes router"),
 		oneOf("starts", "yes"),
 		oneOf("hosts", "yes"),
 		oneOf("barred", "yes")),
 }
 
-// unread lists the captures that built-in signatures take although neither zlog nor a rule reads them. They are
+// unread lists the captures that built-in signatures take, or took, although neither zlog nor a rule reads them. They are
 // accepted so that a copy of such a signature causes no warning.
 var unread = map[Effect]string{
 	ApplyFailed:     "cmdType",
 	ConnectionBroke: "channelId channelType",
 	Dial:            "binding",
+	DialName:        "ends",
 	LinesDropped:    "debug drain_errors info since trace",
 	LogShort:        "previous",
 	Panicked:        "cause nodeId",
