@@ -21,7 +21,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-steps=(format build modules lint python lab test)
+steps=(format build modules lint python lab agree test)
 release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)

@@ -42,6 +42,10 @@ const changesTitle = "Changes before the first failure"
 
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
+	if in, own := d.Incident, d.Diagnosis; in != nil && own != nil && in.ID == own.ID && in.Fault == own.Fault {
+		narrowed := *d // the trace tells the same fault for this service alone
+		narrowed.Incident, d = nil, &narrowed
+	}
 	t := newTextReport(r, o)
 	mark, head := dialMarks[d.Status], t.dialHeadline(d)
 	status := t.dialStatus(d)
