@@ -31,7 +31,7 @@ func (s *Set) Read(m *event.Match) Reading {
 }
 
 // subjectCaptures name what a line is about, although no Reference may.
-var subjectCaptures = []string{"member", "command", "leader", "version"}
+var subjectCaptures = []string{"member", "peer", "command", "leader", "version"}
 
 // messageKey returns Reading.Message for a line with some references. sig may be nil.
 func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {

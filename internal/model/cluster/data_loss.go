@@ -32,6 +32,9 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 				if !raft.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"
 				}
+				if state.Effect == effect.LogShort { // an error from an earlier join would read as part of this loss
+					state = cmp.Or(raft.findMemberListing(n, before, m), state)
+				}
 				raft.set.AddFact("blank-again", n.Name, m.At, nodes.Fields("id", n.ID, "removal", removal), m, state)
 			}
 			state = nil

@@ -106,13 +106,13 @@ const maxChangesTold = 3
 
 // changeSentences describe a change for one member and for several, given the names and the time.
 var changeSentences = map[string][2]string{
-	"joined voter":     {"%s joined as a voter at %s.", "%s joined as voters at %s."},
-	"joined non-voter": {"%s joined as a non-voter at %s.", "%s joined as non-voters at %s."},
-	"joined":           {"%s joined the cluster at %s.", "%s joined the cluster at %s."},
-	"removed":          {"%s was removed from the cluster at %s.", "%s were removed from the cluster at %s."},
-	"moved":            {"%s moved to a new address at %s.", "%s moved to new addresses at %s."},
-	"promoted":         {"%s became a voter at %s.", "%s became voters at %s."},
-	"demoted":          {"%s became a non-voter at %s.", "%s became non-voters at %s."},
+	"joined voter":     {"%s joined as a voter %s.", "%s joined as voters %s."},
+	"joined non-voter": {"%s joined as a non-voter %s.", "%s joined as non-voters %s."},
+	"joined":           {"%s joined the cluster %s.", "%s joined the cluster %s."},
+	"removed":          {"%s was removed from the cluster %s.", "%s were removed from the cluster %s."},
+	"moved":            {"%s moved to a new address %s.", "%s moved to new addresses %s."},
+	"promoted":         {"%s became a voter %s.", "%s became voters %s."},
+	"demoted":          {"%s became a non-voter %s.", "%s became non-voters %s."},
 }
 
 // membershipNotes say what was done to the members of the only cluster, and how many voters it has since.
@@ -128,15 +128,17 @@ func (c Clock) membershipNotes(r *diagnosis.Result) (notes []string) {
 	}
 	for changes := r.Memberships[0].Changes; len(changes) > 0; {
 		var names []string
-		first := changes[0]
+		first, when := changes[0], "at "+c.At(changes[0].Time)
 		for len(changes) > 0 && kindOf(changes[0]) == kindOf(first) &&
 			changes[0].Time.Sub(first.Time.Time) <= time.Minute {
 			textutil.AppendUnique(&names, changes[0].Member)
+			if last := c.At(changes[0].Time); last != c.At(first.Time) {
+				when = "between " + c.At(first.Time) + " and " + last
+			}
 			changes = changes[1:]
 		}
 		form := changeSentences[kindOf(first)]
-		notes = append(notes, fmt.Sprintf(textutil.Plural(len(names), form[0], form[1]), textutil.And(names),
-			c.At(first.Time)))
+		notes = append(notes, fmt.Sprintf(textutil.Plural(len(names), form[0], form[1]), textutil.And(names), when))
 	}
 	notes = notes[max(0, len(notes)-maxChangesTold):]
 	t := r.Memberships[0].Table

@@ -84,7 +84,29 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 		}
 	}
 	c.Recoveries = event.Logged(c.Recoveries...)
-	c.Supporting = event.Logged(c.Supporting...)
+	c.Supporting = j.withoutEarlierProcess(c, event.Logged(c.Supporting...))
+}
+
+// withoutEarlierProcess returns the supporting lines of c, except those from before a restart of their node that
+// preceded c, if the new process logged the same message. The earlier line may have had a harmless cause.
+func (j *judge) withoutEarlierProcess(c *finding.Judged, lines []*event.Match) []*event.Match {
+	if len(c.Occurrences) == 0 {
+		return lines
+	}
+	type message struct{ node, signature string }
+	from, repeated := c.Occurrences[0].From.Time, map[message]bool{}
+	for _, m := range lines {
+		if !m.At.Before(from) {
+			repeated[message{m.Node, m.Signature}] = true
+		}
+	}
+	return slices.DeleteFunc(lines, func(m *event.Match) bool {
+		if !m.LastAt.Before(from) || !repeated[message{m.Node, m.Signature}] {
+			return false
+		}
+		start := j.History.NextStart(m.Node, m.LastAt)
+		return !start.IsZero() && !start.After(from)
+	})
 }
 
 // dateLastFailures moves the last failure of each occurrence of c to the last supporting line. It does not apply to
