@@ -52,7 +52,7 @@ func (c *checker) checkStepConditions(p position, id string, step RemediationSte
 		c.fail(p, id, "invalid finds %q; use reason, peer-reason, running or recovery", step.Finds)
 	}
 	if step.Assumes != "" && !slices.Contains(premises, step.Assumes) {
-		c.fail(p, id, "invalid assumes %q; use server-down", step.Assumes)
+		c.fail(p, id, "invalid assumes %q; use server-down or just-began", step.Assumes)
 	}
 	c.checkGuard(p, id, step.If, step.Stage)
 }

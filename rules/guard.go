@@ -49,10 +49,13 @@ var questions = []Question{AsksReason, AsksPeerReason, AsksRunning, AsksRecovery
 // A Premise is what a step takes for granted. The step is dropped if the logs contradict it.
 type Premise string
 
-// ServerDown is the premise of a step that starts a backend server, or looks for it at another address.
-const ServerDown Premise = "server-down"
+// The premises.
+const (
+	ServerDown Premise = "server-down" // the step starts a backend server, or looks for it at another address
+	JustBegan  Premise = "just-began"  // the step waits for up to a minute for the failures to end
+)
 
-var premises = []Premise{ServerDown}
+var premises = []Premise{ServerDown, JustBegan}
 
 // clues holds the patterns that reveal which program logged a line, on which platform, and which stages of a network
 // request succeeded.

@@ -349,6 +349,7 @@ signatures:
         check: the identity appears in `ziti edge list api-sessions` only on another member.
     steps:
       - do: Wait a minute for the client to re-authenticate automatically.
+        assumes: just-began
       - do: If the client does not recover, restart it, which drops its connections.
         run-on: the client's host
     see-also: The router logs `failed to dial fabric` with `invalid api session`.

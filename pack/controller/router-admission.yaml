@@ -474,5 +474,6 @@ signatures:
         check: compare `ziti version` on both hosts.
     steps:
       - do: Wait a minute for the router to retry.
+        assumes: just-began
       - do: If the router stays offline, address the logged `error` and compare the router and controller versions.
         command: ziti fabric list routers 'true limit none'

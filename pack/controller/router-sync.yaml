@@ -255,6 +255,7 @@ signatures:
         check: look up the logged `routerId`.
     steps:
       - do: Wait a minute for any certificate renewal to propagate.
+        assumes: just-began
       - do: If failures continue, look up the router's registered fingerprint.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
       - do: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
@@ -368,6 +369,7 @@ signatures:
         check: look for `disconnected` or `heartbeat not received in time` in the controller's log.
     steps:
       - do: Wait a minute for the controller to retry.
+        assumes: just-began
       - do: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
     see-also: Dials that have no other path fail with `can't route from A -> B`.

@@ -110,6 +110,7 @@ signatures:
       - do: Check that the service has terminators on other routers.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: Wait 30 seconds for the automatic retry.
+        assumes: just-began
       - do: If one router keeps rejecting the bind, check its connection to the controllers.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host

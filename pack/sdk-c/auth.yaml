@@ -194,6 +194,7 @@ signatures:
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
       - do: Wait a minute for `{quote:client-connected}`, which confirms recovery.
+        assumes: just-began
       - do: If the client does not recover, check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client

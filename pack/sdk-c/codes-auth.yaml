@@ -57,6 +57,7 @@ signatures:
         if: {text: [COULD_NOT_VALIDATE]}
     steps:
       - do: Wait a few seconds for `{quote:client-connected}`, which confirms that the identity has recovered.
+        assumes: just-began
       - do: If the error persists, read the preceding authentication messages.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
@@ -404,5 +405,6 @@ signatures:
           gives the reason.
     steps:
       - do: Wait a few seconds for the client to reconnect.
+        assumes: just-began
       - do: If the error persists, check whether it involves only one router and whether that router is online.
         command: ziti edge list edge-routers 'true limit none'

@@ -139,6 +139,7 @@ signatures:
       - cause: The router restarted, the network changed or the TLS handshake failed.
     steps:
       - do: Wait a few seconds for the client to reconnect.
+        assumes: just-began
       - do: If it does not reconnect, check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
 

@@ -87,6 +87,7 @@ signatures:
     meaning: An established connection to a controller or edge router closed.
     steps:
       - do: Wait a minute for the client to reconnect.
+        assumes: just-began
       - do: If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
 
   - id: client-edge-router-lost
@@ -150,6 +151,7 @@ signatures:
       - cause: A load balancer or firewall allows the TLS handshake but blocks the traffic that follows.
     steps:
       - do: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
+        assumes: just-began
       - do: If the error persists, read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host

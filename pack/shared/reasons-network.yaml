@@ -261,6 +261,7 @@ reasons:
         if: {text: [accept]}
     steps:
       - do: Wait a minute for the connection to recover.
+        assumes: just-began
       - do: If it does not, add an antivirus or firewall exception for this executable.
         run-on: '{.at|the affected host}'
         warning: do not disable the protection; exempt only this executable.

@@ -81,13 +81,16 @@ func answeredQuestions(c *finding.Linked) (answered []rules.Question) {
 
 // refutedPremises returns what no step for c may take for granted. A server that refuses connections is down at times,
 // whatever else it accepts.
-func refutedPremises(c *finding.Linked) []rules.Premise {
+func refutedPremises(c *finding.Linked) (refuted []rules.Premise) {
+	if c.Status != diagnosis.Resolved && !c.From.IsZero() && c.Last.Sub(c.From.Time) > time.Minute {
+		refuted = append(refuted, rules.JustBegan)
+	}
 	inc := c.Incident
 	if inc == nil || inc.Lead().Class == rules.Refused {
-		return nil
+		return refuted
 	}
 	if inc.Lead().Own || c.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time) {
-		return []rules.Premise{rules.ServerDown}
+		refuted = append(refuted, rules.ServerDown)
 	}
-	return nil
+	return refuted
 }
