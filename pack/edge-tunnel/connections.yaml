@@ -210,6 +210,30 @@ signatures:
       match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] closing']
 
+  - id: host-udp-server-refuses
+    title: UDP backend server refuses datagrams
+    headline: 'A UDP backend server of {subject} refuses datagrams'
+    resolved-headline: 'A UDP backend server of {subject} refused datagrams for {duration}'
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: connect to a backend server
+    texts:
+      - br[%s] err = %s/connection refused # ziti-sdk-c/library/conn_bridge.c, in on_udp_input
+    harmless-note: A few are expected while the server restarts.
+    retried: {}
+    meaning: >-
+      The server's host answered with ICMP port unreachable. The line does not name the service, and the client logs
+      nothing.
+    steps:
+      - do: Find the service and the server's address in the `incoming connection` line just before each failure.
+      - do: Check that the server listens on that UDP port, and start it if not.
+        command: sudo ss -lunp
+        run-on: the backend server
+    samples:
+      match: ['(7)[      130.163]    WARN ziti-sdk:conn_bridge.c:488 on_udp_input() br[1.38] err = -111/connection refused']
+      no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
+
   - id: connection-sequence-gap
     title: Message arrived with an unexpected sequence number
     category: clients
