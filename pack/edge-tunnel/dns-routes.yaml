@@ -255,6 +255,8 @@ signatures:
       - 'Did not find DBus acquired bus name: %s. Falling back to legacy resolvers...' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'Could not read DBus reply: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not retrieve DBus bus names: (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
+    harmless-note: This is expected at startup on a host without systemd-resolved.
+    harmless: [{after: [tunneler-starts], within: 1m}]
     meaning: >-
       The tunneler could not reach systemd-resolved over D-Bus, so it tries `resolvectl`, `resolvconf` and finally
       editing /etc/resolv.conf. DHCP or NetworkManager may overwrite that edit.

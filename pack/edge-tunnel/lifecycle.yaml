@@ -202,7 +202,7 @@ signatures:
     program: edge-tunnel
     operation: resolve DNS names
     texts:
-      - systemd-resolved selected as DNS resolver manager # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
+      - {text: systemd-resolved selected as DNS resolver manager, level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - NRPT policies are effective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
     meaning: >-
       The tunneler will use systemd-resolved or, on Windows, NRPT rules. Registering its nameserver can still fail.
@@ -287,6 +287,7 @@ diagnoses:
       - cause: The log was cut off during startup.
         check: the full log would show `{quote:identity-loaded}`.
     references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
+    suppresses: [exits-silently-in-loop]
     resolved-by:
       - {see: [identity-loaded, client-reached-controller], at: node}
     when:
@@ -296,3 +297,13 @@ diagnoses:
           - {see: identity-awaited, at: node, as: wait}
           - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: -1s, to: 10s}}
+      # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
+      # step, by which time it has normally loaded its identities.
+      - name: log ends after startup
+        confidence: possible
+        blame: [node]
+        steps:
+          - {see: identity-awaited, at: node, as: wait}
+          - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
+          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}

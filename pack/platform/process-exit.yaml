@@ -368,6 +368,38 @@ diagnoses:
     when:
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}
 
+  # A symptom, so that the error with which the process exits is reported instead, if it is known.
+  - id: exits-silently-in-loop
+    title: Router or client keeps restarting without logging a shutdown
+    layer: process
+    headline: '{node} keeps restarting without logging a shutdown'
+    resolved-headline: '{node} kept restarting for {duration} without logging a shutdown'
+    program: any
+    symptom: true
+    kind: fault
+    severity: error
+    summary: '{node} exited {loop.times} times, each time within minutes of its startup, and dropped its connections.'
+    cause: This suggests SIGKILL from the OOM killer or a liveness probe, or a crash that the log does not capture.
+    remedy:
+      - do: Check for OOM kills and segmentation faults.
+        command: sudo journalctl -k --grep 'oom|segfault'
+        run-on: '{node}'
+      - do: Read the exit status in systemd or the container runtime. Status 137 or `9/KILL` means SIGKILL.
+        command: systemctl status 'ziti*'
+        run-on: '{node}'
+    confirm:
+      - command: systemctl status 'ziti*'
+        expect: a recent start, if systemd runs the process
+    alternatives:
+      - cause: A script or a user restarts the process.
+        check: the restarts would match a schedule or the shell history.
+    references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]
+    resolved-by:
+      - {see: fact:stayed-up, at: node}
+    when:
+      # Many clients never log a shutdown, and someone who edits a config restarts them three or four times.
+      - {confidence: likely, blame: [node], steps: [{see: fact:silent-loop, at: node, as: loop, where: {times: ">=6"}}]}
+
   - id: exited-for-snapshot
     title: Controller exited to load a Raft snapshot and has not restarted
     layer: process

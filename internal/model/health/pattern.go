@@ -70,7 +70,11 @@ func (r *Retries) isFrequent(episodes []Outage, elsewhere int) bool {
 	}
 	all := Merge(episodes)
 	span := all.Last.Sub(all.From)
-	if span <= r.Limit || !r.exceedsNoise(&all) {
+	minSpan := r.Limit
+	if len(episodes)-len(withoutSuccess(episodes)) >= flapsPerHour { // these cannot be one slow recovery
+		minSpan = min(minSpan, DefaultLimit)
+	}
+	if span <= minSpan || !r.exceedsNoise(&all) {
 		return false
 	}
 	others := float64(elsewhere)

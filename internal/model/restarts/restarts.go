@@ -35,6 +35,7 @@ func AddFacts(set *nodes.Set, raft *cluster.Raft, growing bool) {
 		f.addKilledAtEndFact(n)
 		f.addStayedDownFact(n)
 		f.addRouterRestartFacts(n)
+		f.addSilentLoopFacts(n)
 		f.addStartupFacts(n)
 		f.addStuckStartFacts(n)
 	}
@@ -137,6 +138,26 @@ func (f *finder) addRouterRestartFacts(n *nodes.Node) {
 		if m := n.Matches[len(n.Matches)-1]; m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
 			away := nodes.Fields("away", textutil.ParsableDuration(m.At.Sub(last.End.At)))
 			nodes.ExtendFact(f.set.AddFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
+		}
+	}
+}
+
+// addSilentLoopFacts adds the fact silent-loop for each restart in a crash loop of a router or client that logged none
+// of its exits, and the fact stayed-up at the end of that loop.
+func (f *finder) addSilentLoopFacts(n *nodes.Node) {
+	if n.IsController() {
+		return
+	}
+	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
+		prev := n.Lifetimes[i]
+		loop := prev.Loop
+		if loop == nil || loop.Line != nil {
+			continue
+		}
+		captures := nodes.Fields("times", strconv.Itoa(loop.Count))
+		f.set.AddFact("silent-loop", n.Name, prev.Ended.At, captures, next.StartLine())
+		if next.From.Equal(loop.Until) { // a recovery must be later than the last failure
+			f.set.AddFact("stayed-up", n.Name, event.Later(loop.Until, loop.Last.Add(1)), nil, next.StartLine())
 		}
 	}
 }

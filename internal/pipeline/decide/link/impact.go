@@ -36,7 +36,10 @@ func (n *network) findImpact(g *group) {
 		}
 	}
 	affectsServices := failed || len(g.Services) > 0
-	canTell := g.last.Sub(g.start) > event.Nearby
+	isLoopingTunneler := func(node string) bool { // its log lacks the dials that it missed
+		return n.Node(node).Kind == diagnosis.Tunneler && n.History.PeriodsOf(node).At(g.start).Loop() != nil
+	}
+	canTell := g.last.Sub(g.start) > event.Nearby && !slices.ContainsFunc(observers.Names(), isLoopingTunneler)
 	g.Working = !affectsServices && canTell && n.Dials.AllSucceeded(g.start.Add(event.Nearby), g.last)
 	n.findRemainingRouters(g)
 }
