@@ -56,6 +56,19 @@ signatures:
         command: ziti edge create config {.name|a name for the configuration} {.type} {.json|the settings as JSON} && ziti edge update service {.service} -c {.name|a name for the configuration}
         warning: "`-c` replaces the service's entire config list. Include its other configs, or they will be detached."
 
+  - id: router-deleted
+    title: Router was deleted
+    category: access
+    severity: info
+    when:
+      - {msg: {is: processing router delete}} # controller/model/router_manager.go; older releases log it at level debug
+    capture: [routerId]
+    effect: router-deleted
+    meaning: An administrator or a script deleted the router. Each controller logs this, even if the router is offline.
+    samples:
+      match: ['{"level":"info","msg":"processing router delete","routerId":"r1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"accepted new router connection","routerId":"r1","time":"2026-04-02T08:00:00.000Z"}']
+
   - id: router-deleted-in-use
     aliases: [router-removed-or-disabled]
     title: Connected router was deleted

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/rules"
 )
 
@@ -64,6 +65,9 @@ func (l *Logs) IDs() []string { return textutil.SortedKeys(l.byID) }
 
 // Of returns the matches of a signature or fact, in order.
 func (l *Logs) Of(id string) []*event.Match { return l.byID[id] }
+
+// OfEffect returns the matches of all signatures with an effect, in order.
+func (l *Logs) OfEffect(e effect.Effect) []*event.Match { return l.matchesByEffect()[string(e)] }
 
 // Node returns the node with the given name, or the zero Node.
 func (l *Logs) Node(name string) diagnosis.Node { return l.nodes[name] }

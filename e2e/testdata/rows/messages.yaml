@@ -7,6 +7,7 @@ router-accepted: |
   {"level":"info","msg":"accepted new router connection","routerId":"$1"}
   {"level":"info","msg":"broker detected edge router connecting","routerId":"$1","routerName":"$1"}
 router-disconnected: '{"level":"warning","msg":"disconnected","routerId":"$1"}'
+router-deleted: '{"level":"info","msg":"processing router delete","routerId":"$1"}'
 terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
 circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed","circuit_id":"c$N","service_id":"id-$1","failure_cause":"NO_TERMINATORS"}'
@@ -48,10 +49,18 @@ tunneler-starts: |
   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[$1] connected to controller
   INFO ziti-sdk:channel.c:356 new_ziti_channel() ch[0] ($2) new channel for ztx[0] identity[$1]
   INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8
+identity-awaited: |
+  INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc980ea(HEAD) starting at (2026-11-22T09:00:00.000)
+  WARN ziti-edge-tunnel:instance.c:53 find_tunnel_identity() Identity ztx[$1.json] is not loaded yet or already removed.
+identity-loaded: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:446 load_id_cb() identity[$1.json] loaded'
+dns-set: 'INFO ziti-edge-tunnel:resolvers.c:356 try_libsystemd_resolver() systemd-resolved selected as DNS resolver manager'
+dns-fallback: 'WARN ziti-edge-tunnel:tun.c:277 find_dns_updater() Adding ziti resolver to /etc/resolv.conf. Ziti DNS functionality may be impaired'
+session-lost: 'ERROR ziti-sdk:ziti.c:1476 update_identity_data() ztx[0] failed to get identity_data: The request could not be completed[UNAUTHORIZED]'
 tunneler-stops: 'WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
 tunneler-runs: 'INFO ziti-sdk:legacy_auth.c:322 legacy_session_cb() legacy_auth[ctrl1.test]: refresh in 600 s'
 service-added: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:680 on_event() === service event (added) - $1:id-$1 ==='
 service-removed: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:661 on_event() === service event (removed) - $1:id-$1 ==='
+service-unavailable: 'INFO tunnel-cbs:ziti_tunnel_cbs.c:712 ziti_sdk_c_on_service() service unavailable: $1'
 intercepts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1003 on_service() starting intercepting for service[$1]'
 hosts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:$1.test:80] service[$1]'
 bind-rejected: 'WARN ziti-sdk:bind.c:321 bind_service() server[0.1]($1) not authorized to Bind service[$1]'
@@ -64,4 +73,5 @@ dial-unanswered: 'WARN ziti-sdk:connect.c:386 connect_timeout() conn[0.$N/x/Conn
 api-fails: 'WARN ziti-sdk:ziti_ctrl.c:179 ctrl_resp_cb() ctrl[https://ctrl1.test:1280] request[/current-identity] failed: $1'
 login-fails: 'WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth error: UNAUTHORIZED'
 edge-lost: 'WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[$1] -4095(end of file)'
+edge-back: 'INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8'
 edge-fails: 'ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[0] failed to connect to ER[$1] [$2]'

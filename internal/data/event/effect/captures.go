@@ -70,6 +70,7 @@ var captures = map[Effect][]Capture{
 	ReadOnly:        anyValue("local version"),
 	RefusedCluster:  anyValue("ours theirs"),
 	Replicating:     anyValue("suffrage"),
+	RouterDeleted:   anyValue("routerId"),
 	RouterStarting:  anyValue("release"),
 	Started:         anyValue("id version"),
 	Unreachable: append(anyValue("error-name suffrage"),

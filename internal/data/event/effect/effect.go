@@ -43,6 +43,7 @@ const (
 	RefusedCluster   Effect = "refused-cluster"
 	Replicating      Effect = "replicating"
 	RestartDue       Effect = "restart-due"
+	RouterDeleted    Effect = "router-deleted"
 	RouterStarting   Effect = "router-starting"
 	RouterStopping   Effect = "router-stopping"
 	SeesLeader       Effect = "sees-leader"

@@ -47,6 +47,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 			incidents = append(incidents, g)
 		}
 	}
+	incidents = n.dropHarmlessStops(incidents)
 	slices.SortStableFunc(incidents, func(a, b *group) int { return a.start.Compare(b.start) })
 	separateFaults(incidents)
 	findSchedules(incidents)
