@@ -14,7 +14,8 @@ captures:
     - {field: text, regex: 'is not in allowed (addresses|port ranges|protocols)|failed to compute destination|source IP \S+ is not allowed', text: host not-allowed}
     - {field: text, regex: 'no such host|unknown node or service|getaddrinfo\(\S+ failed|server misbehaving', text: server name-unknown}
     - {field: text, regex: 'connection refused|actively refused', text: server refused}
-    - {field: text, regex: 'dial (tcp|udp) .*(i/o timeout|no route to host|unreachable|timed out)|connect to \S+ failed: .*(timed out|timeout|unreachable|no route|host is down)', text: server no-answer}
+    - {field: text, regex: '(dial (tcp|udp)|connect to \S+ failed:) .*(no route|unreachable|host is down)', text: server unreachable}
+    - {field: text, regex: '(dial (tcp|udp)|connect to \S+ failed:) .*(timeout|timed out)', text: server no-answer}
     - {field: text, regex: 'host for terminator address .* not found|terminator for destination .* not found', text: host host-left}
     - {field: text, regex: 'xgress factory \[.*\] not found|cannot dial on invalid address|unable to create dialer for', text: egress-router misconfigured}
     - {field: text, regex: 'invalid link destination|no link from r/', text: path link-gone}

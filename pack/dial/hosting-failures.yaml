@@ -209,6 +209,38 @@ diagnoses:
     evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: no-answer}}]}]
 
+  - id: dial-server-unreachable
+    title: Hosting tunneler has no route to the service's backend server
+    layer: backend
+    headline: "Dials to {dial.services} fail: there is no route to the backend server"
+    resolved-headline: "Dials to {dial.services} failed: there was no route to the backend server"
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      The overlay delivers dials to {dial.services}, but the hosting side reports {dial.server|the backend server} as
+      unreachable. {dial.whom}
+    resolved-summary: >-
+      The overlay delivered dials to {dial.services}, but the hosting side reported {dial.server|the backend server} as
+      unreachable. {dial.changed| }
+    cause: The server's host is down, a route to it is missing, or a firewall rejects the connections.
+    remedy:
+      - do: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
+        assumes: server-down
+      - do: If it is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the way.
+      - do: Confirm that it accepts connections.
+        command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
+        run-on: '{dial.host|the hosting tunneler}'
+    confirm:
+      - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
+        expect: no route to the host from the hosting side
+    alternatives:
+      - cause: The host config has a wrong address.
+        check: the server would have another address than the one in the log.
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: unreachable}}]}]
+
   - id: dial-egress-offline
     title: 'Service has no online terminators: its router is offline'
     layer: control

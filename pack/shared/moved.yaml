@@ -394,6 +394,7 @@ moved:
       - 'error adding event for EventualEventerBbolt'
       - 'error could not load event id'
       - 'event records were queried and only %s events were loaded'
+  - {from: dial-server-silent, to: dial-server-unreachable}
   - {from: dial-service-unknown-to-controller, to: event-handler-failed, texts: ['invalid service']}
   - {from: dial-service-unknown-to-controller, to: policy-copy-incomplete, texts: ['service not found']}
   - {from: disk-full, to: cluster-change-failed-here, texts: ['no space left on device']}

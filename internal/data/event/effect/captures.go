@@ -47,7 +47,7 @@ const reasons = `bad-strategy host-barred host-left host-lost-router host-may-no
 	no-answer no-controller no-encryption no-host-config no-instance no-path no-policy no-resources no-router
 	no-session no-tunneling nobody-hosts not-allowed not-caught not-logged-in not-offered not-permitted posture refused
 	route-error route-timeout router-gone router-not-allowed router-stopped routers-silent service-unknown
-	stale-session unanswered unknown`
+	stale-session unanswered unknown unreachable`
 
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
 var captures = map[Effect][]Capture{
