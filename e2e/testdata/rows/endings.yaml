@@ -147,3 +147,25 @@ still-failing:
     er1: [07:00 router-starts er1, 09:00..09:30/20s control-fails ctrl1 connect:_connection_refused]
   with: [router-cannot-reach-controller ongoing 09:00-]
   without: [router-cannot-reach-controller unknown 09:00-]
+
+# A router is down until 09:30. Dials then reach the host, whose backend server refuses them.
+gave-way:
+  logs:
+    gw1:
+      - 07:00 tunneler-starts gw1 er1
+      - 07:00:01 hosts wiki
+      - 08:50..08:59/20s dial-arrives wiki
+      - 09:00 edge-lost er1
+      - 09:00:05..09:29:45/20s edge-fails er1 -110/connection_timed_out
+      - 09:30:20..09:36/20s backend-fails wiki connection_refused
+    anna: [07:00 tunneler-starts anna er1, 09:00:20..09:29:40/20s no-terminator wiki, 09:36 tunneler-runs]
+  with:
+    - dial-server-refuses ongoing 09:30:20-
+    - client-edge-router-unreachable over 09:00-09:30:20
+    - '> client-dial-no-terminators over 09:00:20-09:30:20'
+    - '> client-edge-router-lost over 09:00-09:30:20'
+  without:
+    - dial-server-refuses ongoing 09:30:20-
+    - client-edge-router-unreachable ongoing 09:00-
+    - '> client-dial-no-terminators ongoing 09:00:20-'
+    - '> client-edge-router-lost ongoing 09:00-'

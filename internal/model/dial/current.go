@@ -52,6 +52,11 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 	}
 	sortByTime(since)
 	start := n.seriesOf(since).LastStart()
+	if spans := n.spansOf(since[0].service); len(spans) > 0 {
+		if opens := spans[len(spans)-1].opens; latest(since).lastTime().After(opens) && !opens.IsZero() {
+			since = selectDials(since, false, opens, latest(since).lastTime())
+		}
+	}
 	return slices.DeleteFunc(since, func(o *observation) bool {
 		return o.lastTime().Before(start) && !o.isEvent // circuit events would show a success
 	})

@@ -30,6 +30,7 @@ type Network struct {
 
 	byService map[string][]*observation // in time order
 	periods   map[string][]Period       // by service
+	spans     map[string][]*span        // see spansOf
 	ledgers   map[string]*ledger        // see ledgerOf
 	hostedAt  map[string][]time.Time    // the times of registered, in order, by service
 	lastLine  time.Time                 // the time of the last line of any log
@@ -70,6 +71,7 @@ func New(lines *Lines, routers *nodes.Routers, around Surroundings) *Network {
 func (n *Network) indexByService() {
 	n.outcomesOf = map[string][]*observation{}
 	n.ledgers = map[string]*ledger{}
+	n.spans = map[string][]*span{}
 	n.successes = map[route][]time.Time{}
 	n.isolatedInNetwork = sync.OnceValue(func() health.Periods { return n.isolatedAmong(n.outcomes("")) })
 	n.clients = sync.OnceValue(n.clientsByKey)

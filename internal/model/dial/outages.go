@@ -1,7 +1,9 @@
 package dial
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -26,6 +28,13 @@ type Outage struct {
 	From, Last time.Time
 	Failures   []time.Time // in order
 	AtBackend  bool        // the dials reach the hosting tunneler, and fail at the backend server
+	Nodes      []string    // the hosts and the terminating routers of its services
+	Down       string      // the one of those that went down or silent as the failures began, or ""
+	// Opens is the earliest time of a line about its cause, if it closely follows another outage of its services.
+	Opens time.Time
+	// Closes is when the next outage of its services opens, if one follows closely. Ended is set if the logs show that
+	// its cause was over by then, although the dials kept failing.
+	Closes, Ended time.Time
 }
 
 // serviceOutage is the part of an Outage that concerns one service.
@@ -42,8 +51,8 @@ type server struct {
 	address string
 }
 
-// SeparateOutages returns the outages that overlap a period. Services share an outage unless the logs show that they
-// fail for different causes. Services whose failures are too brief to report are left out.
+// SeparateOutages returns the outages that overlap a period, in order. Services share an outage unless the logs show
+// that they fail for different causes. Services whose failures are too brief to report are left out.
 func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	var groups [][]*serviceOutage
 	for _, service := range textutil.SortedKeys(c.byService) {
@@ -61,36 +70,58 @@ func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	}
 	all := make([]Outage, len(groups))
 	for i, g := range groups {
-		o := Outage{AtBackend: true}
-		for _, p := range g {
-			o.Services = append(o.Services, p.Services...)
-			o.Failures = append(o.Failures, p.Failures...)
-			o.AtBackend = o.AtBackend && p.AtBackend
+		all[i] = g[0].Outage
+		for _, p := range g[1:] {
+			all[i] = all[i].Join(p.Outage)
 		}
-		slices.Sort(o.Services)
-		o.Services = slices.Compact(o.Services)
-		slices.SortFunc(o.Failures, time.Time.Compare)
-		o.From, o.Last = o.Failures[0], o.Failures[len(o.Failures)-1]
-		all[i] = o
 	}
+	slices.SortStableFunc(all, func(a, b Outage) int { return a.From.Compare(b.From) })
 	return all
+}
+
+// Join returns the outage that consists of o and other.
+func (o Outage) Join(other Outage) Outage {
+	union := func(a, b []string) []string { return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b)))) }
+	o.Services, o.Nodes = union(o.Services, other.Services), union(o.Nodes, other.Nodes)
+	o.Failures = slices.SortedFunc(slices.Values(slices.Concat(o.Failures, other.Failures)), time.Time.Compare)
+	o.From, o.Last = o.Failures[0], o.Failures[len(o.Failures)-1]
+	o.AtBackend = o.AtBackend && other.AtBackend
+	o.Down = cmp.Or(o.Down, other.Down)
+	o.Opens = firstKnown(o.Opens, other.Opens)
+	o.Closes, o.Ended = event.Later(o.Closes, other.Closes), event.Later(o.Ended, other.Ended)
+	return o
+}
+
+// Overlaps reports whether dials failed in both o and other for more than a minute.
+func (o Outage) Overlaps(other Outage) bool {
+	return other.Last.Sub(o.From) > event.Nearby && o.Last.Sub(other.From) > event.Nearby
 }
 
 // outagesOf returns the outages of one service that overlap a period.
 func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
 	dials := c.outcomes(service)
 	failures := timesOf(dials, false)
-	for len(failures) > 0 {
-		end := 1
-		for end < len(failures) && failures[end].Sub(failures[end-1]) <= maxOutagePause {
-			end++
+	spans := c.spansOf(service)
+	for i, s := range spans {
+		if s.last.Before(from) || s.from.After(to) {
+			continue
 		}
 		o := &serviceOutage{servers: map[server]bool{}, refused: true}
-		o.Services, o.Failures = []string{service}, failures[:end]
-		o.From, o.Last = failures[0], failures[end-1]
-		failures = failures[end:]
-		if o.Last.Before(from) || o.From.After(to) || len(health.AttemptsAt(slices.Clone(o.Failures))) < 2 {
+		first := sort.Search(len(failures), func(k int) bool { return !failures[k].Before(s.from) })
+		end := sort.Search(len(failures), func(k int) bool { return failures[k].After(s.last) })
+		o.Services, o.Failures = []string{service}, failures[first:end]
+		if len(health.AttemptsAt(slices.Clone(o.Failures))) < 2 {
 			continue
+		}
+		o.From, o.Last, o.Opens, o.Ended = s.from, s.last, s.opens, s.ended
+		if i+1 < len(spans) {
+			o.Closes = spans[i+1].opens
+		}
+		if s.away != nil && s.away.isOwn {
+			o.Down = s.away.node
+		}
+		for _, node := range c.providers(service) {
+			o.Nodes = append(o.Nodes, node.Name)
 		}
 		failed := selectDials(dials, false, o.From, o.Last)
 		atBackend := slices.DeleteFunc(slices.Clone(failed), func(k *observation) bool { return k.step != "server" })
@@ -103,7 +134,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
 		succeeded := selectDials(dials, true, o.From.Add(staggered), o.Last.Add(-staggered))
 		o.total = 10*countDials(succeeded) <= countDials(failed)
-		if o.Last.Sub(o.From) >= minIncidentDuration || c.hasFact(service) {
+		if o.Last.Sub(o.From) >= minIncidentDuration || !o.Opens.IsZero() || c.hasFact(service) {
 			all = append(all, o)
 		}
 	}
@@ -112,6 +143,9 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 
 // areIndependent reports whether the logs show that the outages of two services have different causes.
 func (n *Network) areIndependent(a, b *serviceOutage) bool {
+	if a.isOtherPhase(b) || b.isOtherPhase(a) {
+		return true
+	}
 	if a.Services[0] == b.Services[0] {
 		return false
 	}
@@ -125,6 +159,9 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 	switch {
 	case sameServer:
 		return false
+	case a.AtBackend != b.AtBackend && (a.Down != "" || b.Down != "" || !textutil.Intersect(a.Nodes, b.Nodes)) &&
+		len(a.Nodes) > 0 && len(b.Nodes) > 0:
+		return true
 	case a.AtBackend && b.AtBackend && len(a.servers) > 0 && len(b.servers) > 0:
 		// A server refuses connections itself, whereas a timeout may be due to the network that leads to both.
 		if a.refused || b.refused || !sameNetwork {
@@ -132,6 +169,12 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 		}
 	}
 	return a.total && b.total && (n.workedDuring(a, b) || n.workedDuring(b, a))
+}
+
+// isOtherPhase reports whether o follows other, and a boundary between two phases of either service divides them.
+func (o *serviceOutage) isOtherPhase(other *serviceOutage) bool {
+	hasBoundary := !o.Opens.IsZero() || !other.Closes.IsZero() && other.From.Before(o.From)
+	return hasBoundary && other.Last.Sub(o.From) < staggered
 }
 
 // workedDuring reports whether the service of o had a successful dial in the middle of the outage other, before or

@@ -179,6 +179,7 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 // a step, and the others unless such a line is near.
 func (l *ledger) telling(start, end int) (positions []int) {
 	var precise []time.Time
+	var prompt time.Time // the last failure at the backend server that its host logged at once
 	for _, f := range l.failures[start:end] {
 		if f.step != stepUnsure {
 			precise = append(precise, f.at)
@@ -186,6 +187,11 @@ func (l *ledger) telling(start, end int) (positions []int) {
 	}
 	for i := start; i < end; i++ {
 		f := l.failures[i]
+		if f.delay() == 0 && f.step == "server" {
+			prompt = f.at
+		} else if f.at.Sub(prompt) < f.delay() { // its dial was made before the error changed
+			continue
+		}
 		k, _ := slices.BinarySearchFunc(precise, f.at.Add(-routerWait), time.Time.Compare)
 		if f.step != stepUnsure || k == len(precise) || precise[k].Sub(f.at) > connectTimeout {
 			positions = append(positions, i)

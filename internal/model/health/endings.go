@@ -31,6 +31,14 @@ var endings = table.New([]table.Row[*Incident, ending]{
 	// A router's clock is a year ahead until 09:20, when it is set right and its failures stop.
 	{Name: "clock-corrected", Says: "It ended when the node's clock was set right.",
 		Try: func(in *Incident) (ending, bool) { return endedAt(in.Last), in.ClockCorrected }},
+	// A host is stopped at 09:00 and started at 09:30, and from then on its backend refuses every dial.
+	{Name: "gave-way", Says: "Its services then worked, or failed for another cause.",
+		Try: func(in *Incident) (ending, bool) {
+			if until := cmp.Or(in.CauseEnded, in.Recovered); !until.IsZero() {
+				return endedAt(event.Later(until, in.Last)), in.GaveWay
+			}
+			return ending{}, in.GaveWay
+		}},
 	// A controller crashes at 09:00, 09:10 and 09:20, and the logs end at 09:25.
 	{Name: "crash-loop", Says: "It is ongoing, because the next crash is not yet overdue.",
 		Try: func(in *Incident) (ending, bool) { return stillOngoing, in.any(in.isLooping) }},

@@ -26,6 +26,10 @@ type Incident struct {
 	// been restored since the last of them.
 	Cause         []*event.Match
 	CauseRestored bool
+	// GaveWay is set if another outage of its services followed. CauseEnded is then when its own cause was over, if the
+	// logs show that although the dials kept failing.
+	GaveWay    bool
+	CauseEnded time.Time
 	// ClockCorrected is set if it ended when the clock of its only node was set right.
 	ClockCorrected bool
 	// AwaitsRecovery is set if its failures may have stopped only because users gave up or a log ends, and the logs

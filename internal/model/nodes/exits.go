@@ -61,6 +61,7 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	if !slices.ContainsFunc(after, func(m *event.Match) bool { return m.Effect == effect.ServiceStarted }) {
 		last = event.Later(last, event.Earlier(l.To, next)) // that includes the lines that match no rule
 	}
+	last = event.Later(last, n.silentSince(next))
 	// Its last line is at 08:00, a peer loses its connection at 09:00, and it starts again at 10:00.
 	if lost := s.finalContactLoss(n, last, next); lost != nil {
 		at := lost.At
@@ -76,6 +77,17 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	}
 	// Its last line is at 08:00, it starts again at 10:00, and no log shows anything in between.
 	return process.Ending{At: last.Add(1), Line: line}
+}
+
+// silentSince returns the time of the last line, matched or not, before the long silence that ends with a start. It
+// returns the zero time if there was no such silence.
+func (n *Node) silentSince(start time.Time) time.Time {
+	for _, m := range n.matchesBetween(start, start.Add(event.Simultaneous)) {
+		if m.Silence > 0 {
+			return event.Earlier(m.At.Add(-m.Silence), start)
+		}
+	}
+	return time.Time{}
 }
 
 func reportsExit(m *event.Match) bool { return m.Effect == effect.ServiceExited }

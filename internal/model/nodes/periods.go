@@ -48,6 +48,9 @@ func (n *Node) addPeriodsOf(i int) {
 	if i == 0 && (running.Line == nil || l.From.Sub(n.First) <= process.MaxStorageOpenDelay) {
 		running.From = n.First // the first lines match no rule
 	}
+	if last := n.silentSince(l.From); i == 0 && running.From.After(last) && !last.IsZero() { // no earlier line matches
+		n.Periods = n.Periods.Append(process.Period{From: last, State: diagnosis.MemberUnknown, LastSeen: last})
+	}
 	n.Periods = n.Periods.Append(running)
 	switch {
 	case end.State != "":

@@ -34,10 +34,12 @@ func linkBySubject(clusters []*finding.Scope, judged [][]*finding.Judged, checks
 func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judged) {
 	apart := map[*event.Match]bool{}
 	for _, subject := range subjects {
-		own := slices.DeleteFunc(judgeScope(s.Part(subject.Name, func(m *event.Match) bool {
+		part := s.Part(subject.Name, func(m *event.Match) bool {
 			sig := s.Rules.Signature(m.Signature)
 			return subject.Lines[m] || sig != nil && sig.Severity == diagnosis.Info && !subject.Foreign[m]
-		})), func(c *finding.Judged) bool {
+		})
+		part.Phase = subject.Phase
+		own := slices.DeleteFunc(judgeScope(part), func(c *finding.Judged) bool {
 			return !slices.ContainsFunc(slices.Concat(c.Lines, c.Facts()),
 				func(m *event.Match) bool { return subject.Lines[m] })
 		})

@@ -26,6 +26,7 @@ type Scope struct {
 	Cluster   string // its name; "" for the only cluster, and for the logs that belong to none
 	ClusterID string
 	Subject   string // see Part
+	Phase     Phase  // of the subject
 	History   *history.History
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
@@ -48,6 +49,12 @@ type Scope struct {
 	whole    *Scope                        // see Part
 	versions map[string]rules.VersionRange // by node; see PossibleVersions
 	readings map[readingKey]*rules.Reading
+}
+
+// A Phase says how an outage gave way to the next outage of the same services. It is zero if none followed closely.
+type Phase struct {
+	Closes time.Time // the lines from this time on are about the next outage
+	Ended  time.Time // when its cause was over, if the logs show that although the dials kept failing
 }
 
 // NewScope returns the scope of some matches that have no history, such as the results of evidence checks.

@@ -86,7 +86,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 	{Name: "only-host-reaches-backend", Says: "Only the network of its host stands between a service and its backend.",
 		Try: func(b bond) (strength, bool) {
 			return byEntity.onlyIf(b.hasOneNetworkError() && b.causes.core.Meets(b.effect.Observers)),
-				b.effect.Layer == rules.BackendLayer && isIndependent(b.cause.Layer, b.effect.Layer)
+				b.effect.Layer == rules.BackendLayer && (isIndependent(b.cause.Layer, b.effect.Layer) || b.outlivedOwnFault())
 		}},
 	// Links fail from 09:00, and a client loses its edge router at 09:30.
 	{Name: "no-dependency", Says: "The operation of the supposed effect does not use that of the cause.",
@@ -105,6 +105,12 @@ var bonds = table.New([]table.Row[bond, strength]{
 // explains returns how strongly g explains a group whose lead comes later in precedence, and the row that decided.
 func (g *group) explains(effects *group) (strength, table.Rule) {
 	return bonds.Decide(bond{g, effects, g.Lead(), effects.Lead(), g.core.Meets(effects.reach)})
+}
+
+// outlivedOwnFault reports whether the cause is a fault of the process itself, such as a crash, and the effect began
+// only after its last line.
+func (b bond) outlivedOwnFault() bool {
+	return b.cause.Own && b.effect.Start.Sub(b.cause.Last) > event.Nearby
 }
 
 // hasOneNetworkError reports whether both failures are timeouts, or both are failed DNS lookups.

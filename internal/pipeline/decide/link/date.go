@@ -35,6 +35,10 @@ func (n *network) date(g *group) {
 	if lead := g.Lead(); lead.Of.Trouble() != nil { // a member may have been missing long before quorum was lost
 		in.From = lead.Occurrences[0].From.Time
 	}
+	if p := n.Phase; !p.Closes.IsZero() {
+		in.Last = event.Later(in.From, event.Earlier(in.Last, p.Closes))
+		in.GaveWay, in.CauseEnded = true, p.Ended
+	}
 	g.Outcome = in.Outcome()
 }
 

@@ -200,9 +200,16 @@ func endedEarly(h *hypothesis) answer {
 	return yes.because(h.Edges[0].Line, "the connections to %s were refused only at first", names(h.Place))
 }
 
-// hasSymptom asks whether the incident is led by one of the rules that the pack lists for the fault.
+// hasSymptom asks whether the incident is led by one of the rules that the pack lists for the fault. A line about a
+// failed dial stands for the other failures of the incident.
 func hasSymptom(h *hypothesis) answer {
-	return plainly(slices.Contains(h.n.Rules.FaultText(h.ID).Symptoms, h.g.Lead().Of.ID))
+	failures := h.g.Members[:1]
+	if lead := h.g.Lead(); lead.Layer == rules.DialLayer && lead.Of.Kind == finding.Signature {
+		failures = h.g.Members
+	}
+	listed := h.n.Rules.FaultText(h.ID).Symptoms
+	isListed := func(f *finding.Failure) bool { return slices.Contains(listed, f.Of.ID) }
+	return plainly(slices.ContainsFunc(failures, isListed))
 }
 
 // usesProxy asks whether the node logged one of the lines with which the pack recognizes a proxy.

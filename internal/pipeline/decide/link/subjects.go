@@ -26,6 +26,7 @@ type Subject struct {
 	Lines map[*event.Match]bool // the matches and the facts of this outage
 	// Foreign holds the lines about other outages, which are left out when this outage is judged.
 	Foreign map[*event.Match]bool
+	Phase   finding.Phase
 }
 
 // Subjects returns the outages that the findings of a cluster have merged with an unrelated outage.
@@ -37,6 +38,7 @@ func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 		}
 	}
 	taken := map[*event.Match]bool{}
+	all, incidents = phaseSubjects(s, incidents, taken)
 	for _, inc := range incidents {
 		all = append(all, routerSubjects(s, inc, taken)...)
 	}

@@ -1,0 +1,211 @@
+package dial
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+)
+
+const (
+	// minPhase is how long some dials must fail, and minRecovery how long they must work, to divide an outage.
+	minPhase    = 3 * event.Nearby
+	minRecovery = event.Related / 2
+	// maxCatchUp is how long dials may keep failing after the node that they need has come back.
+	maxCatchUp = 8 * event.Nearby
+)
+
+// A span is a time in which the dials of one service fail for what may be one cause.
+type span struct {
+	Error
+	from, last time.Time // the first and the last failed dial
+	failed     int
+	endsLogs   bool // no dial follows its last failure, so it may have only begun
+	// opens is the earliest time of a line about its cause. It is zero if no other span precedes it closely.
+	opens time.Time
+	away  *absence // the node whose absence the span began with, or nil
+	// ended is when the logs show that its cause was over, although the dials kept failing for another.
+	ended time.Time
+}
+
+// An absence is a time in which a host or a terminating router could not serve dials.
+type absence struct {
+	node        string
+	from, until time.Time // until is zero if the node did not come back
+	isOwn       bool      // the process was down or silent; otherwise it had lost its controllers
+}
+
+func (s *span) isAtBackend() bool { return s.Step == "server" }
+
+func (s *span) isSignificant() bool {
+	const minDials = 3
+	return s.failed >= minDials && (s.last.Sub(s.from) >= minPhase || s.endsLogs)
+}
+
+// spansOf divides the failures of a service at each proven recovery, where they move to or from the backend server or
+// get another error there, and where a node that was away has come back to no avail.
+func (n *Network) spansOf(service string) []*span {
+	if all, known := n.spans[service]; known {
+		return all
+	}
+	var all []*span
+	var worked *Period // since the last span
+	periods := n.Periods(service)
+	for i, p := range periods {
+		if !p.IsFailing() {
+			worked = &p
+			continue
+		}
+		next := &span{Error: p.Error, from: p.From, last: p.Failures.Last.Time, failed: p.Failures.Failed}
+		next.endsLogs = i == len(periods)-1 && p.endsFailing() && n.lastLine.Sub(next.last) <= minPhase
+		if next.Step == "" && n.hasHostLogAt(service, next.from) {
+			next.Step = beforeBackend
+		}
+		if len(all) == 0 || !all[len(all)-1].absorb(next, worked) {
+			all = append(all, next)
+		}
+		worked = nil
+	}
+	for i := 0; i < len(all); i++ {
+		if rest := n.cutAtReturn(service, all[i]); rest != nil {
+			all = slices.Insert(all, i+1, rest)
+		}
+		for i+1 < len(all) && all[i].outlastsPause(all[i+1]) {
+			all = slices.Delete(all, i+1, i+2)
+		}
+	}
+	n.spans[service] = all
+	return all
+}
+
+// beforeBackend is the step of the dials that fail somewhere on the way to a host whose log does not show them.
+const beforeBackend = "before-backend"
+
+// hasHostLogAt reports whether the logs of the hosts of a service cover a time, so that they would show a failure to
+// reach its backend server.
+func (n *Network) hasHostLogAt(service string, at time.Time) bool {
+	hosts := n.hostLogs(service)
+	return len(hosts) > 0 && generic.Every(hosts, func(l *processLog) bool {
+		return !l.node.IsUnplaced && l.node.First.Before(at) && l.node.Last.After(at)
+	})
+}
+
+// absorb extends s by the failures that follow it, if those may have the same cause. Otherwise it records the boundary
+// in both. worked is the period between them, or nil.
+func (s *span) absorb(next *span, worked *Period) bool {
+	pause := next.from.Sub(s.last)
+	changed := s.Step != "" && next.Step != "" && (s.isAtBackend() || next.isAtBackend()) &&
+		(s.Step != next.Step || s.Why != next.Why)
+	switch isPhase := s.isSignificant() && next.isSignificant(); {
+	case pause > maxOutagePause:
+	case isPhase && worked != nil && pause >= minRecovery:
+		next.opens = worked.From.Add(worked.Last.Sub(worked.From) / 2)
+		s.ended = s.last
+		if worked.From.Sub(s.last) <= minRecovery { // a later success does not date the recovery
+			s.ended = worked.From
+		}
+	case isPhase && changed && s.isAtBackend():
+		next.opens = s.last.Add(event.Simultaneous)
+	case isPhase && changed:
+		next.opens, s.ended = event.Later(s.last, next.from.Add(-event.Simultaneous)), next.from
+	default:
+		if !s.isSignificant() && (s.Step == "" || next.failed > s.failed) {
+			s.Error = next.Error
+		}
+		s.last, s.failed = next.last, s.failed+next.failed
+		return true
+	}
+	return false
+}
+
+// outlastsPause extends s by the next span if a node was away during both, as in a crash loop between whose crashes
+// some dials succeed. Otherwise it leaves the lines up to the node's return to s.
+func (s *span) outlastsPause(next *span) bool {
+	if s.away == nil || s.away.until.IsZero() || !s.away.isOwn || next.opens.IsZero() {
+		return false
+	}
+	if s.away.until.Sub(next.from) < minPhase || next.isAtBackend() {
+		next.opens = event.Later(next.opens, event.Earlier(s.away.until, next.from.Add(-event.Simultaneous)))
+		return false
+	}
+	s.last, s.failed, s.ended = next.last, s.failed+next.failed, next.ended
+	return true
+}
+
+// cutAtReturn finds the absence with which s began. If the failures outlast it, cutAtReturn ends s at the return, and
+// returns the rest as a span of its own.
+func (n *Network) cutAtReturn(service string, s *span) *span {
+	if s.isAtBackend() || !s.isSignificant() {
+		return nil
+	}
+	for _, node := range n.providers(service) {
+		for _, a := range n.absencesOf(node) {
+			begins := a.from.Sub(s.from) <= minPhase && s.from.Sub(a.from) <= event.Related && a.from.After(s.opens)
+			lasts := a.until.IsZero() || a.until.Sub(s.from) >= minPhase
+			if begins && lasts && (s.away == nil || a.isOwn && !s.away.isOwn) {
+				s.away = &a
+			}
+		}
+	}
+	if s.away == nil || s.away.until.IsZero() || s.last.Sub(s.away.until) < maxCatchUp {
+		return nil
+	}
+	back := s.away.until
+	before, after := n.Tally(service, s.from, back), n.Tally(service, back, s.last)
+	rest := &span{Error: s.Error, from: after.First.Time, last: s.last, failed: after.Failed, opens: back}
+	if before.Failed == 0 || !rest.isSignificant() {
+		return nil
+	}
+	rest.ended, s.ended = s.ended, back
+	s.last, s.failed = before.Last.Time, before.Failed
+	return rest
+}
+
+// providers returns the hosts and the terminating routers of a service whose logs were provided.
+func (n *Network) providers(service string) (all []*nodes.Node) {
+	logs := n.hostLogs(service)
+	for _, router := range n.terminatingRouters(&Dial{Service: service, all: n.byService[service]}) {
+		logs = append(logs, n.logsOfRouter(router)...)
+	}
+	for _, l := range logs {
+		if !l.node.IsUnplaced && !slices.Contains(all, l.node) {
+			all = append(all, l.node)
+		}
+	}
+	return all
+}
+
+// absencesOf returns the times in which a node was down, in a crash loop, silent or without a control channel.
+func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
+	for _, p := range node.Periods {
+		loop := p.Loop()
+		isLooping := loop != nil && !p.From.Before(loop.From) && (loop.Until.IsZero() || p.From.Before(loop.Until))
+		isOpen := len(all) > 0 && all[len(all)-1].until.IsZero()
+		switch isAway := !p.IsProven() || isLooping; {
+		case isAway && !isOpen:
+			all = append(all, absence{node: node.Name, from: p.From, isOwn: true})
+		case !isAway && isOpen:
+			all[len(all)-1].until = p.From
+		}
+	}
+	for _, c := range n.around.Connections[node.Name].OfKind(diagnosis.ControlChannel) {
+		if c.State == connection.Down && c.Recovery != nil && node.RouterID != "" {
+			all = append(all, absence{node: node.Name, from: c.Time, until: c.Until})
+		}
+	}
+	return all
+}
+
+// WorkedAgain returns the first success of the proven recovery that follows a failed dial, or the zero time.
+func (n *Network) WorkedAgain(service string, failed time.Time) time.Time {
+	for _, p := range n.Periods(service) {
+		if !p.IsFailing() && !p.From.Before(failed) {
+			return p.From
+		}
+	}
+	return time.Time{}
+}
