@@ -85,8 +85,11 @@ func (b *answerBuilder) addBlankLine() {
 	}
 }
 
-// minHeightForMembers is the height from which the member table leaves room for the first step, and so precedes it.
-const minHeightForMembers = 32
+// From these heights, the member table and the account of an outage leave room for the first step, and precede it.
+const (
+	minHeightForMembers = 32
+	minHeightForTurns   = 44
+)
 
 // addFinding adds the cause, impact, evidence, effects, next steps and details of the incident that root leads.
 func (b *answerBuilder) addFinding(root *chainLink) {
@@ -110,6 +113,9 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	if root.finding == d && b.m.h < minHeightForMembers && a.Members != nil {
 		b.addHeading(a.Members.Title, "")
 		b.addMembers(a.Members)
+	}
+	if root.finding == d && b.m.h < minHeightForTurns {
+		b.addTurns(a.Turns)
 	}
 	b.addDetails(d)
 }
@@ -135,6 +141,21 @@ func (b *answerBuilder) addExplanation(in *incident, a *summary.Answer) {
 	if dial := in.Finding.Dial; dial != nil {
 		b.addBlankLine()
 		b.addDialPath(dial.Path, "")
+	}
+	if b.m.h >= minHeightForTurns {
+		b.addTurns(a.Turns)
+	}
+}
+
+// addTurns adds the account of an outage with several phases, if there is one.
+func (b *answerBuilder) addTurns(rows []summary.TurnRow) {
+	if len(rows) > 0 {
+		b.addHeading(summary.TurnsTitle, "")
+	}
+	for _, row := range rows {
+		var u answerItem
+		b.appendWrapped(&u, row.At+"  ", row.What, b.m.styles.bold.Render)
+		b.add(u)
 	}
 }
 

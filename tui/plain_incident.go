@@ -90,6 +90,9 @@ func (p *plainSession) printFinding(n int) {
 	p.printLabeled("Status", summary.EnsurePeriod(spoken(a.Subtitle)))
 	p.printLabeled("Summary", a.Cause)
 	p.printLabeled("Impact", a.Impact)
+	for _, row := range a.Turns {
+		p.printLabeled("At "+row.At, row.What)
+	}
 	for i := 0; a.Members != nil && i < len(a.Members.Rows); i++ {
 		row := a.Members.Rows[i]
 		p.printLabeled("Member", fmt.Sprintf("%s, %s, %s.", row.Name, row.Suffrage, row.State))

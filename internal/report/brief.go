@@ -231,6 +231,9 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(summary.ElideMiddleBytes(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
+			if i == 0 {
+				m.writeTurns(about.Turns)
+			}
 			m.writeMembers(about.Members)
 			var lines strings.Builder
 			for _, q := range withoutEchoes(f.cite.KeyEvidence(about)) {

@@ -35,6 +35,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 			m.printf("**Impact:** %s\n\n", escapeProse(summary.ElideMiddleBytes(impact, maxIssueProse)))
 		}
 		m.writeParagraphs(failingDial(r, d).String())
+		m.writeTurns(a.Turns)
 		for _, e := range d.Changes {
 			changes = append(changes, m.cite.DescribeChange(&e))
 		}

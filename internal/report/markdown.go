@@ -171,6 +171,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	}
 	m.writeLeadTitle(a)
 	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
+	m.writeTurns(a.Turns)
 	m.writeMembers(a.Members)
 	m.writeKeyEvidence(a)
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
@@ -275,6 +276,18 @@ func (m *markdownBuilder) writeIntro(a *summary.Answer) {
 	m.printf("%s\n\n", strings.Join(facts, " · "))
 	m.writeParagraphs(a.Cause, a.Impact, ownDialPath(d).String())
 	m.writeMembers(a.Members)
+}
+
+// writeTurns writes the account of an outage with several phases, if there is one.
+func (m *markdownBuilder) writeTurns(rows []summary.TurnRow) {
+	if len(rows) == 0 {
+		return
+	}
+	m.printf("**%s**\n\n", summary.TurnsTitle)
+	for _, row := range rows {
+		m.printf("- %s %s\n", escapeMarkdown(row.At), escapeMarkdown(row.What))
+	}
+	m.printf("\n")
 }
 
 // writeMembers writes the member table of a cluster, if there is one.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
@@ -43,7 +44,9 @@ func (t *textReport) writeDefaultOutput(a *summary.Answer) {
 		t.members(a.Members)
 	}
 	if a.Status != summary.StatusResolved {
-		t.findingRows("Other findings", a.Rows, 1)
+		if len(a.Rows) > 1 && !generic.Every(a.Rows[1:], a.Tells) {
+			t.findingRows("Other findings", a.Rows, 1)
+		}
 	}
 	t.unknownRows(t.cite.UnknownErrors(a))
 
@@ -87,7 +90,9 @@ func (t *textReport) writeAlertsAndHeadline(a *summary.Answer) {
 	t.blank()
 	if a.Status == summary.StatusResolved && len(a.Rows) > 0 {
 		t.headline(a.Status, a.Headline, a.Subtitle)
-		t.findingRows("", a.Rows, 0)
+		if !generic.Every(a.Rows, a.Tells) {
+			t.findingRows("", a.Rows, 0)
+		}
 		t.blank()
 		a = summary.ForFinding(t.r, a.Finding)
 	}
@@ -157,6 +162,11 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 	if a.Members != nil {
 		tableLines = len(a.Members.Rows) + 2
 	}
+	if len(a.Turns) > 0 { // and neither does the account of an outage
+		account := newTermWriter(t.o)
+		account.turns(a.Turns)
+		tableLines += account.countScreenRows() + 1
+	}
 	var body *textReport
 	for _, l := range layouts {
 		body = &textReport{termWriter: newTermWriter(t.o), r: t.r, o: t.o, cite: t.cite}
@@ -166,6 +176,7 @@ func (t *textReport) briefFinding(a *summary.Answer, maxLines int) (omitted stri
 		if dial := a.Finding.Dial; dial != nil {
 			body.dialPath(dial.Path)
 		}
+		body.turns(a.Turns)
 		body.briefEvidence(a, l.evidence)
 		body.sections(summary.CauseList("Possible causes", causes[:min(len(causes), l.causes)], false))
 		const stepsHeading = 2
@@ -210,6 +221,20 @@ func (tw *termWriter) causeAndImpact(a *summary.Answer) {
 	tw.paragraph(a.Cause)
 	tw.heading("Impact", "")
 	tw.wrapped(indentBy(2), a.Impact, plain)
+}
+
+// turns writes the account of an outage with several phases, if there is one.
+func (tw *termWriter) turns(rows []summary.TurnRow) {
+	if len(rows) > 0 {
+		tw.heading(summary.TurnsTitle, "")
+	}
+	for _, row := range rows {
+		style := plain
+		if row.IsBroken {
+			style = red
+		}
+		tw.wrapped(span{"  " + row.At + "  ", style}, row.What, style)
+	}
 }
 
 // members writes the member table of a cluster, if there is one.

@@ -16,7 +16,9 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 	t.causedBy = summary.LinkConsequences(t.r)
 	shown := map[*diagnosis.Diagnosis]bool{}
 	if a.Finding != nil {
-		t.fullFinding(a.Finding, a.Explanation, shown)
+		t.paragraph(a.Explanation)
+		t.turns(a.Turns)
+		t.fullFinding(a.Finding, "", shown)
 	} else {
 		t.paragraph(a.Explanation)
 		t.members(a.Members)

@@ -302,8 +302,8 @@ type Diagnosis struct {
 	Pattern     Pattern      `json:"pattern,omitempty"` // set if it consists of many brief failures
 	Cluster     string       `json:"cluster,omitempty"` // a name in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // set if it is a known OpenZiti bug
-	// Subject names the services or routers of an incident that was told apart from a concurrent one. Its findings
-	// share it, and may have the same IDs as those of the other incident.
+	// Subject names the services or routers of an incident that was told apart from a concurrent or a later one.
+	// Its findings share it, and may have the same IDs as those of the other incident.
 	Subject string `json:"subject,omitempty"`
 
 	RuledOut []RuledOut `json:"ruled_out,omitempty"`
@@ -351,6 +351,8 @@ type Diagnosis struct {
 	Clues []Evidence `json:"clues,omitempty"`
 	// NewMessages are the types of message that were first logged as it began.
 	NewMessages []Evidence `json:"new_messages,omitempty"`
+	// WhatHappened tells the outage that it is one phase of, in at most six lines. Its phases all have the same.
+	WhatHappened []Turn `json:"what_happened,omitempty"`
 	// Layer is the part of the network in which that incident began, such as "raft" or "link".
 	Layer string `json:"layer,omitempty"`
 	// Place lists the nodes at fault, if they were inferred from the failures that Nodes logged.

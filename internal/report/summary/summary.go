@@ -38,6 +38,7 @@ type Answer struct {
 	Finding       *diagnosis.Diagnosis // the subject of Explanation, Evidence and the steps; nil if there is none
 	Explanation   string               // cause and impact, as one paragraph
 	Cause, Impact string               // its two parts; both are empty if it is not that of a finding
+	Turns         []TurnRow            // what happened, if Finding is one of several phases
 	Members       *MemberList          // nil unless the cluster is the subject
 	Evidence      []EvidenceLine
 	Steps         []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
@@ -140,6 +141,7 @@ func ForFinding(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 	if a.Status == StatusResolved {
 		a.Prevention = d.Prevention
 	}
+	a.Turns = a.Clock.turnRows(r, d)
 	a.Members = a.Clock.Members(d.Members, d.Status == diagnosis.Resolved)
 	a.Steps = collapseProcedures(d.Remediation, r.Nodes)
 	return a

@@ -59,6 +59,7 @@ func Findings(
 		whole.Rules.SeparateHostVariables(out[i].Remediation)
 		finishSteps(&out[i], whole.Rules, r.Nodes)
 	}
+	tellOutages(found, out)
 	return out
 }
 

@@ -1,0 +1,92 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// hostedWiki returns the logs of a host of wiki and of its client, which worked from 08:50 to 09:00.
+func hostedWiki(t *testing.T, host, client []string) map[string]string {
+	t.Helper()
+	return rowFixture{Logs: map[string][]string{
+		"host": append([]string{"07:00 tunneler-starts host er1", "07:00:01 hosts wiki", "08:50..08:59:40/20s dial-arrives wiki"}, host...),
+		"anna": append([]string{"07:00 tunneler-starts anna er1"}, client...),
+	}}.files(t, readRowFile[string](t, "messages"))
+}
+
+// listFaults returns "STATUS FROM HEADLINE" for each incident, current ones first.
+func listFaults(r *diagnosis.Result) (all []string) {
+	current, earlier := r.Incidents()
+	for _, d := range slices.Concat(current, earlier) {
+		all = append(all, fmt.Sprintf("%s %s %s", d.Status, d.From.Format("15:04"), d.Headline))
+	}
+	return all
+}
+
+func maskedBackend(t *testing.T) map[string]string {
+	t.Helper()
+	return hostedWiki(t, []string{
+		"09:00 tunneler-stops", "09:30 tunneler-starts host er1", "09:30:01 hosts wiki",
+		"09:30:20..09:50/20s backend-fails wiki connection_refused",
+	}, []string{"09:00:20..09:29:40/20s no-terminator wiki", "09:50 tunneler-runs"})
+}
+
+func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		files map[string]string
+		want  []string // the start of each entry of listFaults
+	}{
+		"a restart reveals a second fault": {maskedBackend(t), []string{
+			"ongoing 09:30 Dials to wiki fail: the backend server wiki.test:80 refuses", "over 09:00 The tunneler shut down at 09:00",
+		}},
+		"a fault returns after a recovery": {hostedWiki(t, []string{
+			"09:00 tunneler-stops", "09:15 tunneler-starts host er1", "09:15:01 hosts wiki", "09:15:20..09:29:40/20s dial-arrives wiki",
+			"09:30 tunneler-stops",
+		}, []string{"09:00:20..09:14:40/20s no-terminator wiki", "09:30:20..09:50/20s no-terminator wiki"}), []string{
+			"ongoing 09:30 Service wiki has no terminators: its hosting tunneler is stopped", "over 09:00 The tunneler shut down at 09:00",
+		}},
+		"a restart that does not help ends nothing": {hostedWiki(t, []string{
+			"09:00..09:19:40/20s backend-fails wiki connection_refused", "09:20 tunneler-stops", "09:20:05 tunneler-starts host er1",
+			"09:20:06 hosts wiki", "09:20:20..09:40/20s backend-fails wiki connection_refused",
+		}, []string{"09:40 tunneler-runs"}), []string{"ongoing 09:00 Dials to wiki fail: the backend server refuses"}},
+		"an unreachable server did not time out": {hostedWiki(t, []string{
+			"09:00..09:20/20s backend-fails wiki host_is_unreachable",
+		}, []string{"09:20 tunneler-runs"}), []string{"ongoing 09:00 Dials to wiki fail: there is no route"}},
+	} {
+		if got := listFaults(diagnoseFiles(t, c.files)); !slices.EqualFunc(got, c.want, strings.HasPrefix) {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestPhases_WhatHappened(t *testing.T) {
+	t.Parallel()
+	files := maskedBackend(t)
+	var got []string
+	for _, turn := range diagnoseFiles(t, files).Diagnoses[0].WhatHappened {
+		got = append(got, fmt.Sprint(turn.Time.Format(time.TimeOnly), " ", turn.Kind))
+	}
+	if want := []string{"09:00:20 fault", "09:30:00 restart", "09:30:20 fault"}; !slices.Equal(got, want) {
+		t.Errorf("got the turns %q, want %q", got, want)
+	}
+	dir := t.TempDir()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, command := range []string{"diagnose", "diagnose -v", "diagnose -o markdown", "diagnose -o html", "report -o brief --level off"} {
+		_, out, errOut := runZlog(t, "", append(strings.Fields(command), dir)...)
+		if !strings.Contains(out, "What happened") || !strings.Contains(out, "host was started again.") {
+			t.Errorf("zlog %s does not tell what happened:\n%.2000s%s", command, out, errOut)
+		}
+	}
+}

@@ -1,0 +1,27 @@
+package diagnosis
+
+// A Turn is one timed line in the account of an outage with several phases.
+type Turn struct {
+	Time Time     `json:"time"`
+	Kind TurnKind `json:"kind"`
+	What string   `json:"what"`
+	// Finding and Subject identify the finding that a fault is reported as.
+	Finding string `json:"finding,omitempty"`
+	Subject string `json:"subject,omitempty"`
+}
+
+// A TurnKind says what happened in a Turn.
+type TurnKind string
+
+// The kinds of turn, from the most important to the least.
+const (
+	FaultBegan    TurnKind = "fault"
+	DialsWorked   TurnKind = "recovery"
+	NodeRestarted TurnKind = "restart"
+	Edited        TurnKind = "edit"
+)
+
+// Begins reports whether t is the start of the fault that d reports.
+func (t Turn) Begins(d *Diagnosis) bool {
+	return t.Kind == FaultBegan && t.Finding == d.ID && t.Subject == d.Subject && t.Time.Equal(d.From.Time)
+}

@@ -1,0 +1,171 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/process"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+const (
+	maxTurns = 6
+	// maxPhasePause is the longest time between two faults of one outage.
+	maxPhasePause = 4 * event.Related
+)
+
+// A phase is a finding that leads an incident, as one part of a longer outage.
+type phase struct {
+	*diagnosis.Diagnosis
+	scope *finding.Scope
+}
+
+// end returns the last time at which the logs show the fault of p.
+func (p phase) end() time.Time { return event.Later(p.Last.Time, p.Until.Time) }
+
+// services returns the services that p affected.
+func (p phase) services() []string { return cmp.Or(p.Impact, &diagnosis.Impact{}).Services }
+
+// isFollowedBy reports whether a later fault belongs to the same outage as p. Either it affects the same services soon
+// afterward, or both began within the time that one outage takes.
+func (p phase) isFollowedBy(next phase) bool {
+	pause := next.From.Sub(p.end())
+	if p.scope.Whole() != next.scope.Whole() || pause > maxPhasePause || next.From.Sub(p.From.Time) <= event.Nearby {
+		return false
+	}
+	sameServices := textutil.Intersect(p.services(), next.services())
+	return sameServices && pause >= -event.Related || pause <= event.Related && next.From.Sub(p.From.Time) <= time.Hour
+}
+
+// tellOutages gives the findings that are phases of one outage the account of that outage. out has the descriptions of
+// found.
+func tellOutages(found []*finding.Linked, out []diagnosis.Diagnosis) {
+	var all []phase
+	for i, c := range found {
+		d := &out[i]
+		if c.Origin != nil || c.Incident == nil || c.Incident.Schedule != nil || d.From.IsZero() || d.Pattern != "" {
+			continue
+		}
+		p, lead := phase{d, c.Scope}, c.Incident.Lead()
+		if !lead.Displaced && lead.Layer != rules.RaftLayer && (len(p.services()) > 0 || lead.Own) {
+			all = append(all, p)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b phase) int { return a.From.Compare(b.From.Time) })
+	var outages [][]phase
+	for _, p := range all {
+		i := slices.IndexFunc(outages, func(o []phase) bool {
+			return slices.ContainsFunc(o, func(earlier phase) bool { return earlier.isFollowedBy(p) })
+		})
+		if i < 0 {
+			i, outages = len(outages), append(outages, nil)
+		}
+		outages[i] = append(outages[i], p)
+	}
+	for _, phases := range outages {
+		if len(phases) > 1 && slices.ContainsFunc(phases, func(p phase) bool { return len(p.services()) > 0 }) {
+			turns := turnsOf(phases)
+			for _, p := range phases {
+				p.WhatHappened = turns
+			}
+		}
+	}
+}
+
+// turnsOf returns the most important turns of an outage, in order. Among equals, the latest are kept.
+func turnsOf(phases []phase) (all []diagnosis.Turn) {
+	for i, p := range phases {
+		all = append(all, p.fault())
+		all = append(all, p.recovery(phases[i+1:])...)
+		all = append(all, p.restarts()...)
+		for _, e := range p.Changes {
+			if e.Key && i > 0 && !isStart(p, e) {
+				all = append(all, diagnosis.Turn{Time: e.Time, Kind: diagnosis.Edited, What: e.Label + "."})
+			}
+		}
+	}
+	kinds := []diagnosis.TurnKind{diagnosis.FaultBegan, diagnosis.DialsWorked, diagnosis.NodeRestarted, diagnosis.Edited}
+	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int {
+		return cmp.Or(slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind), b.Time.Compare(a.Time.Time))
+	})
+	all = slices.Compact(all)
+	all = all[:min(len(all), maxTurns)]
+	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int { return a.Time.Compare(b.Time.Time) })
+	return all
+}
+
+// isStart reports whether the change e is the start of a process, which the node's periods already tell.
+func isStart(p phase, e diagnosis.Evidence) bool {
+	start := p.scope.History.NextStart(e.Node, e.Time.Add(-event.Nearby))
+	return !start.IsZero() && start.Sub(e.Time.Time) <= event.Nearby
+}
+
+// fault returns the turn with which p began.
+func (p phase) fault() diagnosis.Turn {
+	what := cmp.Or(p.Headline, p.Title)
+	if p.Status != diagnosis.Ongoing && (p.Headline == "" || p.Status == diagnosis.UnknownStatus) {
+		what = textutil.PastTense(what)
+	}
+	what += "."
+	if p.Impact != nil && p.Status != diagnosis.Ongoing {
+		if failed := p.Impact.Total().Failed; failed > 0 {
+			what += fmt.Sprintf(" At least %s failed.", textutil.Count(failed, "dial", "dials"))
+		}
+	}
+	if p.Status == diagnosis.UnknownStatus {
+		what += " The logs do not show whether that was fixed."
+	}
+	return diagnosis.Turn{Time: p.From, Kind: diagnosis.FaultBegan, What: what, Finding: p.ID, Subject: p.Subject}
+}
+
+// recovery returns the turn at which the services of p worked again, except those that a later phase kept failing.
+func (p phase) recovery(later []phase) []diagnosis.Turn {
+	if p.Status != diagnosis.Resolved || p.Impact == nil {
+		return nil
+	}
+	var last time.Time
+	var services []string
+	for _, tally := range p.Impact.Dials {
+		at := p.scope.Dials.WorkedAgain(tally.Service, tally.Last.Time)
+		isLater := func(next phase) bool { return next.Affects(tally.Service) && next.From.Before(at) }
+		if !at.IsZero() && !slices.ContainsFunc(later, isLater) {
+			services = append(services, tally.Service)
+			last = event.Later(last, at)
+		}
+	}
+	if len(services) == 0 {
+		return nil
+	}
+	turn := diagnosis.Turn{Kind: diagnosis.DialsWorked}
+	turn.Time.Time = last
+	turn.What = "Dials to " + textutil.AndAtMost(services, 3, "other services") +
+		textutil.Plural(len(services), " worked again.", " all worked again.")
+	return []diagnosis.Turn{turn}
+}
+
+// restarts returns a turn for the last start of each node at fault during p.
+func (p phase) restarts() (all []diagnosis.Turn) {
+	for _, name := range p.Place {
+		node := p.scope.History.Node(name)
+		if node == nil {
+			continue
+		}
+		starts := generic.Filter(node.Lifetimes, func(l *process.Lifetime) bool {
+			isDuring := l.From.Sub(p.From.Time) > event.Simultaneous && l.From.Sub(p.end()) <= event.Nearby
+			return isDuring && l.StartLine() != nil && !l.NeverRan
+		})
+		if len(starts) > 0 {
+			turn := diagnosis.Turn{Kind: diagnosis.NodeRestarted, What: name + " was started again."}
+			turn.Time.Time = starts[len(starts)-1].From
+			all = append(all, turn)
+		}
+	}
+	return all
+}

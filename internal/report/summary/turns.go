@@ -1,0 +1,48 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// TurnsTitle is the heading of the account of an outage with several phases.
+const TurnsTitle = "What happened"
+
+// A TurnRow is one line of that account.
+type TurnRow struct {
+	At, What string
+	IsBroken bool // it is the start of a fault that has not ended
+}
+
+// turnRows returns the account of the outage that d is a phase of. Each other fault has its number among the findings.
+// There is no account if a filter has left out one of the faults.
+func (c Clock) turnRows(r *diagnosis.Result, d *diagnosis.Diagnosis) (rows []TurnRow) {
+	if len(d.WhatHappened) == 0 {
+		return nil
+	}
+	found := Findings(r)
+	for _, t := range d.WhatHappened {
+		row := TurnRow{At: c.At(t.Time), What: c.RewriteTimestamps(t.What)}
+		if t.Kind == diagnosis.FaultBegan {
+			i := slices.IndexFunc(found, t.Begins)
+			if i < 0 {
+				return nil
+			}
+			row.IsBroken = found[i].Status == diagnosis.Ongoing
+			if !t.Begins(d) {
+				row.What += fmt.Sprintf(" (Finding %d)", i+1)
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// Tells reports whether the account in a already has the finding of a row, and nothing about it is left to do or say.
+func (a *Answer) Tells(row FindingRow) bool {
+	d := row.Finding
+	return a.Finding != nil && d.Status != diagnosis.Ongoing && len(d.Occurrences) <= 1 &&
+		slices.ContainsFunc(a.Finding.WhatHappened, func(t diagnosis.Turn) bool { return t.Begins(d) })
+}
