@@ -5,6 +5,8 @@ import (
 	"hash/fnv"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"zlog/internal/data/event"
 )
 
@@ -58,9 +60,25 @@ func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {
 		key.Write([]byte("\x00" + m.Capture(name)))
 	}
 	for _, ref := range refs {
+		if isUnquotedController(ref, m.Text) {
+			continue
+		}
 		key.Write([]byte("\x00" + ref.Name + ref.ID + ref.Host + ref.Port + ref.Channel))
 	}
 	return key.Sum64()
+}
+
+// isUnquotedController reports whether a line names a controller only as the channel or the endpoint on which it was
+// logged. A quotation shows neither, so the same words about two controllers are repeats.
+func isUnquotedController(ref Reference, text string) bool {
+	switch {
+	case ref.Kind != "controller" || ref.IP != "": // an address comes from the error
+		return false
+	case ref.ID != "" && strings.Contains(text, "->i{"+ref.ID):
+		return true
+	}
+	endpoint := gjson.Get(text, "endpoint").Str
+	return ref.Host != "" && strings.Contains(endpoint, ref.Host) && strings.Count(text, ref.Host) == 1
 }
 
 // errorPhrase returns the words of a line that say what went wrong: its innermost known error, or else the longest

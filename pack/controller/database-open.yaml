@@ -325,7 +325,10 @@ diagnoses:
       - {see: [storage-opened, db-up-to-date], at: node}
     when:
       - {confidence: certain, steps: [{see: db-lock-timeout, at: node}]}
-      - {confidence: likely, steps: [{see: fact:start-stuck, at: node}]}
+      - confidence: likely
+        headline: "{node} is stuck at startup, probably because another process has locked its database"
+        summary: '{node} logged nothing after it began to start. That is how it waits for a lock on its storage.'
+        steps: [{see: fact:start-stuck, at: node}]
 
   - id: database-too-new
     title: Controller database was upgraded by a newer version

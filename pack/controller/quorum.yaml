@@ -449,7 +449,7 @@ diagnoses:
     summary: '{link.member} and {link.peer} lost contact for {link.for}, although both could reach other members.'
     cause: >-
       One network path failed, possibly in only one direction. The affected follower keeps starting elections, which
-      the others reject because they have a leader.
+      it cannot win while the others have a leader.
     resolved-summary: >-
       {link.member} and {link.peer} lost contact for {link.for}, although both could reach other members. One network
       path failed, possibly in only one direction.

@@ -126,7 +126,7 @@ diagnoses:
     severity: warning
     retried: {limit: 1h, once: true}
     summary: '{node} entered read-only mode after connecting to {entered.peer|a peer}.'
-    cause: Controllers reject all writes, including new terminators, while their versions differ.
+    cause: In that mode a controller rejects writes, including new terminators, until the versions match.
     resolved-summary: >-
       {node} rejected writes, including new terminators, while {entered.peer|a peer} ran a different version.
     remedy:

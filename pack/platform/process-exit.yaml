@@ -379,7 +379,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{node} exited {loop.times} times, each time within minutes of its startup, and dropped its connections.'
-    cause: This suggests SIGKILL from the OOM killer or a liveness probe, or a crash that the log does not capture.
+    cause: A process that is stopped in the normal way logs its shutdown.
     remedy:
       - do: Check for OOM kills and segmentation faults.
         command: sudo journalctl -k --grep 'oom|segfault'
@@ -391,6 +391,8 @@ diagnoses:
       - command: systemctl status 'ziti*'
         expect: a recent start, if systemd runs the process
     alternatives:
+      - cause: The OOM killer or a liveness probe kills it, or it crashes and the log does not capture that.
+        check: the supervisor would report a signal as its exit status.
       - cause: A script or a user restarts the process.
         check: the restarts would match a schedule or the shell history.
     references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]

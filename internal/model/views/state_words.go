@@ -168,10 +168,13 @@ func describeLoop(c *process.CrashLoop, now time.Time) string {
 		verb = "exited without logging a shutdown"
 	}
 	text := fmt.Sprintf("%s %s times", verb, textutil.Thousands(c.Count))
-	if c.Last.Sub(c.From) >= time.Second { // lines without timestamps all get the time of the line before them
-		text += " from " + timeSeenFrom(c.From, now) + " to " + timeSeenFrom(c.Last, now)
-	} else {
+	switch {
+	case c.Last.Sub(c.From) < time.Second: // lines without timestamps all get the time of the line before them
 		text += timePhrase(c.Line, c.From, now)
+	case c.Line == nil: // only the lines before and after an exit date it
+		text += " from about " + timeSeenFrom(c.From, now) + " to about " + timeSeenFrom(c.Last, now)
+	default:
+		text += " from " + timeSeenFrom(c.From, now) + " to " + timeSeenFrom(c.Last, now)
 	}
 	if c.Reason != "" {
 		text += ": " + c.Reason

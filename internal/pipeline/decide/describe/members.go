@@ -144,7 +144,7 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 			sentence = fmt.Sprintf("%s %s already missing when the logs begin.", names, be(n, true))
 		case first.State == diagnosis.MemberSilent && first.HasLog:
 			sentence = strings.TrimSuffix(sentence, ".") +
-				textutil.Plural(n, ", and its log ends there.", ", and each one's log ends there.")
+				textutil.Plural(n, ", and has logged nothing since.", ", and have logged nothing since.")
 		}
 		sentences = append(sentences, sentence)
 		lost = lost[n:]

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -72,11 +73,20 @@ func tellOutages(found []*finding.Linked, out []diagnosis.Diagnosis) {
 	for _, phases := range outages {
 		if len(phases) > 1 && slices.ContainsFunc(phases, func(p phase) bool { return len(p.services()) > 0 }) {
 			turns := turnsOf(phases)
-			for _, p := range phases {
+			for i, p := range phases {
 				p.WhatHappened = turns
+				p.Clues = slices.DeleteFunc(p.Clues, func(e diagnosis.Evidence) bool { return endsOneOf(e, phases[:i]) })
 			}
 		}
 	}
+}
+
+// endsOneOf reports whether a clue that is not known to be a cause was logged as one of some phases ended. It is then
+// probably part of that recovery.
+func endsOneOf(clue diagnosis.Evidence, phases []phase) bool {
+	return !clue.Key && slices.ContainsFunc(phases, func(p phase) bool {
+		return p.Status == diagnosis.Resolved && clue.Time.Sub(p.end()).Abs() <= 3*event.Nearby
+	})
 }
 
 // turnsOf returns the most important turns of an outage, in order. Among equals, the latest are kept.
@@ -109,8 +119,8 @@ func isStart(p phase, e diagnosis.Evidence) bool {
 
 // fault returns the turn with which p began.
 func (p phase) fault() diagnosis.Turn {
-	what := cmp.Or(p.Headline, p.Title)
-	if p.Status != diagnosis.Ongoing && (p.Headline == "" || p.Status == diagnosis.UnknownStatus) {
+	what := strings.TrimPrefix(cmp.Or(p.Headline, p.Title), "Resolved: ")
+	if p.Status != diagnosis.Ongoing && (what != p.Headline || p.Status == diagnosis.UnknownStatus) {
 		what = textutil.PastTense(what)
 	}
 	what += "."
@@ -119,8 +129,11 @@ func (p phase) fault() diagnosis.Turn {
 			what += fmt.Sprintf(" At least %s failed.", textutil.Count(failed, "dial", "dials"))
 		}
 	}
-	if p.Status == diagnosis.UnknownStatus {
+	switch p.Status {
+	case diagnosis.UnknownStatus:
 		what += " The logs do not show whether that was fixed."
+	case diagnosis.Ongoing:
+		what += " This is still broken."
 	}
 	return diagnosis.Turn{Time: p.From, Kind: diagnosis.FaultBegan, What: what, Finding: p.ID, Subject: p.Subject}
 }
@@ -150,7 +163,7 @@ func (p phase) recovery(later []phase) []diagnosis.Turn {
 	return []diagnosis.Turn{turn}
 }
 
-// restarts returns a turn for the last start of each node at fault during p.
+// restarts returns a turn for the last start of each node at fault during p, unless a crash loop went on.
 func (p phase) restarts() (all []diagnosis.Turn) {
 	for _, name := range p.Place {
 		node := p.scope.History.Node(name)
@@ -159,7 +172,8 @@ func (p phase) restarts() (all []diagnosis.Turn) {
 		}
 		starts := generic.Filter(node.Lifetimes, func(l *process.Lifetime) bool {
 			isDuring := l.From.Sub(p.From.Time) > event.Simultaneous && l.From.Sub(p.end()) <= event.Nearby
-			return isDuring && l.StartLine() != nil && !l.NeverRan
+			isLooping := l.Loop != nil && (l.Loop.Until.IsZero() || l.From.Before(l.Loop.Until))
+			return isDuring && l.StartLine() != nil && !l.NeverRan && !isLooping
 		})
 		if len(starts) > 0 {
 			turn := diagnosis.Turn{Kind: diagnosis.NodeRestarted, What: name + " was started again."}

@@ -107,10 +107,13 @@ func (g *group) explains(effects *group) (strength, table.Rule) {
 	return bonds.Decide(bond{g, effects, g.Lead(), effects.Lead(), g.core.Meets(effects.reach)})
 }
 
-// outlivedOwnFault reports whether the cause is a fault of the process itself, such as a crash, and the effect began
-// only after its last line.
+// outlivedOwnFault reports whether the cause is a fault of a process, such as a crash, and the effect began only after
+// a new process had taken its place.
 func (b bond) outlivedOwnFault() bool {
-	return b.cause.Own && b.effect.Start.Sub(b.cause.Last) > event.Nearby
+	return b.cause.Own && slices.ContainsFunc(b.cause.Observers.Names(), func(node string) bool {
+		start := b.cause.Of.Scope.History.NextStart(node, b.cause.Last.Add(-event.Nearby))
+		return !start.IsZero() && b.effect.Start.Sub(event.Later(start, b.cause.Last)) > event.Nearby
+	})
 }
 
 // hasOneNetworkError reports whether both failures are timeouts, or both are failed DNS lookups.
