@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/change"
 )
 
 const (
@@ -92,12 +93,12 @@ func (n *Network) countUnnamedFailures() int {
 func (n *Network) PrecedingChanges(d *Dial) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	// A connection that goes down is a symptom.
-	changes := slices.DeleteFunc(slices.Clone(d.changes), func(c *change) bool {
-		return c.match.Capture("connection-type") != "" && c.match.Capture("state") == "down"
+	changes := slices.DeleteFunc(slices.Clone(d.changes), func(c change.Change) bool {
+		return c.Line.Capture("connection-type") != "" && c.Line.Capture("state") == "down"
 	})
 	for _, c := range changes[max(0, len(changes)-maxEvidence):] {
-		e := n.evidence(c.match)
-		e.Label = c.description
+		e := n.evidence(c.Line)
+		e.Label = c.Description
 		out = append(out, e)
 	}
 	return out

@@ -7,15 +7,14 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/change"
 )
 
-// A change is a line that reports that something on the path of a dial started, stopped or was edited.
-type change struct {
+// A changeLine reports that something on the path of a dial started, stopped or was edited.
+type changeLine struct {
 	match         *event.Match
 	affects       string // space-separated steps and reasons that the change can cause to fail
-	router        string // the ID of the router that changed, if any
 	service       string // the service that changed, if any
-	refinement    string // "REASON SPECIFIC": a failure reason, and the more specific one that this line implies
 	formerVersion string // the previous version, if a process started with a different version
 	description   string // a description, if the line does not speak for itself
 }
@@ -30,10 +29,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
-	c := &change{
-		match: m, affects: m.Capture("touches"), router: m.Capture("router"),
-		service: m.Capture("service"), refinement: m.Capture("makes"),
-	}
+	c := &changeLine{match: m, affects: m.Capture("touches"), service: m.Capture("service")}
 	if is := m.Capture("version"); is != "" {
 		if was := l.version; was != "" && was != is {
 			c.formerVersion = was
@@ -51,32 +47,41 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 			c.description += " by " + by
 		}
 	}
-	r.changes = append(r.changes, c)
+	r.changeLines = append(r.changeLines, c)
 }
 
 // addBackendChange records a change if a tunneler begins to host a service at another address than before.
 func (r *reader) addBackendChange(l *processLog, m *event.Match, service string) {
 	if was, is := l.hosts[service], m.Capture("server"); was != "" && is != "" && was != is {
-		r.changes = append(r.changes, &change{
+		r.changeLines = append(r.changeLines, &changeLine{
 			match: m, affects: "server", service: service,
 			description: "The backend address of " + service + " changed from " + was + " to " + is,
 		})
 	}
 }
 
-// when returns the time of c on the common clock.
-func (c *change) when(n *Network) time.Time { return n.timeOf(c.match) }
-
-// canCause reports whether a change can explain the failing step of d.
-func (c *change) canCause(n *Network, d *Dial) bool {
-	about := strings.Fields(c.affects)
-	affectsStep := slices.Contains(about, d.Step) || slices.Contains(about, d.Why)
-	return affectsStep && (c.service == "" || n.names.Services.Name(c.service) == d.Service)
+// listChanges returns the changes that the lines of n report.
+func (n *Network) listChanges() change.List {
+	all := make([]change.Change, len(n.changeLines))
+	for i, c := range n.changeLines {
+		m := n.cite(c.match)
+		all[i] = change.Change{
+			Line: m, Description: c.description, Affects: strings.Fields(c.affects),
+			Service: c.service, Router: m.Capture("router"), IsLocal: m.Capture("local") != "",
+		}
+		if all[i].IsLocal {
+			all[i].Description = c.describeLocal(m.Node)
+		}
+	}
+	return change.NewList(all)
 }
 
-// findChanges records in d the changes that can affect its failing step, between the last success and the first
+// Changes returns all restarts, reloads and edits of the data model.
+func (n *Network) Changes() change.List { return n.changes }
+
+// selectChanges records in d the changes that can affect its failing step, between the last success and the first
 // failure.
-func (n *Network) findChanges(d *Dial) {
+func (n *Network) selectChanges(d *Dial) {
 	since := d.Since()
 	if since.IsZero() {
 		return
@@ -100,83 +105,42 @@ func (n *Network) findChanges(d *Dial) {
 			routers[cmp.Or(n.routers.IDOf[egress], egress)] = true
 		}
 	}
-	for _, c := range n.changes {
-		t := c.when(n)
-		concerns := c.router == "" || len(routers) == 0 || routers[c.router]
-		inPeriod := t.After(from) && !t.After(since)
-		if inPeriod && concerns && c.canCause(n, d) {
+	for _, c := range n.changes.Between(from, since) {
+		onPath := c.Router == "" || len(routers) == 0 || routers[c.Router]
+		onService := c.Service == "" || n.names.Services.Name(c.Service) == d.Service
+		if onPath && onService && c.CanBreak(d.Step, d.Why) {
 			d.changes = append(d.changes, c)
 		}
 	}
-	slices.SortStableFunc(d.changes, func(a, b *change) int { return a.when(n).Compare(b.when(n)) })
-	n.refineReason(d)
+	d.refineReason()
 }
 
 // refineReason uses the changes before the failures of d to make its reason more specific.
-func (n *Network) refineReason(d *Dial) {
+func (d *Dial) refineReason() {
 	traced := d.captures["egress"] != ""
 	for _, c := range d.changes {
-		if was, is, _ := strings.Cut(c.refinement, " "); was != "" && was == d.Why {
+		if was, is, _ := strings.Cut(c.Line.Capture("makes"), " "); was != "" && was == d.Why {
 			d.Why = is
-			d.originLines = append(d.originLines, c.match)
-			d.captures["router"] = c.router
+			d.originLines = append(d.originLines, c.Line)
+			d.captures["router"] = c.Router
 		}
-		if d.Why == "router-gone" && c.router != "" && !traced {
-			d.captures["egress"] = c.router
-			d.originLines = []*event.Match{c.match}
+		if d.Why == "router-gone" && c.Router != "" && !traced {
+			d.captures["egress"] = c.Router
+			d.originLines = []*event.Match{c.Line}
 		}
-		if c.match.Capture("kind") != "" && c.match.Capture("anonymous") == "" {
-			d.captures["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " +
-				strings.ToLower(c.description[:1]) + c.description[1:] + "."
-		}
-	}
-}
-
-// A Change is a restart, a reload or an edit of the data model.
-type Change struct {
-	Line        *event.Match
-	Description string   // a sentence without its period
-	Affects     []string // the steps and reasons with which dials can fail after it
-	Service     string   // the service that changed, if any
-	IsLocal     bool     // the change concerns only the node that logged it
-}
-
-// Changes returns the changes within a period, in order. It leaves out changes that were made throughout the preceding
-// day, because those are routine. The lines of several controllers about one write count as one change.
-func (n *Network) Changes(from, to time.Time) (all []Change) {
-	const maxEarlierPerDay = 12
-	earlier := map[string]map[time.Time]bool{} // the ten-minute periods in which a change was made
-	for _, c := range n.changes {
-		at := c.when(n)
-		if at.After(to) || from.Sub(at) > 24*time.Hour {
-			continue
-		}
-		m := n.cite(c.match)
-		change := Change{m, c.description, strings.Fields(c.affects), c.service, m.Capture("local") != ""}
-		if change.IsLocal {
-			change.Description = c.describeLocal(m.Node)
-		}
-		switch {
-		case change.Description == "":
-		case !at.Before(from):
-			all = append(all, change)
-		case earlier[change.Description] == nil:
-			earlier[change.Description] = map[time.Time]bool{}
-		default:
-			earlier[change.Description][at.Truncate(event.Related)] = true
+		isNamedEdit := c.Line.Capture("kind") != "" && c.Line.Capture("anonymous") == ""
+		if isNamedEdit && !c.IsRoutine {
+			what := c.Description
+			if !c.IsLocal { // otherwise it begins with the name of a node
+				what = strings.ToLower(what[:1]) + what[1:]
+			}
+			d.captures["changed"] = "At " + c.Line.At.UTC().Format("15:04") + " " + what + "."
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Change) int { return event.ByTime(a.Line, b.Line) })
-	last := map[string]time.Time{}
-	return slices.DeleteFunc(all, func(c Change) bool {
-		repeats := c.Line.At.Sub(last[c.Description]) < event.Nearby
-		last[c.Description] = c.Line.At
-		return repeats || len(earlier[c.Description]) >= maxEarlierPerDay
-	})
 }
 
 // describeLocal returns a sentence on what the node that logged c did, such as a restart.
-func (c *change) describeLocal(node string) string {
+func (c *changeLine) describeLocal(node string) string {
 	text := node + " " + c.match.Capture("local")
 	if c.formerVersion != "" {
 		text += " with " + c.match.Capture("version") + " instead of " + c.formerVersion

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/table"
 	"zlog/internal/data/event"
+	"zlog/internal/model/change"
 )
 
 // Steps are the stages of a dial, in order.
@@ -37,7 +38,7 @@ type Dial struct {
 	originLines []*event.Match    // the lines that show the origin
 	reportedBy  table.Rule        // the row of alarms by which the failures are an outage
 	decidedBy   table.Rule        // the row of origins that found the root cause
-	changes     []*change         // the changes between the last success and the first failure
+	changes     change.List       // the changes between the last success and the first failure
 	scope       string            // a sentence on who is affected, if not everyone is
 	client      *processLog       // the client's log, if no dial reached the network
 	captures    map[string]string // values for the diagnosis, in addition to the captures of decisive
@@ -164,7 +165,7 @@ func (n *Network) classifyFailures(d *Dial) {
 		n.classifyWithoutKnownStep(d, recent)
 	}
 	n.traceRootCause(d)
-	n.findChanges(d)
+	n.selectChanges(d)
 	n.recordAffectedScope(d)
 }
 

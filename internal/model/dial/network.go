@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/change"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
@@ -33,6 +34,7 @@ type Network struct {
 	spans     map[string][]*span        // see spansOf
 	ledgers   map[string]*ledger        // see ledgerOf
 	hostedAt  map[string][]time.Time    // the times of registered, in order, by service
+	changes   change.List               // see Changes
 	lastLine  time.Time                 // the time of the last line of any log
 
 	successes         map[route][]time.Time                // cache for successesOn
@@ -61,6 +63,7 @@ func New(lines *Lines, routers *nodes.Routers, around Surroundings) *Network {
 	for _, m := range n.registered {
 		n.hostedAt[m.Capture("service")] = append(n.hostedAt[m.Capture("service")], n.timeOf(m))
 	}
+	n.changes = n.listChanges()
 	n.indexByService()
 	n.markSuperseded()
 	n.findPeriods()

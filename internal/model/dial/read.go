@@ -23,7 +23,7 @@ type logSet struct {
 	names       *inventory.Names
 	failed      bool // at least one dial failed
 
-	changes     []*change
+	changeLines []*changeLine
 	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
 	registered  []*event.Match             // the lines that report a new terminator
 }
@@ -142,7 +142,7 @@ func (s *logSet) merge(later *logSet) {
 		}
 	}
 	s.registered = append(s.registered, later.registered...)
-	s.changes = append(s.changes, later.changes...)
+	s.changeLines = append(s.changeLines, later.changeLines...)
 	s.failed = s.failed || later.failed
 }
 

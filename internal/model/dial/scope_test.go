@@ -44,7 +44,7 @@ func TestChanges_NewVersion(t *testing.T) {
 	n := newNetwork(start(1, "06:00:00", "v2.0.2"), successfulDial("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
 		failedDial("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
 	d := n.AnalyzeService("billing")
-	if len(d.changes) != 1 || d.changes[0].description != "Version changed from v2.0.2 to v2.0.3" {
+	if len(d.changes) != 1 || d.changes[0].Description != "Version changed from v2.0.2 to v2.0.3" {
 		t.Errorf("%d changes: %+v", len(d.changes), d.changes)
 	}
 }

@@ -70,7 +70,10 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 
 // Changes returns the restarts, reloads and edits of the data model within a period.
 func (o *Outcome) Changes(from, to time.Time) (all []diagnosis.Moment) {
-	for _, c := range o.Network.Changes(from, to) {
+	for _, c := range o.Network.Changes().Between(from, to) {
+		if !c.IsNews() {
+			continue
+		}
 		m := c.Line
 		all = append(all, diagnosis.Moment{
 			Time: diagnosis.Time{Time: m.Time.Add(-o.History.OffsetOf(m.Source, m.Stream))},

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/change"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -18,43 +19,109 @@ var stepsOfLayer = map[rules.Layer]string{
 	rules.LinkLayer: "no-path", rules.EdgeLayer: "no-router",
 }
 
-// findChanges records in g the restarts and the edits of the ten minutes before the incident, and marks the changes
-// that can have caused it. Closeness in time alone marks none.
+// An onset is the beginning of an incident, against which the preceding changes are weighed.
+type onset struct {
+	*network
+	g        *group
+	involved inventory.Set // the nodes at fault or, if those are unknown, both ends of the failing connections
+	suspects []string      // see suspectsOf
+	failing  []string      // the steps and reasons with which dials fail
+}
+
+// findChanges records in g the restarts and the edits of the ten minutes before the incident, marks those that can have
+// caused it, and sets its known cause. Closeness in time alone marks none.
 func (n *network) findChanges(g *group) {
 	if g.start.IsZero() {
 		return
 	}
-	lead := g.Lead()
-	involved := inventory.Union(lead.Targets, involvedObservers(lead))
-	if g.Fault != nil && !g.Fault.Observation {
-		involved = g.Fault.Place
-	}
-	failing := n.Dials.FailureReasons(g.start, g.last)
-	failing[stepsOfLayer[lead.Layer]] = true
-	// An edit of the data model cannot cause a network error, or take a node down.
-	hasKnownCause := g.Fault != nil || lead.Class != "" || lead.Own
-	isOpen := !hasKnownCause && !fromHistory(lead)
-	for _, c := range n.Dials.Changes(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
-		isLate := c.Line.At.Sub(g.start) > event.Simultaneous &&
-			(!c.IsLocal || !n.stoppedAtOnset(c.Line.Node, c.Line.At, g))
-		if isLate || n.Node(c.Line.Node).Name == "" {
-			continue
-		}
-		related := slices.ContainsFunc(c.Affects, func(step string) bool { return failing[step] })
+	o := n.onsetOf(g)
+	for _, c := range n.changes().Between(g.start.Add(-lag), g.start.Add(event.Nearby)) {
 		switch {
-		case c.IsLocal:
-			first, _ := n.Span(c.Line.Node)
-			hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
-			related = hasBefore && involved[n.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, involved)
-		// The config of a service has the address of its backend, so an edit can also cause a network error there.
-		case c.Service != "":
-			mayBeCause := isOpen || lead.Layer == rules.BackendLayer
-			related = related && mayBeCause && g.Services[n.Inventory.Find(inventory.Service, c.Service)]
-		default:
-			related = related && isOpen
+		case c.IsRoutine || o.isTooLate(&c):
+		case c.IsKnownCause:
+			isNewBurst := g.Cause == nil || c.Line.At.Sub(g.Cause.At) > event.Nearby
+			if isNewBurst && o.isProducedBy(&c) {
+				g.Cause, g.CauseOn = c.Line, n.namedIn(c.Line)
+			}
+		case c.IsNews() && g.start.Sub(c.Line.At) <= event.Related && n.Node(c.Line.Node).Name != "":
+			g.Changes = append(g.Changes,
+				finding.Change{Line: c.Line, Description: c.Description, Related: o.canFollow(&c)})
 		}
-		g.Changes = append(g.Changes, finding.Change{Line: c.Line, Description: c.Description, Related: related})
 	}
+}
+
+// listChanges returns the changes that the history knows, and the lines whose signatures produce failures. A rule
+// matches each of them, so they are in excerpts and bundles too.
+func (n *network) listChanges() change.List {
+	var causes []change.Change
+	for _, sig := range n.Rules.Producers() {
+		var layers []string
+		for _, layer := range sig.Produces {
+			layers = append(layers, string(layer))
+		}
+		for _, m := range n.Of(sig.ID) {
+			causes = append(causes, change.Change{Line: m, Affects: layers, IsKnownCause: true})
+		}
+	}
+	return change.NewList(n.Dials.Changes(), causes)
+}
+
+func (n *network) onsetOf(g *group) onset {
+	lead := g.Lead()
+	o := onset{network: n, g: g, suspects: n.suspectsOf(g), failing: []string{stepsOfLayer[lead.Layer]}}
+	o.involved = inventory.Union(lead.Targets, involvedObservers(lead))
+	if g.Fault != nil && !g.Fault.Observation {
+		o.involved = g.Fault.Place
+	}
+	for word, isCommon := range n.Dials.FailureReasons(g.start, g.last) {
+		if isCommon {
+			o.failing = append(o.failing, word)
+		}
+	}
+	return o
+}
+
+// isTooLate reports whether a change followed the first failure.
+func (o onset) isTooLate(c *change.Change) bool {
+	return c.Line.At.Sub(o.g.start) > event.Simultaneous &&
+		(!c.IsLocal || !o.stoppedAtOnset(c.Line.Node, c.Line.At, o.g))
+}
+
+// canFollow reports whether the incident can be the result of a restart, a reload or an edit.
+func (o onset) canFollow(c *change.Change) bool {
+	g, lead := o.g, o.g.Lead()
+	// An edit of the data model cannot cause a network error, or take a node down.
+	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !fromHistory(lead)
+	switch {
+	case c.IsLocal:
+		first, _ := o.Span(c.Line.Node)
+		hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
+		return hasBefore && o.involved[o.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, o.involved)
+	// The config of a service has the address of its backend, so an edit can also cause a network error there.
+	case c.Service != "":
+		mayBeCause := isOpen || lead.Layer == rules.BackendLayer
+		return mayBeCause && c.CanBreak(o.failing...) && g.Services[o.Inventory.Find(inventory.Service, c.Service)]
+	default:
+		return isOpen && c.CanBreak(o.failing...)
+	}
+}
+
+// isProducedBy reports whether a suspect logged the known cause c, and the incident is a failure that it produces: a
+// process that is down, or rejected requests at some layer. An error of the network or the host has a different cause.
+func (o onset) isProducedBy(c *change.Change) bool {
+	g, lead := o.g, o.g.Lead()
+	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == o.Rules.Signature(c.Line.Signature) ||
+		lead.Of.Trouble() != nil
+	if isSelfEvident || lead.Displaced || !slices.Contains(o.suspects, c.Line.Node) {
+		return false
+	}
+	layer := lead.Layer
+	isDown := g.Fault != nil && slices.Contains([]string{"refusing", "down", "stopped"}, g.Fault.ID)
+	if isDown {
+		layer = rules.ProcessLayer
+	}
+	isRefusal := lead.Class == "" && !lead.Own && (g.Fault == nil || g.Fault.IsShared)
+	return (isDown || isRefusal) && c.CanBreak(string(layer)) && o.concerns(c.Line, g)
 }
 
 // stoppedAtOnset reports whether the node's start at the given time completes a restart that began, with an orderly
@@ -76,4 +143,21 @@ func canFollowLocalChange(g *group, involved inventory.Set) bool {
 	}
 	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !isClusterRule(lead.Of)
 	return isLocal && (!lead.Own || len(health.Attempts(lead.Lines)) >= 2)
+}
+
+// concerns reports whether the line m names a node or a service of the incident, or names none at all.
+func (n *network) concerns(m *event.Match, g *group) bool {
+	named := n.namedIn(m)
+	return len(named) == 0 || named.Meets(g.reach)
+}
+
+// namedIn returns the entities that a line names, apart from controllers.
+func (n *network) namedIn(m *event.Match) inventory.Set {
+	named := inventory.Set{}
+	for _, e := range n.place(m, n.Read(m)[0]).entities {
+		if e = e.Resolve(); e != nil && e.Kind != inventory.Controller {
+			named.Add(e)
+		}
+	}
+	return named
 }

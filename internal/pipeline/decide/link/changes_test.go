@@ -44,3 +44,27 @@ func TestRun_Changes(t *testing.T) {
 		{"repeated crashes", "a process 30,31 r1>" + restart, "trigger"},
 	})
 }
+
+func TestRun_KnownCause(t *testing.T) {
+	const rejected = "a edge 300-310 t1>; "
+	check(t, onFirst(func(c *finding.Linked) any {
+		if m := c.Incident.Cause; m != nil {
+			return words(clock(m.At), joined(c.Incident.CauseOn))
+		}
+		return ""
+	}), []row{
+		{"a line that produces such failures", rejected + "c1 causes 295", "295"},
+		{"longer before than an edit", rejected + "c1 causes 285", "285"},
+		{"too long before", rejected + "c1 causes 275", ""},
+		{"after the onset", rejected + "c1 causes 300.5", ""},
+		{"the first line of the last burst", rejected + "c1 causes 290,295,295.5", "295"},
+		{"routine", rejected + "c1 causes 5-295/10", ""},
+		{"one earlier burst is no routine", rejected + "c1 causes 5-25,295", "295"},
+		{"on a node that is not involved", rejected + "r1 causes 295", ""},
+		{"about a node of the incident", "a edge 300-310 t1>r1; c1 causes 295 r1", "295 r1"},
+		{"about another node", "a edge 300-310 t1>r1; c1 causes 295 r2", ""},
+		{"another layer fails", "a link 300-310 r1>; c1 causes 295", ""},
+		{"a network error", "a edge 300-310 t1> silence; t1 causes 295", ""},
+		{"a process is down", "a link 300-310 r2>r1 refused; r1 causes 298; r1 stops 299", "298"},
+	})
+}

@@ -50,19 +50,12 @@ var clueKinds = []struct {
 	{finding.MissingAtStart, search.missingAtStart},
 }
 
-// findClues records in g the known cause, the clues and the new messages of an incident. None of them is one of its
-// failures.
+// findClues records in g the clues and the new messages of an incident. None of them is one of its failures.
 func (n *network) findClues(g *group) {
-	if g.start.IsZero() || g.Lead().Displaced {
+	if g.start.IsZero() || g.Lead().Displaced || n.Survey == nil {
 		return
 	}
 	suspects := n.suspectsOf(g)
-	if g.Cause = n.findKnownCause(g, suspects); g.Cause != nil {
-		g.CauseOn = n.namedIn(g.Cause)
-	}
-	if n.Survey == nil {
-		return
-	}
 	for _, k := range clueKinds {
 		var found []finding.Clue
 		for _, name := range suspects {

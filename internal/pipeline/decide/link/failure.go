@@ -5,12 +5,14 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"sync"
 	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/change"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -30,7 +32,8 @@ type network struct {
 	*finding.Scope
 	from, to time.Time // the period that most logs cover; zero if there are too few
 	readings map[*event.Match]*reading
-	anchored map[string]bool // the nodes whose clocks anchorByOnset has confirmed
+	anchored map[string]bool    // the nodes whose clocks anchorByOnset has confirmed
+	changes  func() change.List // listChanges, computed once
 }
 
 // A reading is what one line says about a failure.
@@ -46,6 +49,7 @@ type reading struct {
 func newNetwork(s *finding.Scope, all []*finding.Linked) *network {
 	n := &network{Scope: s, readings: map[*event.Match]*reading{}, anchored: map[string]bool{}}
 	n.from, n.to = s.History.Period()
+	n.changes = sync.OnceValue(n.listChanges)
 	var sample []*event.Match
 	for _, c := range all {
 		lines := slices.Concat(c.Lines, c.Supporting)

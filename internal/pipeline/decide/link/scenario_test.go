@@ -37,6 +37,7 @@ type scenario struct {
 	net       *network
 	elsewhere *finding.Scope // another cluster
 	lines     []*event.Match
+	unmatched []*event.Event
 	finish    []func() // what has to wait for all statements
 }
 
@@ -100,6 +101,8 @@ func newScenario(t *testing.T, text string) *scenario {
 	for _, id := range []string{"a", "b", "y", "z", "no-host"} {
 		pack += fmt.Sprintf("  - {id: %s, title: T, category: site, severity: error, when: [{msg: %[1]s failed}]}\n", id)
 	}
+	pack += "  - {id: cause, title: T, category: site, severity: info, when: [{msg: applied}],"
+	pack += " produces: [process, edge]}\n"
 	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: pack}}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -244,6 +247,9 @@ func (s *scenario) addEvents(node, verb string, at []time.Time, args []string) {
 			s.log(node, now, effect.RouterStarting)
 			s.log(node, now, effect.DialName, "starts", "yes")
 			s.log(node, now, effect.DialChange, "touches", "host", "local", "restarted")
+		case "launches": // the very first line of a router
+			s.log(node, now, effect.Launched)
+			s.log(node, now, effect.DialName, "self", "router", "router", node, "router-id", node)
 		case "connects", "loses": // PEER
 			state := map[string]string{"connects": "up", "loses": "down"}[verb]
 			s.log(node, now, effect.DialName, "connection-type", string(diagnosis.EdgeRouter), "remote", args[0], "state", state)
@@ -258,6 +264,11 @@ func (s *scenario) addEvents(node, verb string, at []time.Time, args []string) {
 				"why", "controller nobody-hosts", "client", args[1], "peer", args[1])
 		case "edits": // STEP [SERVICE], which the edit can break
 			s.log(node, now, effect.DialChange, "touches", args[0], "service", args[1], "kind", "Policy", "did", "edited")
+		case "says", "warns": // WORD..., a line that only the survey notes
+			s.addUnmatched(node, now, verb == "warns", args)
+		case "causes": // [ENTITY], a line of a signature that produces failures of processes and edge connections
+			m := s.log(node, now, "")
+			m.Signature, m.Text = "cause", "applied to "+args[0]
 		case "jumps": // TIME, to which its clock is set
 			gap := diagnosis.Gap{From: diagnosis.Time{Time: now}, To: diagnosis.Time{Time: times(args[0])[0]}}
 			s.Sources = append(s.Sources, diagnosis.Source{Name: node + ".log", Gaps: []diagnosis.Gap{gap}})
@@ -298,6 +309,7 @@ func (s *scenario) buildScope() {
 		in.Nodes = append(in.Nodes, diagnosis.Node{Name: n.Name})
 	}
 	s.Logs = solve.NewLogs(s.Rules, in)
+	s.Survey = s.buildSurvey()
 	*s.elsewhere = *s.Scope
 	s.elsewhere.Cluster = "elsewhere"
 }
