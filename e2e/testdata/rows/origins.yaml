@@ -164,3 +164,15 @@ client-router-offline:
     er1: [07:00 router-starts er1, 09:00 router-stops]
   with: [dial-no-router ongoing 09:00-]
   without: [client-dial-no-answer ongoing 09:01-]
+
+# A router restarts, and establishes no link.
+unlinked-since-restart:
+  logs:
+    anna:
+      - 07:00 tunneler-starts anna er1
+      - 07:00 intercepts wiki
+      - 07:00 service-added wiki
+      - 09:01..09:20/2m dial-fails wiki can't_route_from_er1_->_er2
+    er2: [07:00 router-starts er2, 07:00 link-back er1, 09:00 router-stops, 09:00:05 router-starts er2, 09:20 router-runs]
+  with: [dial-router-without-links ongoing 09:00:05-]
+  without: [dial-no-path ongoing 09:01-]

@@ -112,6 +112,9 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// The client's router logs its shutdown at 09:00, and the client's dials get no answer.
 	{Name: "client-router-offline", Says: "The client's edge router had stopped or lost its controllers.",
 		Try: forReasons([]string{"unanswered"}, inquiry.offlineInitiatingRouter)},
+	// A router with a link restarts at 09:00 and dials no link, and dials through it find no route from 09:01.
+	{Name: "unlinked-since-restart", Says: "A router on the path had links until it restarted, and none afterward.",
+		Try: forReasons([]string{"no-path"}, inquiry.unlinkedRouter)},
 })
 
 // traceRootCause replaces the step and the reason of d by those of its origin, if the logs show one.

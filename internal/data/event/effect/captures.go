@@ -42,12 +42,12 @@ var common = anyValue("address endpoint error identityId leader list member peer
 const stages = "intercept client-login client-session ingress-router controller path egress-router host server"
 
 // reasons say why a dial failed at a stage. The diagnoses in pack/dial select dials by reason.
-const reasons = `bad-strategy host-barred host-left host-lost-router host-may-not host-not-logged-in host-refused
-	host-silent host-stopped internal-error key-unknown link-forgotten link-gone mfa misconfigured name-unknown
-	no-answer no-controller no-encryption no-host-config no-instance no-path no-policy no-resources no-router
-	no-session no-tunneling nobody-hosts not-allowed not-caught not-logged-in not-offered not-permitted posture refused
-	route-error route-timeout router-gone router-not-allowed router-stopped routers-silent service-unknown
-	stale-session unanswered unknown unreachable`
+const reasons = `bad-strategy host-barred host-left host-lost-router host-may-not host-not-logged-in
+	host-refused host-silent host-stopped internal-error key-unknown link-forgotten link-gone mfa misconfigured
+	name-unknown no-answer no-controller no-encryption no-host-config no-instance no-links no-path no-policy
+	no-resources no-router no-session no-tunneling nobody-hosts not-allowed not-caught not-logged-in not-offered
+	not-permitted posture refused route-error route-timeout router-gone router-not-allowed router-stopped
+	routers-silent service-unknown stale-session unanswered unknown unreachable`
 
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
 var captures = map[Effect][]Capture{

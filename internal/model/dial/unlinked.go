@@ -1,0 +1,106 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/model/process"
+)
+
+// unlinkedRouter returns an origin at the end of the missing route whose restart left it without links, or nil.
+func (q inquiry) unlinkedRouter() *origin {
+	last := q.lastFailure()
+	for _, end := range []string{"to", "from"} {
+		id := q.decisive[len(q.decisive)-1].capture(end)
+		for _, l := range q.logsOfRouter(q.routers.Name(id)) {
+			if !last.isComparableWith(l) {
+				continue
+			}
+			if start := q.unlinkingStart(l, last.lastTime()); start != nil {
+				return &origin{step: "path", why: "no-links", proof: []*event.Match{start},
+					captures: map[string]string{"router": id, "started": q.timeOfDay(start)}}
+			}
+		}
+	}
+	return nil
+}
+
+// unlinkingStart returns the line about the start of the router process that ran at a time, if the failures began with
+// that restart, and the router had a link until then and none since. It returns nil if some router tried to establish
+// such a link, because its error says more, or if the former peers were offline.
+func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
+	current := l.node.Periods.At(at).Process
+	i := slices.Index(l.node.Lifetimes, current)
+	if i < 1 || at.Sub(current.From) < minIncidentDuration {
+		return nil
+	}
+	previous := l.node.Lifetimes[i-1]
+	start := current.StartLine()
+	if start == nil || q.logOf(start) == nil || q.Since().Before(previous.To.Add(-maxLogDelay)) {
+		return nil
+	}
+	workedSince := func(p Period) bool { return !p.IsFailing() && p.Last.After(current.From) && p.From.Before(at) }
+	if slices.ContainsFunc(q.Periods(q.Service), workedSince) {
+		return nil
+	}
+	isOnline := func(peer string) bool {
+		name := q.routers.Name(peer)
+		return !q.outageOf(q.Dial, name, q.logsOfRouter(name)).offline()
+	}
+	if !slices.ContainsFunc(q.linkPeersAtExit(l.node.Name, previous), isOnline) {
+		return nil
+	}
+	for node, all := range q.around.Connections {
+		if slices.ContainsFunc(all, func(s *health.Span) bool {
+			return peerOfLink(s, node, l.node.Name) != "" && showsLinkActivity(s, previous.To, current.From, at)
+		}) {
+			return nil
+		}
+	}
+	return start
+}
+
+// linkPeersAtExit returns the routers to which a router had a link as one of its processes exited.
+func (n *Network) linkPeersAtExit(router string, p *process.Lifetime) (peers []string) {
+	for node, all := range n.around.Connections {
+		for _, s := range all {
+			wasUp := s.State == connection.Up && s.Covers(p.To.Add(-event.Nearby))
+			// A link that is older than the logs shows only as it closes.
+			closed := s.State == connection.Down && s.Previous == "" && len(s.Attempts) == 0 &&
+				s.Time.Sub(p.To).Abs() <= event.Nearby
+			if peer := peerOfLink(s, node, router); peer != "" && (wasUp || closed) {
+				peers = append(peers, peer)
+			}
+		}
+	}
+	return peers
+}
+
+// peerOfLink returns the other end of a link of a router, if the span s of some node is about one, and otherwise "".
+func peerOfLink(s *health.Span, node, router string) string {
+	ends := s.Ends
+	if s.Kind == diagnosis.RouterLink {
+		ends = [2]string{node, cmp.Or(s.Peer, "?")}
+	}
+	if i := slices.Index(ends[:], router); i >= 0 {
+		return ends[1-i]
+	}
+	return ""
+}
+
+// showsLinkActivity reports whether the link of s came up between the start of a router and a later time, or a dial of
+// it failed since the preceding exit. Failures in the first minute are left out, because every restart causes them.
+func showsLinkActivity(s *health.Span, exit, start, until time.Time) bool {
+	if s.Time.After(until) {
+		return false
+	}
+	if s.State == connection.Up {
+		return !s.Time.Before(start)
+	}
+	return len(s.Attempts) > 0 && s.Last.Sub(exit) > event.Nearby
+}
