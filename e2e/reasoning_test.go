@@ -317,3 +317,25 @@ func TestReasoning_RouterThatRestartsIntoAnOutage(t *testing.T) {
 		t.Errorf("%s: %s", d.ID, d.Headline)
 	}
 }
+
+func TestReasoning_OnlineRouterLeavesThePolicy(t *testing.T) {
+	t.Parallel()
+	messages := readRowFile[string](t, "messages")
+	for last, isPolicy := range map[string]bool{"09:30 router-runs": true, "08:30 router-runs": false} {
+		f := rowFixture{Logs: map[string][]string{
+			"anna": {"07:00 tunneler-starts anna er1", "07:00 intercepts wiki", "09:01..09:20 no-terminator wiki"},
+			"db1": {
+				"07:00 tunneler-starts db1 er2", "07:00 hosts wiki", "08:00..08:10 dial-arrives wiki",
+				"09:00..09:20/20s no-router-assigned",
+			},
+			"er2": {"07:00 router-starts er2", last},
+		}}
+		d := firstFinding(t, f.files(t, messages))
+		startsRouter := slices.ContainsFunc(d.Remediation,
+			func(s diagnosis.Step) bool { return strings.Contains(s.Do, "start it") })
+		if strings.Contains(d.Headline, "policies no longer allow") != isPolicy || startsRouter == isPolicy ||
+			strings.Contains(d.Summary, "er2, was still online") != isPolicy {
+			t.Errorf("er2 ends with %q: %s\n%s\n%+v", last, d.Headline, d.Summary, d.Remediation)
+		}
+	}
+}

@@ -35,6 +35,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause, steps []RemediationStep) {
 	for _, cause := range causes {
 		c.checkGuard(p, id, cause.If, cause.Stage)
+		c.checkPremise(p, id, cause.Assumes)
 		for _, change := range cause.After {
 			if c.set.byID[change] == nil {
 				c.fail(p, id, "after: unknown signature %q", change)
@@ -51,10 +52,14 @@ func (c *checker) checkStepConditions(p position, id string, step RemediationSte
 	if step.Finds != "" && !slices.Contains(questions, step.Finds) {
 		c.fail(p, id, "invalid finds %q; use reason, peer-reason, running or recovery", step.Finds)
 	}
-	if step.Assumes != "" && !slices.Contains(premises, step.Assumes) {
-		c.fail(p, id, "invalid assumes %q; use server-down or just-began", step.Assumes)
-	}
+	c.checkPremise(p, id, step.Assumes)
 	c.checkGuard(p, id, step.If, step.Stage)
+}
+
+func (c *checker) checkPremise(p position, id string, premise Premise) {
+	if premise != "" && !slices.Contains(premises, premise) {
+		c.fail(p, id, "invalid assumes %q; use server-down, just-began or router-offline", premise)
+	}
 }
 
 // checkGuard checks that the conditions of a cause or a step use known names.

@@ -46,16 +46,17 @@ const (
 
 var questions = []Question{AsksReason, AsksPeerReason, AsksRunning, AsksRecovery}
 
-// A Premise is what a step takes for granted. The step is dropped if the logs contradict it.
+// A Premise is what a cause or a step takes for granted. Either is dropped if the logs contradict it.
 type Premise string
 
 // The premises.
 const (
-	ServerDown Premise = "server-down" // the step starts a backend server, or looks for it at another address
-	JustBegan  Premise = "just-began"  // the step waits for up to a minute for the failures to end
+	ServerDown    Premise = "server-down"    // the backend server does not run, or has another address
+	JustBegan     Premise = "just-began"     // the step waits for up to a minute for the failures to end
+	RouterOffline Premise = "router-offline" // a router is down, or has lost its controllers
 )
 
-var premises = []Premise{ServerDown, JustBegan}
+var premises = []Premise{ServerDown, JustBegan, RouterOffline}
 
 // clues holds the patterns that reveal which program logged a line, on which platform, and which stages of a network
 // request succeeded.
@@ -342,11 +343,17 @@ func (g *Guard) prefixWithConditions(sentence string) string {
 }
 
 // classifyCauses returns the causes that the log points to and those that remain possible. A condition that the log
-// does not decide becomes part of the cause's text.
+// does not decide becomes part of the cause's text. If other lines refute all causes but one, that one is confirmed.
 func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
 	lower := strings.ToLower(l.Text)
+	var hasRefuted, hasOpen bool
 	for _, c := range list {
 		a := l.checkApplicability(c.If, c.ConfirmedBy, c.Stage)
+		if !a.ruledOut && slices.Contains(l.Refuted, c.Assumes) {
+			hasRefuted = true
+			continue
+		}
+		hasOpen = hasOpen || !a.ruledOut && a.open.clause() != ""
 		if rest, conditional, holds := evalOpeningCondition(c.Cause, ": ", lower); holds {
 			c.Cause, a.confirmed = rest, true
 		} else if conditional && l.Text != "" && !l.partial {
@@ -365,6 +372,10 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		default:
 			possible = append(possible, c)
 		}
+	}
+	if hasRefuted && !hasOpen && len(confirmed) == 0 && len(possible) == 1 {
+		possible[0].Confirmed = true
+		return possible, nil
 	}
 	if len(confirmed) > 1 { // the line fits them all, so it establishes none
 		for i := range confirmed {

@@ -40,6 +40,7 @@ type Cause struct {
 	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // dropped if the log rules this out
 	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that confirm the cause
 	Stage       Stage    `yaml:"stage" json:"stage,omitempty"`               // dropped if this stage succeeded
+	Assumes     Premise  `yaml:"assumes" json:"assumes,omitempty"`           // dropped if the logs contradict this
 	After       []string `yaml:"after" json:"after,omitempty"`               // changes that make it the most likely
 	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
 	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the line at hand confirms the cause

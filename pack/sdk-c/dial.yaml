@@ -313,6 +313,7 @@ signatures:
       - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
       - cause: Every router allowed for the identity and the service is offline.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        assumes: router-offline
       - cause: A router was just added or replaced, and the client's list is stale.
     steps:
       - do: Check that the identity and the service have an online router in common.
@@ -500,6 +501,7 @@ signatures:
     causes:
       - cause: Every router that the policies allow is offline.
         check: run `ziti edge list edge-routers`.
+        assumes: router-offline
       - cause: The edge router policy or service edge router policy no longer matches any router.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
@@ -509,6 +511,7 @@ signatures:
       - do: If a common router is down, start it.
         command: '@start ziti-router'
         run-on: that router's host
+        assumes: router-offline
       - do: If there is no common router, allow the identity to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
       - do: Allow the service to use the same router.

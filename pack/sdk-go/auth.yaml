@@ -348,14 +348,17 @@ signatures:
     causes:
       - cause: The allowed routers are down or disconnected from the controller.
         check: review the Online column of `ziti edge list edge-routers`.
+        assumes: router-offline
       - cause: The identity has no edge router policy, or the service has no service edge router policy.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        headline: 'No edge router is available to {subject}: the router policies no longer allow one'
     steps:
       - do: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If an allowed router is down and was not stopped on purpose, start it.
         command: '@start ziti-router'
         run-on: the router's host
+        assumes: router-offline
       - do: >-
           If no router is allowed, add one to an edge router policy of the identity and to a service edge router
           policy of the service.

@@ -338,8 +338,9 @@ network:
       headline: 'TLS connections from {subject} fail: {error}'
       resolved-headline: 'TLS connections from {subject} failed for {duration}: {error}'
       summary: >-
-        The TLS handshakes of {place} with {others} failed, while those of other nodes succeeded. This points to the
-        clock, the client certificate or the trusted CAs of {place}, or to a proxy that inspects its traffic.
+        The TLS handshakes of {place} with {others} failed, and the logs show no other node with this failure. This
+        points to the clock, the client certificate or the trusted CAs of {place}, or to a proxy that inspects its
+        traffic.
       steps:
         - do: Check the issuer and dates of the certificate that arrives, and the local clock.
           command: '@inspect-certificate {host|the hostname} {port|the port}; @show-clock'

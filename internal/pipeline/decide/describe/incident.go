@@ -154,7 +154,8 @@ func namePlace(d *diagnosis.Diagnosis, c *finding.Linked) {
 	value := incidentValues(c)
 	if sig := c.Signature; sig != nil {
 		orCapture := func(name string) string { return cmp.Or(value(name), c.LastLine().Capture(name)) }
-		d.Headline = cmp.Or(fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), orCapture), d.Headline)
+		// A headline that is set already is that of a confirmed cause, which says more.
+		d.Headline = cmp.Or(d.Headline, fillComplete(pick(c, sig.Headline, sig.ResolvedHeadline), orCapture))
 		if d.Headline != "" {
 			return
 		}

@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -58,12 +59,13 @@ func describeSignature(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	d.References = append(d.References, m.References...)
 	d.Cause, d.Alternatives = rules.SplitCauses(m)
 	if len(m.Causes) > 0 && m.Causes[0].Confirmed && c.Status != diagnosis.Resolved {
-		d.Headline = fillComplete(m.Causes[0].Headline, value)
+		d.Headline = fillComplete(m.Causes[0].Headline, orIncidentValues(c, value))
 		if d.Headline != "" {
 			d.Cause = "" // the headline states it
 			d.Alternatives = []diagnosis.AlternativeCause{}
 		}
 	}
+	noteOnlineRouters(d, c)
 	noteFrame(d, c.Signature)
 	if c.Preceding != nil && c.Preceding.Signature != "" { // addPrecedingUnknown quotes an unknown one
 		line := newEvidence(c.Scope, c.Preceding)
@@ -173,4 +175,26 @@ func describeRecurrence(c *finding.Linked) string {
 			when, p.Count, subject)
 	}
 	return ""
+}
+
+// orIncidentValues returns value, with the values of the incident of c for the placeholders that it lacks.
+func orIncidentValues(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc {
+	if c.Incident == nil {
+		return value
+	}
+	return func(name string) string { return cmp.Or(value(name), incidentValues(c)(name)) }
+}
+
+// noteOnlineRouters says why an offline router is not among the causes, if the signature of c lists one.
+func noteOnlineRouters(d *diagnosis.Diagnosis, c *finding.Linked) {
+	blamesRouter := func(cause rules.Cause) bool { return cause.Assumes == rules.RouterOffline }
+	if c.Incident == nil || !slices.ContainsFunc(c.Signature.Causes.Get(), blamesRouter) {
+		return
+	}
+	switch routers := c.Incident.OnlineRouters; {
+	case len(routers) == 1:
+		d.Summary = appendSentence(d.Summary, "The router used until then, "+routers[0]+", was still online.")
+	case len(routers) > 1:
+		d.Summary = appendSentence(d.Summary, "The routers used until then, "+listNames(routers)+", were still online.")
+	}
 }

@@ -79,8 +79,8 @@ func answeredQuestions(c *finding.Linked) (answered []rules.Question) {
 	return answered
 }
 
-// refutedPremises returns what no step for c may take for granted. A server that refuses connections is down at times,
-// whatever else it accepts.
+// refutedPremises returns what no cause or step for c may take for granted. A server that refuses connections is down
+// at times, whatever else it accepts.
 func refutedPremises(c *finding.Linked) (refuted []rules.Premise) {
 	if c.Status != diagnosis.Resolved && !c.From.IsZero() && c.Last.Sub(c.From.Time) > time.Minute {
 		refuted = append(refuted, rules.JustBegan)
@@ -91,6 +91,9 @@ func refutedPremises(c *finding.Linked) (refuted []rules.Premise) {
 	}
 	if inc.Lead().Own || c.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time) {
 		refuted = append(refuted, rules.ServerDown)
+	}
+	if len(inc.OnlineRouters) > 0 {
+		refuted = append(refuted, rules.RouterOffline)
 	}
 	return refuted
 }

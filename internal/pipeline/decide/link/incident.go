@@ -72,6 +72,7 @@ func linkIncidents(s *finding.Scope, all []*finding.Linked) ([]*finding.Linked, 
 			g.Place = n.findPlace(g)
 			n.findChanges(g)
 			n.findClues(g)
+			g.OnlineRouters = n.onlineRouters(g)
 			c.Map, g.Dialers = n.mapOf(g)
 			c.Impact = n.impactOf(&g.Incident)
 		}
