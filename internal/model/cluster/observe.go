@@ -220,7 +220,8 @@ func (f *failure) withoutStartups(processes []*process.Lifetime) (parts []*failu
 			head.until = l.From
 			parts = append(parts, &head)
 		}
-		if rest.from = event.Earlier(l.From.Add(raftlog.MaxListenDelay), l.Ended.At); f.latest.LastAt.Before(rest.from) {
+		rest.from = event.Earlier(l.From.Add(raftlog.MaxListenDelay), l.Ended.At)
+		if f.latest.LastAt.Before(rest.from) {
 			return parts
 		}
 	}

@@ -123,7 +123,8 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 		return process.Role{Name: process.Waiting, Basis: process.Logged, Since: wait.from, Line: wait.line}
 	case isSeeking:
 		return process.Role{
-			Name: process.Candidate, Basis: process.Logged, Since: seeking.From, Line: seeking.Evidence[0], Term: own.Term,
+			Name: process.Candidate, Basis: process.Logged, Since: seeking.From, Line: seeking.Evidence[0],
+Term: own.Term,
 		}
 	case own.Name == process.Leader && isReplaced: // its log ends before it could step down
 		return process.Role{Term: own.Term}
@@ -137,7 +138,8 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 	case own.Name == process.Candidate,
 		hasApplied && (r.areListedTogether(mb, leader.leader, at) || own.Name == process.Starting && logged.complete):
 		return process.Role{Name: process.Follower, Basis: process.Inferred, Term: own.Term}
-	case own.Name == process.Starting && !mb.isOutsider && !hasApplied && at.Sub(own.Since) < process.AssumeStartedAfter:
+	case own.Name == process.Starting && !mb.isOutsider && !hasApplied &&
+at.Sub(own.Since) < process.AssumeStartedAfter:
 		return own
 	}
 	return process.Role{}

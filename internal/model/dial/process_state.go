@@ -41,8 +41,8 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	return !l.commonTime(m.Time).After(last.lastTime().Add(maxLogDelay))
 }
 
-// shutdownBefore returns the line about the shutdown of the node that wrote l, if the node is still stopped at the end of
-// its log, and that can explain the last failure of d. Otherwise it returns nil.
+// shutdownBefore returns the line about the shutdown of the node that wrote l, if the node is still stopped at the end
+// of its log, and that can explain the last failure of d. Otherwise it returns nil.
 func (n *Network) shutdownBefore(d *Dial, l *processLog) *event.Match {
 	p := l.node.Periods.Last()
 	if p.State != diagnosis.MemberStopped || p.Process == nil {

@@ -137,7 +137,8 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 	if k, ok := r.fieldCache[name]; ok {
 		return k
 	}
-	k := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: ID} // by default, only generated IDs are kept
+	// By default, only generated IDs are kept.
+	k := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: ID}
 	f := normalizeKey(name)
 	c := r.classOf(name)
 	switch {

@@ -96,8 +96,8 @@ var captures = map[Effect][]Capture{
 		oneOf("barred", "yes")),
 }
 
-// unread lists the captures that built-in signatures take, or took, although neither zlog nor a rule reads them. They are
-// accepted so that a copy of such a signature causes no warning.
+// unread lists the captures that built-in signatures take, or took, although neither zlog nor a rule reads them. They
+// are accepted so that a copy of such a signature causes no warning.
 var unread = map[Effect]string{
 	ApplyFailed:     "cmdType",
 	ConnectionBroke: "channelId channelType",

@@ -75,7 +75,8 @@ func tellOutages(found []*finding.Linked, out []diagnosis.Diagnosis) {
 			turns := turnsOf(phases)
 			for i, p := range phases {
 				p.WhatHappened = turns
-				p.Clues = slices.DeleteFunc(p.Clues, func(e diagnosis.Evidence) bool { return endsOneOf(e, phases[:i]) })
+				p.Clues = slices.DeleteFunc(p.Clues,
+func(e diagnosis.Evidence) bool { return endsOneOf(e, phases[:i]) })
 			}
 		}
 	}
@@ -101,7 +102,9 @@ func turnsOf(phases []phase) (all []diagnosis.Turn) {
 			}
 		}
 	}
-	kinds := []diagnosis.TurnKind{diagnosis.FaultBegan, diagnosis.DialsWorked, diagnosis.NodeRestarted, diagnosis.Edited}
+	kinds := []diagnosis.TurnKind{
+diagnosis.FaultBegan, diagnosis.DialsWorked, diagnosis.NodeRestarted, diagnosis.Edited,
+}
 	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int {
 		return cmp.Or(slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind), b.Time.Compare(a.Time.Time))
 	})

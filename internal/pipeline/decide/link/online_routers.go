@@ -11,8 +11,8 @@ import (
 )
 
 // onlineRouters returns the edge routers that the observers of the lead of g used before it, if the logs show that no
-// offline router explains it: those routers were online at its first line, no router was known to be offline then or at its
-// last line, and its services had worked before. Otherwise it returns nil.
+// offline router explains it: those routers were online at its first line, no router was known to be offline then or
+// at its last line, and its services had worked before. Otherwise it returns nil.
 func (n *network) onlineRouters(g *group) []string {
 	lead := g.Lead()
 	if g.start.IsZero() || lead.Displaced || len(lead.Lines) == 0 || len(g.Services) == 0 {
