@@ -57,6 +57,11 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 			"09:00..09:19:40/20s backend-fails wiki connection_refused", "09:20 tunneler-stops", "09:20:05 tunneler-starts host er1",
 			"09:20:06 hosts wiki", "09:20:20..09:40/20s backend-fails wiki connection_refused",
 		}, []string{"09:40 tunneler-runs"}), []string{"ongoing 09:00 Dials to wiki fail: the backend server refuses"}},
+		"the dials of others are no recovery from a fault that spares them": {hostedWiki(t, []string{
+			"09:00:10..09:50/20s dial-arrives wiki",
+		}, []string{
+			"09:00..09:15/30s dial-fails wiki posture_check_failed", "09:35..09:50/30s dial-fails wiki posture_check_failed",
+		}), []string{"ongoing 09:"}},
 		"an unreachable server did not time out": {hostedWiki(t, []string{
 			"09:00..09:20/20s backend-fails wiki host_is_unreachable",
 		}, []string{"09:20 tunneler-runs"}), []string{"ongoing 09:00 Dials to wiki fail: there is no route"}},

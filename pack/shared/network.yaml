@@ -218,7 +218,7 @@ network:
       headline: '{subject} lost the network connection to {others}'
       resolved-headline: '{subject} had no network connection for {duration}'
       summary: >-
-        {place} kept running, but could not reach the {ports} of {others} ({error}). This points to the
+        {place} was running, but could not reach the {ports} of {others} ({error}). This points to the
         uplink or the firewall on that side.
       steps:
         - do: "Restore the uplink: check the default route, the gateway and any recent change to the site's firewall."
@@ -249,7 +249,7 @@ network:
       claim: 'one port of {place} was blocked'
       headline: 'The {ports} of {subject} is unreachable, probably blocked by a firewall'
       resolved-headline: 'The {ports} of {subject} was unreachable for {duration}, probably blocked by a firewall'
-      summary: Connections from {others} to that port failed ({error}), although {place} kept running.
+      summary: Connections from {others} to that port failed ({error}), although {place} was running.
       steps:
         - do: >-
             Open the {numbered-ports} in the firewall or security group of {place}, and in any firewall

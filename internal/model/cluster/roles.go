@@ -124,7 +124,7 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 	case isSeeking:
 		return process.Role{
 			Name: process.Candidate, Basis: process.Logged, Since: seeking.From, Line: seeking.Evidence[0],
-Term: own.Term,
+			Term: own.Term,
 		}
 	case own.Name == process.Leader && isReplaced: // its log ends before it could step down
 		return process.Role{Term: own.Term}
@@ -139,7 +139,7 @@ Term: own.Term,
 		hasApplied && (r.areListedTogether(mb, leader.leader, at) || own.Name == process.Starting && logged.complete):
 		return process.Role{Name: process.Follower, Basis: process.Inferred, Term: own.Term}
 	case own.Name == process.Starting && !mb.isOutsider && !hasApplied &&
-at.Sub(own.Since) < process.AssumeStartedAfter:
+		at.Sub(own.Since) < process.AssumeStartedAfter:
 		return own
 	}
 	return process.Role{}

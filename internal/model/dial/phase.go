@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -24,6 +25,7 @@ type span struct {
 	Error
 	from, last time.Time // the first and the last failed dial
 	failed     int
+	succeeded  int  // between its failures
 	endsLogs   bool // no dial follows its last failure, so it may have only begun
 	// opens is the earliest time of a line about its cause. It is zero if no other span precedes it closely.
 	opens time.Time
@@ -61,6 +63,7 @@ func (n *Network) spansOf(service string) []*span {
 			continue
 		}
 		next := &span{Error: p.Error, from: p.From, last: p.Failures.Last.Time, failed: p.Failures.Failed}
+		next.succeeded = p.Dials - next.failed
 		next.endsLogs = i == len(periods)-1 && p.endsFailing() && n.lastLine.Sub(next.last) <= minPhase
 		if next.Step == "" && n.hasHostLogAt(service, next.from) {
 			next.Step = beforeBackend
@@ -100,9 +103,11 @@ func (s *span) absorb(next *span, worked *Period) bool {
 	pause := next.from.Sub(s.last)
 	changed := s.Step != "" && next.Step != "" && (s.isAtBackend() || next.isAtBackend()) &&
 		(s.Step != next.Step || s.Why != next.Why)
+	// If a fault spares some clients, their dials succeed whenever the others make none.
+	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	switch isPhase := s.isSignificant() && next.isSignificant(); {
 	case pause > maxOutagePause:
-	case isPhase && worked != nil && pause >= minRecovery:
+	case isPhase && worked != nil && pause >= minRecovery && !sparesSome:
 		next.opens = worked.From.Add(worked.Last.Sub(worked.From) / 2)
 		s.ended = s.last
 		if worked.From.Sub(s.last) <= minRecovery { // a later success does not date the recovery
@@ -117,6 +122,7 @@ func (s *span) absorb(next *span, worked *Period) bool {
 			s.Error = next.Error
 		}
 		s.last, s.failed = next.last, s.failed+next.failed
+		s.succeeded += next.succeeded + cmp.Or(worked, &Period{}).Dials
 		return true
 	}
 	return false

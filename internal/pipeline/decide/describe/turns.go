@@ -76,7 +76,7 @@ func tellOutages(found []*finding.Linked, out []diagnosis.Diagnosis) {
 			for i, p := range phases {
 				p.WhatHappened = turns
 				p.Clues = slices.DeleteFunc(p.Clues,
-func(e diagnosis.Evidence) bool { return endsOneOf(e, phases[:i]) })
+					func(e diagnosis.Evidence) bool { return endsOneOf(e, phases[:i]) })
 			}
 		}
 	}
@@ -103,8 +103,8 @@ func turnsOf(phases []phase) (all []diagnosis.Turn) {
 		}
 	}
 	kinds := []diagnosis.TurnKind{
-diagnosis.FaultBegan, diagnosis.DialsWorked, diagnosis.NodeRestarted, diagnosis.Edited,
-}
+		diagnosis.FaultBegan, diagnosis.DialsWorked, diagnosis.NodeRestarted, diagnosis.Edited,
+	}
 	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int {
 		return cmp.Or(slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind), b.Time.Compare(a.Time.Time))
 	})

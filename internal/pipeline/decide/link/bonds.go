@@ -87,7 +87,7 @@ var bonds = table.New([]table.Row[bond, strength]{
 		Try: func(b bond) (strength, bool) {
 			return byEntity.onlyIf(b.hasOneNetworkError() && b.causes.core.Meets(b.effect.Observers)),
 				b.effect.Layer == rules.BackendLayer &&
-(isIndependent(b.cause.Layer, b.effect.Layer) || b.outlivedOwnFault())
+					(isIndependent(b.cause.Layer, b.effect.Layer) || b.outlivedOwnFault())
 		}},
 	// Links fail from 09:00, and a client loses its edge router at 09:30.
 	{Name: "no-dependency", Says: "The operation of the supposed effect does not use that of the cause.",

@@ -123,6 +123,9 @@ func (n *network) impactOf(inc *finding.Incident) *diagnosis.Impact {
 // countDials adds to the impact of an incident how many dials failed during it.
 func (n *network) countDials(inc *finding.Incident, impact *diagnosis.Impact) {
 	from, to := inc.From.Add(-event.Simultaneous), inc.End().Add(event.Simultaneous)
+	if !n.Phase.Closes.IsZero() {
+		to = event.Earlier(to, n.Phase.Closes)
+	}
 	traced := 0
 	for _, service := range impact.Services {
 		if tally := n.Dials.Tally(service, from, to); tally.Failed > 0 {
