@@ -38,6 +38,7 @@ type Network struct {
 	lastLine  time.Time                 // the time of the last line of any log
 
 	successes         map[route][]time.Time                // cache for successesOn
+	providersOf       map[string][]*nodes.Node             // cache for providers
 	outcomesOf        map[string][]*observation            // cache for outcomes
 	clients           func() map[string]*diagnosis.Subject // clientsByKey, computed once
 	unnamedFailures   func() int                           // countUnnamedFailures, computed once
@@ -74,6 +75,7 @@ func New(lines *Lines, routers *nodes.Routers, around Surroundings) *Network {
 func (n *Network) indexByService() {
 	n.outcomesOf = map[string][]*observation{}
 	n.ledgers = map[string]*ledger{}
+	n.providersOf = map[string][]*nodes.Node{}
 	n.spans = map[string][]*span{}
 	n.successes = map[route][]time.Time{}
 	n.isolatedInNetwork = sync.OnceValue(func() health.Periods { return n.isolatedAmong(n.outcomes("")) })

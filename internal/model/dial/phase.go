@@ -56,7 +56,7 @@ func (n *Network) spansOf(service string) []*span {
 	}
 	var all []*span
 	var worked *Period // since the last span
-	periods := n.Periods(service)
+	periods, hosts := n.Periods(service), n.hostLogs(service)
 	for i, p := range periods {
 		if !p.IsFailing() {
 			worked = &p
@@ -65,7 +65,7 @@ func (n *Network) spansOf(service string) []*span {
 		next := &span{Error: p.Error, from: p.From, last: p.Failures.Last.Time, failed: p.Failures.Failed}
 		next.succeeded = p.Dials - next.failed
 		next.endsLogs = i == len(periods)-1 && p.endsFailing() && n.lastLine.Sub(next.last) <= minPhase
-		if next.Step == "" && n.hasHostLogAt(service, next.from) {
+		if next.Step == "" && coverTime(hosts, next.from) {
 			next.Step = beforeBackend
 		}
 		if len(all) == 0 || !all[len(all)-1].absorb(next, worked) {
@@ -73,8 +73,12 @@ func (n *Network) spansOf(service string) []*span {
 		}
 		worked = nil
 	}
+	var absences []absence
+	for _, node := range n.providers(service) {
+		absences = append(absences, n.absencesOf(node)...)
+	}
 	for i := 0; i < len(all); i++ {
-		if rest := n.cutAtReturn(service, all[i]); rest != nil {
+		if rest := n.cutAtReturn(service, all[i], absences); rest != nil {
 			all = slices.Insert(all, i+1, rest)
 		}
 		for i+1 < len(all) && all[i].outlastsPause(all[i+1]) {
@@ -88,10 +92,9 @@ func (n *Network) spansOf(service string) []*span {
 // beforeBackend is the step of the dials that fail somewhere on the way to a host whose log does not show them.
 const beforeBackend = "before-backend"
 
-// hasHostLogAt reports whether the logs of the hosts of a service cover a time, so that they would show a failure to
-// reach its backend server.
-func (n *Network) hasHostLogAt(service string, at time.Time) bool {
-	hosts := n.hostLogs(service)
+// coverTime reports whether the logs of the hosts of a service cover a time, so that they would show a failure to reach
+// its backend server.
+func coverTime(hosts []*processLog, at time.Time) bool {
 	return len(hosts) > 0 && generic.Every(hosts, func(l *processLog) bool {
 		return !l.node.IsUnplaced && l.node.First.Before(at) && l.node.Last.After(at)
 	})
@@ -144,17 +147,16 @@ func (s *span) outlastsPause(next *span) bool {
 
 // cutAtReturn finds the absence with which s began. If the failures outlast it, cutAtReturn ends s at the return, and
 // returns the rest as a span of its own.
-func (n *Network) cutAtReturn(service string, s *span) *span {
+func (n *Network) cutAtReturn(service string, s *span, absences []absence) *span {
 	if s.isAtBackend() || !s.isSignificant() {
 		return nil
 	}
-	for _, node := range n.providers(service) {
-		for _, a := range n.absencesOf(node) {
-			begins := a.from.Sub(s.from) <= minPhase && s.from.Sub(a.from) <= event.Related && a.from.After(s.opens)
-			lasts := a.until.IsZero() || a.until.Sub(s.from) >= minPhase
-			if begins && lasts && (s.away == nil || a.isOwn && !s.away.isOwn) {
-				s.away = &a
-			}
+	for i := range absences {
+		a := &absences[i]
+		begins := a.from.Sub(s.from) <= minPhase && s.from.Sub(a.from) <= event.Related && a.from.After(s.opens)
+		lasts := a.until.IsZero() || a.until.Sub(s.from) >= minPhase
+		if begins && lasts && (s.away == nil || a.isOwn && !s.away.isOwn) {
+			s.away = a
 		}
 	}
 	if s.away == nil || s.away.until.IsZero() || s.last.Sub(s.away.until) < maxCatchUp {
@@ -172,7 +174,11 @@ func (n *Network) cutAtReturn(service string, s *span) *span {
 }
 
 // providers returns the hosts and the terminating routers of a service whose logs were provided.
-func (n *Network) providers(service string) (all []*nodes.Node) {
+func (n *Network) providers(service string) []*nodes.Node {
+	all, known := n.providersOf[service]
+	if known {
+		return all
+	}
 	logs := n.hostLogs(service)
 	for _, router := range n.terminatingRouters(&Dial{Service: service, all: n.byService[service]}) {
 		logs = append(logs, n.logsOfRouter(router)...)
@@ -182,6 +188,7 @@ func (n *Network) providers(service string) (all []*nodes.Node) {
 			all = append(all, l.node)
 		}
 	}
+	n.providersOf[service] = all
 	return all
 }
 
@@ -204,6 +211,16 @@ func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 		}
 	}
 	return all
+}
+
+// HasBoundary reports whether, within a period, the failures of one of some services follow those of another phase or
+// begin with the loss of a node.
+func (n *Network) HasBoundary(services []string, from, to time.Time) bool {
+	return slices.ContainsFunc(services, func(service string) bool {
+		return slices.ContainsFunc(n.spansOf(service), func(s *span) bool {
+			return !s.last.Before(from) && !s.from.After(to) && (!s.opens.IsZero() || s.away != nil && s.away.isOwn)
+		})
+	})
 }
 
 // WorkedAgain returns the first success of the proven recovery that follows a failed dial, or the zero time.

@@ -62,6 +62,9 @@ func phasesOf(s *finding.Scope, inc *finding.Incident) (phases []dial.Outage) {
 	if inc.Status != diagnosis.Resolved { // the outage that follows may show that it is over
 		end = end.Add(event.Related)
 	}
+	if !s.Dials.HasBoundary(inc.Services.Names(), inc.From.Time, end) {
+		return nil
+	}
 	for _, o := range s.Dials.SeparateOutages(inc.From.Time, end) {
 		if !textutil.Intersect(inc.Services.Names(), o.Services) {
 			continue
@@ -76,9 +79,6 @@ func phasesOf(s *finding.Scope, inc *finding.Incident) (phases []dial.Outage) {
 		} else {
 			phases = append(phases, o)
 		}
-	}
-	if !slices.ContainsFunc(phases, func(o dial.Outage) bool { return !o.Opens.IsZero() || o.Down != "" }) {
-		return nil
 	}
 	return phases
 }
