@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"strings"
 
 	"zlog/internal/data/event"
@@ -29,7 +30,7 @@ func addPlainWords(hash uint32, text string) uint32 {
 		text = text[:max(0, strings.LastIndexByte(text[:maxWordBytes], ' '))]
 	}
 	for word := range strings.SplitSeq(text, " ") {
-		for _, c := range []byte(plainWord(word)) {
+		for _, c := range []byte(cmp.Or(plainWord(word), plainPath(word))) {
 			hash = (hash ^ uint32(c)) * fnvPrime
 		}
 	}
@@ -52,4 +53,14 @@ func plainWord(word string) string {
 		return ""
 	}
 	return word
+}
+
+// plainPath returns the path in a word such as request[/current-identity], or "" if there is none or it may hold an ID.
+func plainPath(word string) string {
+	_, path, _ := strings.Cut(word, "[/")
+	path, _, _ = strings.Cut(path, "]")
+	if strings.ContainsFunc(path, func(c rune) bool { return (c < 'a' || c > 'z') && c != '-' && c != '/' }) {
+		return ""
+	}
+	return path
 }

@@ -17,6 +17,8 @@ func TestHashWords(t *testing.T) {
 		{"failed to heartbeat to", "failed to appendEntries to", false},
 		{"dial failed (no route)", "dial failed (no listener)", false},
 		{"attempt 1 from [tls:10.0.0.1:5321] failed", "attempt 22 from [tls:10.0.0.2:5400] failed", true},
+		{"request[/services] failed", "request[/current-identity] failed", false},
+		{"request[/sessions/cm4x7] failed", "request[/sessions/cm9k2] failed", true},
 		{"circuit 496iNDVu closed", "circuit kYwiNDVu closed", true},
 	} {
 		if (hash(test.a, "") == hash(test.b, "")) != test.same || (hash("", test.a) == hash("", test.b)) != test.same {
