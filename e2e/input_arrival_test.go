@@ -150,7 +150,7 @@ var arrivalForms = map[string]func(r *rand.Rand, logs []*wholeLog, files map[str
 }
 
 // fileInName matches what tells two processes with one ID apart, which depends on the form.
-var fileInName = regexp.MustCompile(` \([^()]*\)('s)`)
+var fileInName = regexp.MustCompile(` \([^()]*\)('s|\])`)
 
 // describeIncidents returns the cause, status, times and place of each incident in r. The place is left out if names is
 // not set.
@@ -162,7 +162,7 @@ func describeIncidents(r *diagnosis.Result, names bool) string {
 		}
 		line := fmt.Sprint(d.ID, " ", d.Status, " ", d.From.Format(time.Stamp), " ", d.Until.Format(time.Stamp))
 		if names {
-			line += fmt.Sprint(" ", d.Place, " ", fileInName.ReplaceAllString(d.Headline, "$1"))
+			line += fileInName.ReplaceAllString(fmt.Sprint(" ", d.Place, " ", d.Headline), "$1")
 		}
 		lines = append(lines, line)
 	}

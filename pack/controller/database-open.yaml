@@ -326,7 +326,7 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: db-lock-timeout, at: node}]}
       - confidence: likely
-        headline: "{node} is stuck at startup, probably because another process has locked its database"
+        headline: "{node}'s startup is stuck, probably because another process has locked its database"
         summary: '{node} logged nothing after it began to start. That is how it waits for a lock on its storage.'
         steps: [{see: fact:start-stuck, at: node}]
 
