@@ -31,6 +31,17 @@ func TestQuorumLost_KilledLeaderReturns(t *testing.T) {
 	}
 }
 
+// A log without info lines does not show that a candidate became a follower.
+func TestLeaderless_EndsWhenElectionsStopAfterContact(t *testing.T) {
+	for contact, want := range map[string]string{"peer-connected@ctrl2 83s peer=ctrl1": "ctrl2", "noise@ctrl2 83s": ""} {
+		s := logtest.Build("started@ctrl2 0s id=ctrl2", "configured@ctrl2 1s servers=["+logtest.ThreeVoters+"]",
+			"lost-leader@ctrl2 15s", "became-candidate@ctrl2 15s", "became-candidate@ctrl2 80s", contact, "stopping@ctrl2 3600s")
+		if got := logtest.FactNodes(s, "leader-found"); got != want {
+			t.Errorf("%s: leader-found on %q, want %q", contact, got, want)
+		}
+	}
+}
+
 func TestQuorumLost_IgnoresLeaderOfOtherCluster(t *testing.T) {
 	lines := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "stepped-down@ctrl1 20s", "became-candidate@ctrl1 23s",
 		"unreachable@ctrl1 24s peer=ctrl2 why=refused", "unreachable@ctrl1 24s peer=ctrl3 why=refused", "became-candidate@ctrl1 60s", "started@ctrl4 0s id=ctrl4"}
