@@ -39,7 +39,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		d.scope = fmt.Sprintf("Only %s is affected; %s can dial the service.", client, others)
 		return
 	}
-	d.scope = fmt.Sprintf("%d clients are affected; %s can dial the service.", countClients(d.failing), others)
+	d.scope = fmt.Sprintf("At least %d clients are affected; %s can dial the service.", countClients(d.failing), others)
 }
 
 // countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
