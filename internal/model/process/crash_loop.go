@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -19,10 +20,12 @@ const (
 type CrashLoop struct {
 	From, Last time.Time // the first and the last crash
 	// Until is the start of the first process that outlived those of the loop. It is zero if the logs show none.
-	Until  time.Time
-	Count  int
-	Line   *event.Match // the last line that shows a crash; nil if none was logged
-	Reason string       // the error in Line, or ""
+	Until time.Time
+	Count int
+	// The first and the last start that followed one of the crashes. They are zero if there was none.
+	FirstRestart, LastRestart time.Time
+	Line                      *event.Match // the last line that shows a crash; nil if none was logged
+	Reason                    string       // the error in Line, or ""
 
 	longestRun time.Duration
 }
@@ -67,6 +70,11 @@ func FindLoops(all []*Lifetime) {
 		if loop := all[i-1].Loop; loop != nil && all[i].Loop != loop && loop.Until.IsZero() &&
 			!all[i].Ended.At.Before(loop.Last) {
 			loop.endWith(all[i])
+		}
+	}
+	for i := 1; i < len(all); i++ {
+		if loop := all[i-1].Loop; loop != nil {
+			loop.FirstRestart, loop.LastRestart = cmp.Or(loop.FirstRestart, all[i].From), all[i].From
 		}
 	}
 }

@@ -3,12 +3,25 @@ package views
 import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 )
 
-// addProcesses adds the starts and exits of a node's processes. A crash loop is one event.
-func (l *momentList) addProcesses(n *nodes.Node) {
+// stuckStarts returns the startup lines of the node's processes that wait for another process to release its storage.
+func (v *Views) stuckStarts(n *nodes.Node) map[*event.Match]bool {
+	stuck := map[*event.Match]bool{}
+	for _, f := range v.Facts {
+		if f.Signature == "fact:start-stuck" && f.Node == n.Name {
+			stuck[f.Because[0]] = true
+		}
+	}
+	return stuck
+}
+
+// addProcesses adds the starts and exits of a node's processes. A crash loop is one event. A stuck start does not show
+// that the process before it exited.
+func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 	var loop *process.CrashLoop
 	for i, run := range n.Lifetimes {
 		if run.Loop != nil && run.Loop == loop {
@@ -21,7 +34,9 @@ func (l *momentList) addProcesses(n *nodes.Node) {
 			l.addStart(n, i)
 		}
 		if run.Loop == nil {
-			l.addExit(n, run)
+			if run.Exit != process.ExitSilent || i+1 == len(n.Lifetimes) || !stuck[n.Lifetimes[i+1].Start] {
+				l.addExit(n, run)
+			}
 			continue
 		}
 		loop = run.Loop
@@ -69,7 +84,7 @@ func (l *momentList) addExit(n *nodes.Node, run *process.Lifetime) {
 	case end.State == "" && !n.HasController: // many clients never log a shutdown
 		return
 	case end.State == "":
-		what = "stopped logging, and later exited without logging a shutdown"
+		what = "exited at an unknown later time, without logging a shutdown"
 	case end.State == diagnosis.MemberStopped:
 		weight = routine
 	case end.State == diagnosis.MemberExited:

@@ -19,11 +19,16 @@ var certainties = map[process.Basis]string{
 	process.Logged: "known", process.Inferred: "inferred", process.Unproven: "unknown",
 }
 
+// maxIdle is how long after its last line a node still counts as last seen running.
+const maxIdle = 7 * 24 * time.Hour
+
 // describePeriod puts into words the period of a node that includes a time. n is nil if its log was not provided.
 func describePeriod(st *diagnosis.State, p process.Period, n *nodes.Node, at time.Time) {
 	st.Certainty, st.Since.Time, st.CrashLoop = certainties[p.Basis], p.Since, p.CrashLoopAt(at)
 	line := p.Line
 	switch {
+	case p.State == diagnosis.MemberRunning && p.Basis == process.Unproven && at.Sub(p.LastSeen) > maxIdle:
+		st.Role, st.Why = "unknown", "its log ends at "+timeSeenFrom(p.LastSeen, at)
 	case p.State == diagnosis.MemberRunning:
 		line = cmp.Or(p.Role.Line, line)
 		describeRunning(st, p, at)
@@ -171,8 +176,8 @@ func describeLoop(c *process.CrashLoop, now time.Time) string {
 	switch {
 	case c.Last.Sub(c.From) < time.Second: // lines without timestamps all get the time of the line before them
 		text += timePhrase(c.Line, c.From, now)
-	case c.Line == nil: // only the lines before and after an exit date it
-		text += " from about " + timeSeenFrom(c.From, now) + " to about " + timeSeenFrom(c.Last, now)
+	case c.Line == nil: // no line dates an exit
+		text += ", with restarts from " + timeSeenFrom(c.FirstRestart, now) + " to " + timeSeenFrom(c.LastRestart, now)
 	default:
 		text += " from " + timeSeenFrom(c.From, now) + " to " + timeSeenFrom(c.Last, now)
 	}
