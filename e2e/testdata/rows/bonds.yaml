@@ -57,11 +57,13 @@ outlasts-cluster:
   with: [router-cannot-reach-controller ongoing 19:34:45-, quorum-loss over 19:34:41-19:35:31]
   without: [quorum-loss over 19:34:41-19:35:31, '> router-cannot-reach-controller over 19:34:45-19:59:45']
 
-# A controller with migrated data joins a cluster, and the databases diverge.
+# A controller dies and costs the cluster its quorum. Once it is back, it reports that its disk is full.
 declared:
-  recording: testdata/logs/migrated-joins-cluster
-  with: [two-bootstrapped-clusters-joined ongoing 23:33:38-, '> divergent-state ongoing 23:33:38-']
-  without: [two-bootstrapped-clusters-joined ongoing 23:33:46-, '> divergent-state ongoing 23:33:38-']
+  recording: testdata/logs/quorum-loss
+  logs:
+    ctrl2: [19:36..19:38 controller-disk-full]
+  with: [disk-full ongoing 19:34:41-, '> quorum-loss over 19:34:41-19:35:31']
+  without: [disk-full ongoing 19:36-, '> quorum-loss over 19:34:41-19:35:31']
 
 # A controller's disk is full, and another program has taken its port.
 cluster-history:

@@ -96,6 +96,10 @@ func (o onset) canFollow(c *change.Change) bool {
 	case c.IsLocal:
 		first, _ := o.Span(c.Line.Node)
 		hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
+		loop := o.History.PeriodsOf(c.Line.Node).At(c.Line.At.Add(-1)).Loop()
+		if loop != nil && !loop.FirstRestart.After(c.Line.At) && !loop.FirstRestart.IsZero() { // it follows a crash
+			return false
+		}
 		return hasBefore && o.involved[o.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, o.involved)
 	// The config of a service has the address of its backend, so an edit can also cause a network error there.
 	case c.Service != "":
