@@ -35,7 +35,7 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 		if _, out, _ := runZlog(t, "", dir); !strings.Contains(unwrap(out), "one of 2 occurrences, which differ") {
 			t.Errorf("want no claim that er2 failed twice:\n%s", out)
 		}
-		if _, out, _ := runZlog(t, "", "timeline", dir); !strings.Contains(out, "✘ Router er1 refused connections for 31m") {
+		if _, out, _ := runZlog(t, "", "timeline", dir); !strings.Contains(out, "✘ Router er1 refused connections for about 31m") {
 			t.Errorf("want the first router:\n%s", out)
 		}
 	})
@@ -45,7 +45,7 @@ func TestIncidents_OccurrencesInDifferentPlaces(t *testing.T) {
 	t.Parallel()
 	for second, want := range map[string]string{
 		"wiki": "2 times, last",
-		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice could not connect to the backend server of wiki for 15m",
+		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice could not connect to the backend server of wiki for about 15m",
 	} {
 		phases := []phase{backendFails(10, 25, "wiki", "connection refused"), backendFails(100, 110, second, "connection refused")}
 		_, out, _ := runZlog(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": nil}))
@@ -89,7 +89,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 		}
 	}
 	d := found[0]
-	if d.Headline != "DNS resolution failed on the client for 20m1s" || !strings.Contains(d.Summary, "routers Site down") {
+	if d.Headline != "DNS resolution failed on the client for about 20m" || !strings.Contains(d.Summary, "routers Site down") {
 		t.Errorf("got %s: %s\n%s", d.ID, d.Headline, d.Summary)
 	}
 }

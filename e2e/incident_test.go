@@ -110,7 +110,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 		},
 		"retries that stop imply recovery": {
 			map[string][]phase{"a": {apiFails(60, 90, refused)}, "b": {apiFails(60, 90, refused)}},
-			[]string{"Controller ctrl.test refused connections for 30m, from 09:00"},
+			[]string{"Controller ctrl.test refused connections for about 30m, from 09:00"},
 		},
 		"a brief error does not decide the cause": {
 			map[string][]phase{
@@ -142,7 +142,7 @@ func TestIncidents_Fixtures(t *testing.T) {
 		"networks/router-machine-dead":             {"went down or lost the network connection", "Dials to service", diagnosis.Ongoing},
 		"networks/partial-upgrade":                 {"controller versions differ (v1.6.9 on ctrl2; v1.6.8 on ctrl1 and ctrl3)", "Dials to service", diagnosis.Ongoing},
 		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "They are still connected to er1 and er2", diagnosis.Ongoing},
-		"tunnelers/controller-down-and-back":       {"refused connections for 7m", "could not", diagnosis.Resolved},
+		"tunnelers/controller-down-and-back":       {"refused connections for about 7m", "could not", diagnosis.Resolved},
 		"tunnelers/one-router-down":                {"Router er2 (er2.corp.example) refused", "connected to er1, now their only router", diagnosis.Ongoing},
 		"tunnelers/router-certificates-expired":    {"TLS connections to routers er1 and er2 fail", "have no edge router", diagnosis.Ongoing},
 		"tunnelers/no-edge-routers":                {"No edge router is available", "Dials to services orders-db and wiki fail", diagnosis.Ongoing},

@@ -178,7 +178,7 @@ func untracedNote(n int) string {
 	if n == 0 {
 		return ""
 	}
-	return "At least " + textutil.Count(n, "dial", "dials") + " failed whose service is not logged."
+	return "At least " + textutil.Count(n, "dial", "dials") + " failed, with errors that name no service."
 }
 
 // dialStatus returns the line below the headline:

@@ -317,7 +317,7 @@ diagnoses:
         confidence: likely
         summary: >-
           {change.member} is running, but {node}'s connections to its stored address, {change.old}, were refused for
-          {change.for}.
+          at least {change.for}.
         steps:
           - {see: fact:address-left, at: node, as: change}
           - {absent: [addr-in-use, addr-not-local], during: change}

@@ -446,7 +446,7 @@ diagnoses:
     kind: fault
     severity: error
     retried: {limit: 20s, once: true}
-    summary: '{link.member} and {link.peer} lost contact for {link.for}, although both could reach other members.'
+    summary: '{link.member} and {link.peer} have been out of contact for {link.for}, although both can reach other members.'
     cause: >-
       One network path failed, possibly in only one direction. The affected follower keeps starting elections, which
       it cannot win while the others have a leader.

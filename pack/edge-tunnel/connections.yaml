@@ -166,8 +166,8 @@ signatures:
     harmless-note: A few are expected after sleep or a network change.
     retried: {noise: 30}
     meaning: >-
-      The tunneler gave up intercepted connections (ERR_ABRT). It sets no dial timeout by default, so this is all that it
-      logs when a dial stays unanswered for about 40 seconds.
+      The tunneler gave up intercepted connections (ERR_ABRT), as it does when a dial stays unanswered for about 40
+      seconds. It sets no dial timeout by default.
     causes:
       - cause: The client is not connected to an edge router, or loses packets on the way to it.
         check: look for `{quote:edge-lost}` in this log.

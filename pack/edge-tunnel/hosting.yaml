@@ -144,7 +144,7 @@ signatures:
     meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server} fails.
     resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
     causes:
-      - cause: Nothing listened when those dials failed.
+      - cause: The server was probably not listening when those dials failed.
         check: run `ss -ltn` on the server.
         if: {text: [connection refused]}
         stage: connect

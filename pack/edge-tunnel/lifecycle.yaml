@@ -269,7 +269,7 @@ diagnoses:
     severity: error
     summary: >-
       The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
-      identity, it cannot dial or host services.
+      identity, a tunneler cannot dial or host services.
     cause: The file is probably unreadable, truncated or not valid JSON.
     remedy:
       - do: Check that the identity file is complete, and that the tunneler's user can read it.
@@ -295,8 +295,9 @@ diagnoses:
         blame: [node]
         steps:
           - {see: identity-awaited, at: node, as: wait}
-          - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: -1s, to: 10s}}
+          - {see: tunneler-starts, at: node, as: start, within: {of: wait, from: -10s, to: 0s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: start, before: wait}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: 0s, to: 10s}}
       # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
       # step, by which time it has normally loaded its identities.
       - name: log ends after startup

@@ -442,7 +442,7 @@ diagnoses:
     resolved-headline: '{nodes} exited without logging a shutdown and later restarted'
     kind: fault
     severity: warning
-    summary: The log from {nodes} ends abruptly.
+    summary: '{nodes} stopped logging abruptly.'
     cause: This suggests SIGKILL, an out-of-memory kill, a power loss or a host failure.
     remedy:
       - do: Check for an OOM kill or a reboot at that time.

@@ -335,7 +335,7 @@ signatures:
   - id: no-edge-router-for-identity
     title: No online edge router is assigned to the identity and service
     layer: edge
-    headline: 'No edge router is available to {subject}: the routers are offline, or no policy allows one'
+    headline: 'No edge router is available to {subject} for {services|a service}: the routers are offline, or no policy allows one'
     resolved-headline: 'No edge router was available to {subject} for {duration}'
     category: tunnel
     severity: error

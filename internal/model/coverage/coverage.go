@@ -53,7 +53,7 @@ var gapLimits = map[nodes.GapKind]string{
 	nodes.GapLate:  "log-begins-late",
 	nodes.GapHole:  "log-has-a-hole",
 	nodes.GapEarly: "log-ends-early",
-	nodes.GapStart: "log-ends-at-start",
+	nodes.GapStart: diagnosis.EndsAtStart,
 }
 
 // maxListed limits the nodes or empty sources that a message lists.

@@ -158,7 +158,7 @@ func (c Clock) otherOccurrenceNotes(d *diagnosis.Diagnosis) (out []string) {
 		}
 		title := d.TitleOf(&o)
 		if o.Title == "" && len(o.Nodes) > 0 {
-			title += " (" + textutil.AndAtMost(o.Nodes, 3, "others") + ")"
+			title += " (seen on " + textutil.AndAtMost(o.Nodes, 3, "others") + ")"
 		}
 		out = append(out, "Also at "+c.dateTime(o.From)+": "+EnsurePeriod(title))
 	}

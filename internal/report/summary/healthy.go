@@ -20,8 +20,10 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	}
 	if len(r.Stopped) > 0 {
 		a.Headline += ", but " + a.describeStops(r.Stopped)
-	} else if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
+	} else if slices.ContainsFunc(r.NotAssessable, provesMissingLines) {
 		a.Headline += ", but the logs are incomplete"
+	} else if r.HasLimitation(diagnosis.EndsAtStart) {
+		a.Headline += ", but the logs may be incomplete"
 	}
 	if countErrors(r.Unrecognized) > 0 {
 		a.Unrecognized = r.Unrecognized
@@ -37,6 +39,12 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	}
 	a.Explanation = cmp.Or(a.Explanation, strings.Join(append(a.openFailureNotes(r), changes...), " "))
 	a.Notes = slices.Concat(a.eventNotes(r), dispositionNotes(r))
+}
+
+// provesMissingLines reports whether u shows that the input lacks something. An idle process logs nothing after its
+// startup, so a log that ends there may be whole.
+func provesMissingLines(u diagnosis.Unassessed) bool {
+	return u.IsLimitation() && u.ID != diagnosis.EndsAtStart
 }
 
 // describeStops returns a clause about the nodes whose logs end with a shutdown.

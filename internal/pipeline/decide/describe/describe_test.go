@@ -107,17 +107,17 @@ func TestFindings_Repetition(t *testing.T) {
 		return finding.Recurrence{Subject: "x", Captures: captures}
 	}
 	var none finding.Recurrence
-	const frequent, episodes = diagnosis.Frequent, "The failure came in 8 episodes over 5m"
+	const frequent, episodes = diagnosis.Frequent, "The failure occurred at least 8 times over 5m"
 	check(t, []row{
 		{"a subject", summary("failed", frequent, about("peer")), episodes + " (peer x)."},
 		{"an error needs no label", summary("failed", frequent, about("error")), episodes + " (x)."},
 		{"a token is secret", summary("failed", frequent, about("apiToken")), episodes + "."},
 		{"so is a session", summary("failed", frequent, about("session")), episodes + "."},
-		{"persistent", summary("failed", diagnosis.Persistent, none), episodes + " with no success in between."},
+		{"persistent", summary("failed", diagnosis.Persistent, none), episodes + ", with no success in between."},
 		{"rising", summary("failed", diagnosis.Rising, none), episodes + ", far more often than before."},
-		{"widespread", summary("failed", diagnosis.Widespread, none), "There were 8 separate failures in 5m, far more than usual."},
-		{"part of the last occurrence", summary("failed", frequent, none, occurring(-100, 0), resolved), "The last occurrence included 8 episodes over 5m."},
-		{"all of the only occurrence", summary("failed", frequent, finding.Recurrence{Last: minute(10)}, occurring(0), resolved), "The failure came in 8 episodes over 10m."},
+		{"widespread", summary("failed", diagnosis.Widespread, none), "There were at least 8 separate failures in 5m, far more than usual."},
+		{"part of the last occurrence", summary("failed", frequent, none, occurring(-100, 0), resolved), "In the last occurrence, it failed at least 8 times over 5m."},
+		{"all of the only occurrence", summary("failed", frequent, finding.Recurrence{Last: minute(10)}, occurring(0), resolved), "The failure occurred at least 8 times over 10m."},
 		{"a small part says nothing", summary("failed", frequent, none, func(c *finding.Linked) { c.Until = stamp(16) }), ""},
 		{"nor do episodes of dials", summary("no-host", frequent, none), ""},
 		{"daily", summary("no-host", diagnosis.Periodic, finding.Recurrence{Period: 24 * time.Hour}), "The failure recurred daily at 19:00 UTC, 8 times, which suggests a scheduled job."},

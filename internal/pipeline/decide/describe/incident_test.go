@@ -10,7 +10,23 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
+
+func TestIncidentDuration(t *testing.T) {
+	lasted := func(lastRefusal, recovery float64) any {
+		inc := &finding.Incident{Fault: &finding.Fault{
+			Edges: []finding.Edge{{Class: rules.Refused, Line: &event.Match{LastAt: minute(lastRefusal)}}},
+		}}
+		inc.From, inc.Until = stamp(0), stamp(recovery)
+		return incidentDuration(inc)
+	}
+	check(t, []row{
+		{"the next attempt succeeds", lasted(6.9, 7.1), "about 7m"},
+		{"a client backs off", lasted(12.5, 17), "at least 12m"},
+		{"the error is logged only at the start", lasted(1, 60), "about 1h"},
+	})
+}
 
 func TestFindings_Headline(t *testing.T) {
 	// The log of c9 makes the names of nodes meaningful.
@@ -22,7 +38,7 @@ func TestFindings_Headline(t *testing.T) {
 	check(t, []row{
 		{"a signature's own", headline("named@r1 0 peer=c1; named@r2 0 peer=c1"), "Routers r1 and r2 cannot reach c1"},
 		{"with a generic name", headline("named@router 0 peer=c1"), "The router cannot reach c1"},
-		{"once resolved", headline("named@r1 0 peer=c1", resolved), "r1 lost c1 for 10m"},
+		{"once resolved", headline("named@r1 0 peer=c1", resolved), "r1 lost c1 for about 10m"},
 		{"not with an unknown value", headline("named@r1 0"), "Failure (r1)"},
 		{"a single log has no name", described("named@r1 0 peer=c1", incident()).Headline, ""},
 		{"nor has standard input", fillComplete("{node} failed", func(string) string { return diagnosis.ThisNode }), ""},
@@ -124,10 +140,11 @@ func TestFindings_Impact(t *testing.T) {
 		{"a singular phrase does not fit them", statement("failed@t1 0; failed@t2 0 layer=api", inc{}, impact{}), ""},
 		{"a vague failure says nothing", statement("vague@t1 0", inc{}, impact{Redundant: true}), "Every dial in the logs succeeded in the meantime."},
 		{"a router is no client", statement("rejected@r1 0", inc{}, impact{}), ""},
-		{"dials are counted", counts(1, diagnosis.DialTally{Failed: 2, Dials: 5}), " (at least 2 of 5)"},
+		{"dials are counted", counts(1, diagnosis.DialTally{Failed: 2, Dials: 5}), " (at least 2 of 5 between the first and the last failure)"},
 		{"without a total", counts(1, diagnosis.DialTally{Failed: 2}), " (at least 2)"},
-		{"dials without a service", untracedDials(&impact{UntracedDials: 1200}), "At least 1,200 dials failed whose service is not logged."},
-		{"beside others", untracedDials(&impact{UntracedDials: 2, Dials: make([]diagnosis.DialTally, 1)}), "At least 2 more dials failed whose service is not logged."},
+		{"dials without a service", untracedDials(&impact{UntracedDials: 1200}), "At least 1,200 dials failed, with errors that name no service."},
+		{"a few beside many", untracedDials(&impact{UntracedDials: 3, Dials: []diagnosis.DialTally{{Failed: 40}}}), ""},
+		{"beside others", untracedDials(&impact{UntracedDials: 2, Dials: make([]diagnosis.DialTally, 1)}), "At least 2 more dials failed, with errors that name no service."},
 		{"not a single one", counts(1, diagnosis.DialTally{Failed: 1}), ""},
 		{"not for only some services", counts(2, diagnosis.DialTally{Failed: 2}), ""},
 	})
