@@ -19,6 +19,7 @@ type Log struct {
 	Offset time.Duration // its clock minus the common clock
 	Pairs  int           // number of Raft events that support Offset
 	Jump   Jump
+	Skew   Skew
 	// IsUnplaced is set if the log has no dates, and its dials do not show where it lies on the common clock.
 	IsUnplaced bool
 

@@ -33,14 +33,14 @@ type Jump struct {
 	Before *event.Match // the last match before it
 }
 
-// DetectJumps records, for each node, whether its clock jumped relative to the other nodes.
+// DetectJumps records, for each node, whether its clock jumped relative to the other nodes, and when it differed.
 func DetectJumps(logs []*Log, witnesses Witnesses) {
 	if len(logs) < 2 {
 		return // nothing to compare with, so avoid sorting the entries
 	}
 	theirs := map[*Log][]intake.Entry{}
 	for _, log := range logs {
-		if all := log.SortedEntries(); len(all) >= 2*jumpMinEntries {
+		if all := log.SortedEntries(); len(all) >= MinPairs {
 			theirs[log] = all
 		}
 	}
@@ -49,6 +49,7 @@ func DetectJumps(logs []*Log, witnesses Witnesses) {
 	}
 	for _, log := range logs {
 		log.Jump = log.findClockJump(witnesses[log], theirs)
+		log.Skew = log.findSkew(witnesses[log], theirs)
 	}
 }
 

@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -51,18 +52,30 @@ func ExtendFact(f *event.Match, until time.Time) {
 }
 
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
-// multiple of 15 minutes is a time zone and does not count.
+// multiple of 15 minutes is a time zone and does not count. The fact lasts for as long as Raft entries measure it.
 func (s *Set) addClockSkewFacts() {
 	for _, n := range s.Nodes {
+		offset, line := cmp.Or(n.Jump.By, n.Skew.By, n.Offset), n.FirstStartup()
+		captures := Fields("offset", offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
 		if n.Jump.By != 0 {
-			captures := Fields("offset", n.Jump.By.Round(100*time.Millisecond).String(),
-				"pairs", strconv.Itoa(n.Pairs), "line", strconv.Itoa(n.Jump.Line))
-			s.AddFact("clock-skew", n.Name, n.First, captures, n.Jump.Before)
-			continue
+			captures, line = append(captures, Fields("line", strconv.Itoa(n.Jump.Line))...), n.Jump.Before
 		}
-		if n.IsSkewed() {
-			captures := Fields("offset", n.Offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
-			s.AddFact("clock-skew", n.Name, n.First, captures, n.FirstStartup())
+		switch {
+		case n.Skew.By != 0 && event.HasDate(n.Skew.From.Add(n.Skew.By)):
+			if n.Jump.By == 0 { // the first line that was written with the wrong time
+				line = n.firstMatchFrom(n.Skew.From.Add(n.Skew.By))
+			}
+			ExtendFact(s.AddFact("clock-skew", n.Name, n.Skew.From, captures, line), n.Skew.Until)
+		case n.Jump.By != 0 || n.IsSkewed():
+			s.AddFact("clock-skew", n.Name, n.First, captures, line)
 		}
 	}
+}
+
+// firstMatchFrom returns the node's first match at or after a time on its own clock, or nil.
+func (n *Node) firstMatchFrom(at time.Time) *event.Match {
+	if i := slices.IndexFunc(n.Matches, func(m *event.Match) bool { return !m.Last.Before(at) }); i >= 0 {
+		return n.Matches[i]
+	}
+	return nil
 }

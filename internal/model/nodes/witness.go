@@ -95,9 +95,11 @@ func AlignClocks(nodes []*Node, traffic []*clock.Traffic, offsets map[streams.Ke
 	clock.PlaceUndated(logs, traffic)
 }
 
-// DetectClockJumps sets each node's Jump. Nodes that are in different clusters are not compared.
+// DetectClockJumps sets each node's Jump and Skew. Nodes that are in different clusters are not compared.
 func (s *Set) DetectClockJumps(inDifferentClusters func(a, b *Node) bool) {
-	clock.DetectJumps(clockLogs(s.Nodes, func(n, o *Node) bool { return o.ID != n.ID && !inDifferentClusters(o, n) }))
+	clock.DetectJumps(clockLogs(s.Nodes, func(n, o *Node) bool {
+		return (o.ID != n.ID || n.ID == "") && !inDifferentClusters(o, n)
+	}))
 }
 
 // clockLogs returns the logs of some nodes, and for each those of the witnesses that it may be compared with.

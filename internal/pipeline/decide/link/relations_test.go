@@ -3,7 +3,9 @@ package link
 import (
 	"testing"
 
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules/solve"
 )
 
 // links returns "ID[<ORIGIN] [explains=IDS]".
@@ -29,6 +31,29 @@ const (
 	explained = "a explains=z; z<a"
 	replaced  = "a"
 )
+
+func TestRelations_ClockSkew(t *testing.T) {
+	skewedBy := func(offset string) func(*scenario) any {
+		return func(s *scenario) any {
+			cause, effect := s.linked[0], s.linked[1]
+			fact := *cause.Lines[0]
+			fact.Signature, fact.Captures = "fact:clock-skew", []event.Field{{Key: "offset", Value: offset}}
+			cause.Subjects = []*solve.Subject{{Solutions: []*solve.Solution{{Evidence: []*event.Match{&fact}}}}}
+			effect.Reason = s.Rules.InnermostReason(effect.Lines[0].Text)
+			return related(s)
+		}
+	}
+	check(t, skewedBy("4m"), []row{
+		{"the issuer is ahead", "a - 10 c1> rule; z - 12 r1> too-early", explained},
+		{"the validating node is ahead", "a - 10 r1> rule; z - 12 r1> too-early", apart},
+		{"another error", "a - 10 c1> rule; z - 12 r1> eof", apart},
+		{"before the skew was measured", "a - 60 c1> rule; z - 12 r1> too-early resolved", apart},
+	})
+	check(t, skewedBy("-4m"), []row{
+		{"the validating node is behind", "a - 10 c1> rule; z - 12 c1> too-early", explained},
+		{"the issuer is behind", "a - 10 c1> rule; z - 12 r1> too-early", apart},
+	})
+}
 
 func TestRelations_Declared(t *testing.T) {
 	check(t, related, []row{
