@@ -137,3 +137,13 @@ fits:
     anna: [09:40..10:00/20s tunnel-fails wiki]
   with: [router-cannot-reach-controller ongoing 09:00-, '> dial-nobody-hosts ongoing 09:40- (asks for a log)']
   without: [dial-nobody-hosts ongoing 09:40- (asks for a log), router-cannot-reach-controller ongoing 09:00-]
+
+# A controller's certificate expires, and its replacement lacks the controller's hostname.
+later-defect:
+  logs:
+    ctrl1:
+      - 07:00 controller-runs
+      - 09:00..09:39 controller-rejected-as-expired
+      - 09:40..09:50 controller-lacks-san
+  with: [certificate-hostname-mismatch ongoing 09:40-, cert-remote-expired over 09:00-09:39]
+  without: [certificate-hostname-mismatch ongoing 09:00-, '> cert-remote-expired ongoing 09:00-']

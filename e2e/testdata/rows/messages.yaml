@@ -14,6 +14,8 @@ circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed"
 links-ignored: '{"level":"info","msg":"ignoring links message processed from old router connection","routerId":"$1","linkId":"l1"}'
 controller-disk-full: |
   {"level":"error","msg":"failed to append to logs","error":"write /var/lib/ziti-controller/raft/raft.db: no space left on device"}
+controller-rejected-as-expired: '{"level":"error","msg":"handshake failed","error":"remote error: tls: expired certificate","remote":"192.0.2.20:$N"}'
+controller-lacks-san: '{"level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [ctrl1.test]. is valid for: [localhost])"}'
 controller-port-in-use: |
   {"error":"listen tcp 0.0.0.0:1280: bind: address already in use","level":"fatal","msg":"unable to start"}
 killed-and-restarted: |
@@ -62,6 +64,7 @@ service-added: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:680 on_event() === serv
 service-removed: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:661 on_event() === service event (removed) - $1:id-$1 ==='
 service-unavailable: 'INFO tunnel-cbs:ziti_tunnel_cbs.c:712 ziti_sdk_c_on_service() service unavailable: $1'
 intercepts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1003 on_service() starting intercepting for service[$1]'
+intercepts-at: 'INFO tunnel-cbs:ziti_tunnel_cbs.c:453 new_ziti_intercept() creating intercept for service[$1] with intercept.v1 = { "protocols": [ "tcp" ], "addresses": [ "$2" ], "portRanges": [ { "low": 80, "high": 80 } ] }'
 hosts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:$1.test:80] service[$1]'
 bind-rejected: 'WARN ziti-sdk:bind.c:321 bind_service() server[0.1]($1) not authorized to Bind service[$1]'
 dial-arrives: 'INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[$1] client[anna] dst_addr[tcp:$1.test:80]: incoming connection'

@@ -60,6 +60,8 @@ func parseFailures(text string) []*finding.Failure {
 				c.Retried, f.Edges = true, []finding.Edge{{}}
 			case "same-error":
 				f.Reason = refusal
+			case "other-error":
+				f.Reason = &rules.Reason{}
 			case "critical":
 				c.Severity = diagnosis.Critical
 			case "unconfirmed":
@@ -124,6 +126,8 @@ func TestGroupFailures(t *testing.T) {
 		{"a common onset", "a control 0-90 r1>c1; z link 2-90 r2>r3", "a+z"},
 		{"requests that fail alike, hours apart", "z backend 0-60 t1>b1 same-error on-demand ongoing; a backend 200-260 t1>b1 same-error on-demand rule", "a+z"},
 		{"and after a recovery", "z backend 0-60 t1>b1 same-error on-demand; a backend 200-260 t1>b1 same-error on-demand rule", "a z"},
+		{"another defect of a certificate", "a trust 40-50 c1>c1 trust same-error rule; z trust 0-39 c1>c1 trust own other-error", "a z"},
+		{"two sides of one defect", "a trust 1-50 c1>c1 trust same-error rule; z trust 0-39 c1>c1 trust own other-error", "a+z"},
 		{"overlap alone", "a control 0-90 r1>c1; z link 30-90 r2>r3", "a z"},
 		{"an effect before its cause", "a control 30-90 r1>c1; z link 0-90 r2>r1", "a z"},
 		{"a cause that shows on demand", "a api 30-90 t1>c1 on-demand; z edge 0-90 t1>r1", "a+z"},
