@@ -322,6 +322,35 @@ diagnoses:
     evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-not-allowed}}]}]
 
+  - id: dial-intercepts-overlap
+    title: Two services intercept the same address
+    layer: bind
+    headline: "Service {dial.service} has no terminators, and intercepts the same address as {dial.other}"
+    resolved-headline: "Service {dial.service} had no terminators, and intercepted the same address as {dial.other}"
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      {dial.client|The client} has intercepts with the same addresses and ports for {dial.service} and {dial.other}. The
+      logs show a host only for {dial.other}.
+    cause: A tunneler gives such a connection to only one service, so these dials were probably meant for {dial.other}.
+    remedy:
+      - do: Compare the intercept configs of {dial.service} and {dial.other}.
+        command: ziti edge list service configs {dial.service} -j
+      - do: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
+        warning: if both services share one config, create a new one. An edit would change both.
+      - do: If {dial.service} is the intended service, check that an identity hosts it.
+        command: ziti edge policy-advisor services {dial.service} -q
+    confirm:
+      - command: ziti edge list service configs {dial.other} -j
+        expect: the same addresses and port ranges as in the intercept config of the other service
+    alternatives:
+      - cause: The overlap is intended, as during a migration, and the new service has no host yet.
+        check: ask whoever created the service.
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: overlaps}}]}]
+
   - id: dial-never-left-client
     title: Client's tunneler intercepted no connections to the service
     layer: bind

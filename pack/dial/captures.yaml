@@ -40,7 +40,7 @@ captures:
   # The ID has the form INSTANCE@SERVICE if the client dialed a specific instance.
   dial-service-id: [{field: serviceId, regex: '@([^@]+)$'}, serviceId, {field: text, regex: '\bservice (\S+) has no '}]
   dial-from: [routerId, {field: text, regex: 't route from (\S+) -'}]
-  dial-to: [{field: text, regex: 't route from \S+ -(?:>|\\u003e) ([^\s")]+)'}, {field: text, regex: ' on \[r/([^\]]+)\]'}]
+  dial-to: [{field: text, regex: 't route from \S+ -(?:>|\\u003e) ([^\s"),\]]+)'}, {field: text, regex: ' on \[r/([^\]]+)\]'}]
   dial-server: [{field: text, regex: 'dial (?:tcp|udp)\d? (\S+:\d+): '}, {field: text, regex: 'dial (?:tcp|udp)\d?: lookup (\S+)'}]
   dial-check: [{field: text, regex: 'posture check ([^"]+?) (?:\[[^\]]*\] )?failed due to'}]
   dial-given: [{field: text, regex: 'given: \[(.*?)\]'}]

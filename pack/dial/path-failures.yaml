@@ -39,40 +39,6 @@ diagnoses:
     evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-path-between-routers]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-path}}]}]
 
-  - id: dial-router-without-links
-    title: Router has no links since its restart
-    layer: link
-    headline: "Dials to {dial.services} fail: router {dial.router} has no links since its restart"
-    resolved-headline: "Dials to {dial.services} failed: router {dial.router} had no links after its restart"
-    program: any
-    kind: fault
-    severity: error
-    summary: >-
-      {dial.router|The router} had a link until its restart at {dial.started|an unknown time}. It came back online, but
-      the logs show neither a new link nor a failed link dial. {dial.whom}
-    resolved-summary: >-
-      {dial.router|The router} had a link until its restart at {dial.started|an unknown time}, and none while the dials
-      failed. This points to the `link` section of the config that it started with.
-    cause: This points to the `link` section of the config that it started with.
-    remedy:
-      - do: >-
-          Compare `link.dialers` and `link.listeners` with the previous config. A dialer needs a group in common with a
-          peer's listener.
-        run-on: '{dial.router|the router}'
-      - do: Correct the config, and restart the router.
-        command: '@restart ziti-router'
-        run-on: '{dial.router|the router}'
-        warning: restarting drops all connections through the router.
-    confirm:
-      - command: ziti fabric list links 'true limit none'
-        expect: no link of that router
-    alternatives:
-      - cause: The router only listens for links, and its peers cannot reach the address that it now advertises.
-        check: the logs of the other routers would show link dial errors.
-    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-path-between-routers]
-    when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-links}}]}]
-
   - id: dial-router-without-controller
     title: Client's edge router cannot reach a controller
     layer: control

@@ -109,7 +109,7 @@ signatures:
     operation: intercept a service
     texts:
       - {text: 'starting intercepting for service[%s]', level: info, quote: intercept-started} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - '%s intercept for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 0.17.15
+      - {text: '%s intercept for service[%s] with %s = %s', quote: intercept-config} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 0.17.15
       - {text: service event (added) - %s:%s, quote: service-added} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     capture: {service: [{field: msg, regex: 'service\[([^\]]+)\]'}, {field: msg, regex: '\(added\) - (.*):[^: ]+ =*$'}]}
     meaning: >-

@@ -905,7 +905,7 @@ moved:
   # Diagnoses that were split from another.
   - {from: dial-nobody-hosts, to: dial-host-config-missing}
   - {from: dial-nobody-hosts, to: dial-instance-not-hosted}
-  - {from: dial-no-path, to: dial-router-without-links}
+  - {from: dial-nobody-hosts, to: dial-intercepts-overlap}
 
   # Signatures that are now the evidence of a diagnosis.
   - {from: cluster-peer-not-connected, to: member-down, was: cause}

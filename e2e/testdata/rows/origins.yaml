@@ -165,14 +165,15 @@ client-router-offline:
   with: [dial-no-router ongoing 09:00-]
   without: [client-dial-no-answer ongoing 09:01-]
 
-# A router restarts, and establishes no link.
-unlinked-since-restart:
+intercepts-overlap:
   logs:
     anna:
       - 07:00 tunneler-starts anna er1
+      - 07:00 intercepts-at wiki wiki.test
       - 07:00 intercepts wiki
-      - 07:00 service-added wiki
-      - 09:01..09:20/2m dial-fails wiki can't_route_from_er1_->_er2
-    er2: [07:00 router-starts er2, 07:00 link-back er1, 09:00 router-stops, 09:00:05 router-starts er2, 09:20 router-runs]
-  with: [dial-router-without-links ongoing 09:00:05-]
-  without: [dial-no-path ongoing 09:01-]
+      - 09:00 intercepts-at staging wiki.test
+      - 09:00 intercepts staging
+      - 09:01..09:20/2m no-terminator staging
+    web1: [07:00 tunneler-starts web1 er1, 07:00 hosts wiki, 09:20 tunneler-runs]
+  with: [dial-intercepts-overlap ongoing 09:00-]
+  without: [dial-nobody-hosts ongoing 09:01- (asks for a log)]

@@ -10,13 +10,11 @@ import (
 	"zlog/internal/model/change"
 )
 
-// A changeLine reports that something on the path of a dial started, stopped or was edited.
+// A changeLine reports that something on the path of a dial started, stopped or was edited. Its line has no node and no
+// common time yet, and a local change no description.
 type changeLine struct {
-	match         *event.Match
-	affects       string // space-separated steps and reasons that the change can cause to fail
-	service       string // the service that changed, if any
+	change.Change
 	formerVersion string // the previous version, if a process started with a different version
-	description   string // a description, if the line does not speak for itself
 }
 
 const (
@@ -29,48 +27,57 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
-	c := &changeLine{match: m, affects: m.Capture("touches"), service: m.Capture("service")}
+	c := &changeLine{Change: change.Change{
+		Line: m, Affects: strings.Fields(m.Capture("touches")), Service: m.Capture("service"),
+		Router: m.Capture("router"), IsLocal: m.Capture("local") != "",
+	}}
 	if is := m.Capture("version"); is != "" {
 		if was := l.version; was != "" && was != is {
 			c.formerVersion = was
-			c.description = "Version changed from " + was + " to " + is
+			c.Description = "Version changed from " + was + " to " + is
 		}
 		l.version = is
 	}
 	if kind := m.Capture("kind"); kind != "" {
-		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.service))
-		c.description = subject + " was " + m.Capture("did")
-		if strings.HasSuffix(c.description, " from") {
-			c.description += " " + cmp.Or(l.client, l.stream, "a tunneler")
+		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.Service))
+		c.Description = subject + " was " + m.Capture("did")
+		if strings.HasSuffix(c.Description, " from") {
+			c.Description += " " + cmp.Or(l.client, l.stream, "a tunneler")
 		}
 		if by := m.Capture("by"); by != "" {
-			c.description += " by " + by
+			c.Description += " by " + by
 		}
 	}
 	r.changeLines = append(r.changeLines, c)
 }
 
-// addBackendChange records a change if a tunneler begins to host a service at another address than before.
-func (r *reader) addBackendChange(l *processLog, m *event.Match, service string) {
-	if was, is := l.hosts[service], m.Capture("server"); was != "" && is != "" && was != is {
-		r.changeLines = append(r.changeLines, &changeLine{
-			match: m, affects: "server", service: service,
-			description: "The backend address of " + service + " changed from " + was + " to " + is,
-		})
+// addHostingChange records a change if a tunneler begins to host a service at another address than before, or a service
+// that it did not host when it first listed its services.
+func (r *reader) addHostingChange(l *processLog, m *event.Match, service string) {
+	c := change.Change{Line: m, Affects: []string{"server"}, Service: service}
+	was, hosted := l.hosts[service]
+	switch is := m.Capture("server"); {
+	case was != "" && is != "" && was != is:
+		c.Description = "The backend address of " + service + " changed from " + was + " to " + is
+	case !hosted && !l.listedAt.IsZero() && m.Time.Sub(l.listedAt) > event.Nearby:
+		c.IsNewHost = true
+	default:
+		return
 	}
+	r.changeLines = append(r.changeLines, &changeLine{Change: c})
 }
 
 // listChanges returns the changes that the lines of n report.
 func (n *Network) listChanges() change.List {
 	all := make([]change.Change, len(n.changeLines))
 	for i, c := range n.changeLines {
-		m := n.cite(c.match)
-		all[i] = change.Change{
-			Line: m, Description: c.description, Affects: strings.Fields(c.affects),
-			Service: c.service, Router: m.Capture("router"), IsLocal: m.Capture("local") != "",
-		}
-		if all[i].IsLocal {
-			all[i].Description = c.describeLocal(m.Node)
+		all[i] = c.Change
+		all[i].Line = n.cite(c.Line)
+		switch node := all[i].Line.Node; {
+		case c.IsLocal:
+			all[i].Description = c.describeLocal(node)
+		case c.IsNewHost:
+			all[i].Description = node + " began to host " + c.Service
 		}
 	}
 	return change.NewList(all)
@@ -141,9 +148,9 @@ func (d *Dial) refineReason() {
 
 // describeLocal returns a sentence on what the node that logged c did, such as a restart.
 func (c *changeLine) describeLocal(node string) string {
-	text := node + " " + c.match.Capture("local")
+	text := node + " " + c.Line.Capture("local")
 	if c.formerVersion != "" {
-		text += " with " + c.match.Capture("version") + " instead of " + c.formerVersion
+		text += " with " + c.Line.Capture("version") + " instead of " + c.formerVersion
 	}
 	return text
 }

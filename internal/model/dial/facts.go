@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -99,7 +100,7 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 			for _, m := range d.originLines {
 				yield(m)
 			}
-			for _, o := range slices.Concat(d.decisive, d.failing) {
+			for _, o := range slices.Concat(d.decisive, d.failing, n.laterUnnamedFailures(d)) {
 				yield(o.match)
 			}
 		}
@@ -128,6 +129,19 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	f.Captures = sortedFields(captures)
 	c.Facts = append(c.Facts, f)
 	c.incidents[f] = &about
+}
+
+// laterUnnamedFailures returns the failures after those of d that name no service, but fail for the same reason toward
+// the same router. They show that the fault lasts, although nobody is known to have dialed the service of d since.
+func (n *Network) laterUnnamedFailures(d *Dial) []*observation {
+	if len(d.decisive) == 0 || len(d.failing) == 0 || d.decisive[0].capture("to") == "" {
+		return nil
+	}
+	like, since := d.decisive[0], d.lastFailure().lastTime()
+	return generic.Filter(n.outcomes(""), func(o *observation) bool {
+		isAlike := o.service == "" && !o.ok && o.reason == like.reason && o.capture("to") == like.capture("to")
+		return isAlike && o.lastTime().After(since)
+	})
 }
 
 // Incident returns the traced dials behind a dial-fails fact, or nil for any other match.

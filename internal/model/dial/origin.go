@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/table"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -83,6 +84,9 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			ignoresIt := l.hasAccess[q.Service] && l.hasStartup && !l.intercepts
 			return atHost("no-host-config", l.offered[q.Service], q.lacksHost() && l.isHost() && ignoresIt)
 		})},
+	// A client intercepts wiki.corp:80 for both "wiki" and "wiki-staging", which has no host.
+	{Name: "intercepts-overlap", Says: "The client intercepts the same addresses and ports for another service.",
+		Try: forReasons(noTerminator, inquiry.overlappingIntercept)},
 	// Only the client's log is provided.
 	{Name: "host-log-missing", Says: "Only the log of the hosting tunneler can show why the service has no terminator.",
 		Try: forReasons(noTerminator, func(q inquiry) *origin {
@@ -112,9 +116,6 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// The client's router logs its shutdown at 09:00, and the client's dials get no answer.
 	{Name: "client-router-offline", Says: "The client's edge router had stopped or lost its controllers.",
 		Try: forReasons([]string{"unanswered"}, inquiry.offlineInitiatingRouter)},
-	// A router with a link restarts at 09:00 and dials no link, and dials through it find no route from 09:01.
-	{Name: "unlinked-since-restart", Says: "A router on the path had links until it restarted, and none afterward.",
-		Try: forReasons([]string{"no-path"}, inquiry.unlinkedRouter)},
 })
 
 // traceRootCause replaces the step and the reason of d by those of its origin, if the logs show one.
@@ -178,6 +179,29 @@ func (q inquiry) lacksHost() bool { return q.firstHostLog(q.Service) == nil }
 
 // isHost reports whether l is the log of a process that hosts any service.
 func (l *processLog) isHost() bool { return len(l.hosts) > 0 || l.steps["host"] }
+
+// overlappingIntercept returns an origin at a failing client that has the same intercept for another service, if the
+// logs show a host for that service and none for this one. Otherwise it returns nil.
+func (q inquiry) overlappingIntercept() *origin {
+	for _, l := range q.orderedLogs {
+		own := l.interceptsAt[q.Service]
+		if own == nil || !q.lacksHost() || !l.dialed(q.Dial) {
+			continue
+		}
+		for _, other := range textutil.SortedKeys(l.interceptsAt) {
+			m := l.interceptsAt[other]
+			isSame := m.Capture("addresses") == own.Capture("addresses") && m.Capture("ports") == own.Capture("ports")
+			if isSame && l.hasAccess[other] && q.firstHostLog(other) != nil {
+				if own.Time.After(m.Time) { // the overlap began with the later of the two
+					m = own
+				}
+				return &origin{step: "intercept", why: "overlaps", proof: []*event.Match{m},
+					captures: map[string]string{"other": other}}
+			}
+		}
+	}
+	return nil
+}
 
 // lostEdgeRouters returns an origin if all edge router connections of a hosting tunneler were down, and otherwise nil.
 func (q inquiry) lostEdgeRouters(host *processLog) *origin {

@@ -92,11 +92,11 @@ func (n *Network) spansOf(service string) []*span {
 // beforeBackend is the step of the dials that fail somewhere on the way to a host whose log does not show them.
 const beforeBackend = "before-backend"
 
-// coverTime reports whether the logs of the hosts of a service cover a time, so that they would show a failure to reach
-// its backend server.
+// coverTime reports whether the logs of the hosts of a service cover a time, and go on for long enough to show a
+// failure to reach its backend server.
 func coverTime(hosts []*processLog, at time.Time) bool {
 	return len(hosts) > 0 && generic.Every(hosts, func(l *processLog) bool {
-		return !l.node.IsUnplaced && l.node.First.Before(at) && l.node.Last.After(at)
+		return !l.node.IsUnplaced && l.node.First.Before(at) && l.node.Last.Sub(at) > connectTimeout
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/connection"
@@ -12,18 +13,27 @@ import (
 	"zlog/internal/model/process"
 )
 
-// unlinkedRouter returns an origin at the end of the missing route whose restart left it without links, or nil.
-func (q inquiry) unlinkedRouter() *origin {
-	last := q.lastFailure()
+// UnlinkingRestart returns the line about the start of a router, if the dials that found no route within a period have
+// that router at one end, and its restart left it without links. Otherwise it returns nil. The services of those dials
+// need not be known.
+func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
+	d := &Dial{}
+	for _, l := range n.orderedLogs {
+		d.failing = append(d.failing, generic.Filter(selectDials(l.observations, false, from, to),
+			func(o *observation) bool { return o.reason == "no-path" })...)
+	}
+	if len(d.failing) == 0 {
+		return nil
+	}
+	sortByTime(d.failing)
+	last := d.lastFailure()
 	for _, end := range []string{"to", "from"} {
-		id := q.decisive[len(q.decisive)-1].capture(end)
-		for _, l := range q.logsOfRouter(q.routers.Name(id)) {
+		for _, l := range n.logsOfRouter(n.routers.Name(last.capture(end))) {
 			if !last.isComparableWith(l) {
 				continue
 			}
-			if start := q.unlinkingStart(l, last.lastTime()); start != nil {
-				return &origin{step: "path", why: "no-links", proof: []*event.Match{start},
-					captures: map[string]string{"router": id, "started": q.timeOfDay(start)}}
+			if start := (inquiry{n, d}).unlinkingStart(l, last.lastTime()); start != nil {
+				return n.cite(start)
 			}
 		}
 	}
@@ -45,8 +55,14 @@ func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
 		return nil
 	}
 	workedSince := func(p Period) bool { return !p.IsFailing() && p.Last.After(current.From) && p.From.Before(at) }
-	if slices.ContainsFunc(q.Periods(q.Service), workedSince) {
-		return nil
+	services := map[string]bool{}
+	for _, o := range q.failing {
+		services[o.service] = true
+	}
+	for service := range services {
+		if slices.ContainsFunc(q.Periods(service), workedSince) {
+			return nil
+		}
 	}
 	isOnline := func(peer string) bool {
 		name := q.routers.Name(peer)

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/data/event/effect"
 )
 
-func TestOrigins_UnlinkedSinceRestart(t *testing.T) {
+func TestUnlinkingRestart(t *testing.T) {
 	type lines = []*event.Match
 	starts := func(line int, clock string) lines {
 		return lines{
@@ -30,19 +30,20 @@ func TestOrigins_UnlinkedSinceRestart(t *testing.T) {
 	toIt := fails("to r2", "08:01:00", "08:20:00")
 	for name, c := range map[string]struct {
 		lines lines
-		want  string
+		want  bool
 	}{
-		"the terminating router": {slices.Concat(restarted, toIt), "no-links"},
-		"the initiating router":  {slices.Concat(restarted, fails("from r2", "08:01:00", "08:20:00")), "no-links"},
-		"another router":         {slices.Concat(restarted, fails("to r3", "08:01:00", "08:20:00")), "no-path"},
-		"it has a new link":      {slices.Concat(restarted, link(5, "08:00:06", "up"), toIt), "no-path"},
-		"its link dials fail":    {slices.Concat(restarted, link(5, "08:05:00", "failed"), toIt), "no-path"},
-		"it never had a link":    {slices.Concat(starts(1, "07:00:00"), restart, toIt), "no-path"},
-		"it has only started":    {slices.Concat(restarted, fails("to r2", "08:00:10", "08:00:20")), "no-path"},
-		"dials failed before":    {slices.Concat(restarted, fails("to r2", "07:55:00", "08:01:00", "08:20:00")), "no-path"},
+		"the terminating router": {slices.Concat(restarted, toIt), true},
+		"the initiating router":  {slices.Concat(restarted, fails("from r2", "08:01:00", "08:20:00")), true},
+		"no service is known":    {slices.Concat(restarted, lines{failedDial("ctrl", 9, at("08:20:00"), "controller", "path no-path", "to r2")}), true},
+		"another router":         {slices.Concat(restarted, fails("to r3", "08:01:00", "08:20:00")), false},
+		"it has a new link":      {slices.Concat(restarted, link(5, "08:00:06", "up"), toIt), false},
+		"its link dials fail":    {slices.Concat(restarted, link(5, "08:05:00", "failed"), toIt), false},
+		"it never had a link":    {slices.Concat(starts(1, "07:00:00"), restart, toIt), false},
+		"it has only started":    {slices.Concat(restarted, fails("to r2", "08:00:10", "08:00:20")), false},
+		"dials failed before":    {slices.Concat(restarted, fails("to r2", "07:55:00", "08:01:00", "08:20:00")), false},
 	} {
-		if got := newNetwork(c.lines...).AnalyzeService("wiki").Why; got != c.want {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		if got := newNetwork(c.lines...).UnlinkingRestart(at("07:00:00"), at("09:00:00")) != nil; got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
 }

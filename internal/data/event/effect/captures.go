@@ -44,9 +44,9 @@ const stages = "intercept client-login client-session ingress-router controller 
 // reasons say why a dial failed at a stage. The diagnoses in pack/dial select dials by reason.
 const reasons = `bad-strategy host-barred host-left host-lost-router host-may-not host-not-logged-in
 	host-refused host-silent host-stopped internal-error key-unknown link-forgotten link-gone mfa misconfigured
-	name-unknown no-answer no-controller no-encryption no-host-config no-instance no-links no-path no-policy
+	name-unknown no-answer no-controller no-encryption no-host-config no-instance no-path no-policy
 	no-resources no-router no-session no-tunneling nobody-hosts not-allowed not-caught not-logged-in not-offered
-	not-permitted posture refused route-error route-timeout router-gone router-not-allowed router-stopped
+	not-permitted overlaps posture refused route-error route-timeout router-gone router-not-allowed router-stopped
 	routers-silent service-unknown stale-session unanswered unknown unreachable`
 
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
@@ -86,7 +86,7 @@ var captures = map[Effect][]Capture{
 		oneOf("anonymous", "yes"),
 		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
 		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),
-	DialName: append(anyValue("client egress ingress router router-host router-id server service-id"),
+	DialName: append(anyValue("addresses client egress ingress ports router router-host router-id server service-id"),
 		oneOf("self", "client router"),
 		oneOf("role", "client"),
 		oneOf("sees", "yes no"),

@@ -93,6 +93,8 @@ func (o onset) canFollow(c *change.Change) bool {
 	// An edit of the data model cannot cause a network error, or take a node down.
 	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !fromHistory(lead)
 	switch {
+	case g.Fault != nil && g.Fault.Trigger == c.Line: // the text of the fault describes it
+		return false
 	case c.IsLocal:
 		first, _ := o.Span(c.Line.Node)
 		hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
@@ -147,6 +149,46 @@ func canFollowLocalChange(g *group, involved inventory.Set) bool {
 	}
 	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !isClusterRule(lead.Of)
 	return isLocal && (!lead.Own || len(health.Attempts(lead.Lines)) >= 2)
+}
+
+// unlinkedSinceRestart asks whether dials find no route because a router has had no link since its restart. That router
+// becomes the place.
+func unlinkedSinceRestart(h *hypothesis) answer {
+	start := h.n.Dials.UnlinkingRestart(h.g.start, h.g.last)
+	if start == nil {
+		return answer{is: no}
+	}
+	h.Place, h.Trigger = inventory.NewSet(h.n.Inventory.Node(start.Node)), start
+	return yes.because(start, "%s had a link until it restarted, and none afterward", start.Node)
+}
+
+// beganToHost asks whether the node began to host a failing service just before the incident.
+func beganToHost(h *hypothesis) answer {
+	changes := h.n.changes().Between(h.g.start.Add(-lag), h.g.start.Add(event.Simultaneous))
+	return h.ofEach(func(node string) answer {
+		for _, c := range slices.Backward(changes) {
+			fails := h.g.Lead().Targets[h.n.Inventory.Find(inventory.Service, c.Service)]
+			if c.IsNewHost && !c.IsRoutine && c.Line.Node == node && fails {
+				h.Trigger = c.Line
+				return yes.because(c.Line, "%s had just begun to host %s", node, c.Service)
+			}
+		}
+		return answer{is: no}
+	})
+}
+
+// othersHost asks whether each failing service has another host, at which its dials kept succeeding. Those hosts become
+// the peers of the place.
+func othersHost(h *hypothesis) answer {
+	h.Others = inventory.Set{}
+	for _, service := range h.g.Lead().Targets.OfKind(inventory.Service).Sorted() {
+		hosts := service.Providers().OfKind(inventory.Tunneler).Without(h.Place)
+		if tally := h.n.Dials.Tally(service.Name, h.g.start, h.g.last); len(hosts) == 0 || tally.Dials <= tally.Failed {
+			return notObserved.because(nil, "no log shows that another host served %s", service.Name)
+		}
+		h.Others = inventory.Union(h.Others, hosts)
+	}
+	return yes.because(nil, "dials kept succeeding at %s", names(h.Others))
 }
 
 // concerns reports whether the line m names a node or a service of the incident, or names none at all.

@@ -277,15 +277,37 @@ func keptRunning(h *hypothesis) answer {
 	})
 }
 
+// wasRunning asks whether the node ran during the incident, by its own log or, if that does not show it, because a node
+// that reports no failure stayed connected to it. A process that exits closes its connections.
+func wasRunning(h *hypothesis) answer {
+	own := keptRunning(h)
+	from, to := h.middle()
+	if own.is != notObserved || len(h.Place) != 1 || !to.After(from) {
+		return own
+	}
+	target := h.Place.Sorted()[0]
+	for _, e := range h.peersOf(inventory.Union(h.Others, h.g.Lead().Observers)) {
+		isNew := h.n.History.NextConnect(e.Name, target.Name, from).After(from)
+		showsLoss := !h.n.HidesSuccesses(e.Name)
+		if showsLoss && !isNew && h.n.History.StayedConnected(e.Name, target.Name, from, event.Earlier(to, h.g.last)) {
+			return yes.because(nil, "%s stayed connected to %s", e.Name, target.Name)
+		}
+	}
+	return own
+}
+
 // fellSilent asks whether the node's log stops as the incident begins.
 func fellSilent(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
 		line := h.n.History.NextLine(node, h.g.start.Add(-event.Simultaneous))
 		end := h.n.History.EndOf(node)
+		endsWithin := end.Sub(h.g.start) > event.Nearby && end.Before(h.g.end())
 		switch {
 		case line != nil && line.At.Before(to):
 			return no.because(line, "%s kept logging", node)
+		case endsWithin && h.n.History.NextStart(node, h.g.start).IsZero():
+			return no.because(nil, "%s kept logging", node) // dials, which NextLine leaves out
 		case h.n.HidesSuccesses(node) || from.Sub(end) > lag || !to.After(from):
 			return notObserved.because(nil, "the log of %s does not show whether it was running", node)
 		}

@@ -3,8 +3,10 @@ package link
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -110,6 +112,50 @@ func displaced(h *hypothesis) *finding.Fault {
 	for _, f := range h.g.Members {
 		if f.Displaced && !fromHistory(h.g.Lead()) {
 			maps.Copy(fault.Place, f.Observers)
+		}
+	}
+	return fault
+}
+
+// misdated suspects the only node that logs the lead, if its log is dated more than 30 days from every other log.
+func misdated(h *hypothesis) *finding.Fault {
+	lead := h.g.Lead()
+	if len(lead.Observers) != 1 || h.located == nil || len(h.located.Edges) == 0 {
+		return nil
+	}
+	name := lead.Observers.Sorted()[0].Name
+	first, last := h.n.Span(name)
+	compared := false
+	for _, other := range h.n.History.Nodes {
+		if other.Name == name || !event.HasDate(other.First) || !event.HasDate(first) {
+			continue
+		}
+		if first.Sub(other.Last) <= maxLogAge && other.First.Sub(last) <= maxLogAge {
+			return nil
+		}
+		compared = true
+	}
+	if !compared {
+		return nil
+	}
+	return &finding.Fault{Place: lead.Observers, Others: lead.Targets, Edges: h.located.Edges, Outbound: true}
+}
+
+// maxLogAge is how far apart the dates of logs that were collected together can be, if their clocks are right.
+const maxLogAge = 30 * 24 * time.Hour
+
+// allRouters suspects every router that has a log, for a question that then finds the one at fault.
+func allRouters(h *hypothesis) *finding.Fault {
+	return &finding.Fault{Place: h.n.Inventory.Nodes().OfKind(inventory.Router)}
+}
+
+// failingHosts suspects the nodes that fail to connect to a backend server, if the incident begins there.
+func failingHosts(h *hypothesis) *finding.Fault {
+	lead := h.g.Lead()
+	fault := &finding.Fault{Place: inventory.Set{}}
+	for _, m := range lead.Lines {
+		if r := h.n.readings[m]; r != nil && r.layer == rules.BackendLayer && lead.Layer == rules.BackendLayer {
+			fault.Place.Add(h.n.Inventory.Node(m.Node))
 		}
 	}
 	return fault
