@@ -277,6 +277,7 @@ signatures:
       - do: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{serviceId|the service ID}"'
       - do: If the service was recreated, wait a minute for the client to refresh its service list.
+        assumes: just-began
       - do: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
       - do: If the policy advisor shows Bind as N for the router, restore its Bind policy.

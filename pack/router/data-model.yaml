@@ -176,6 +176,7 @@ signatures:
         confirmed-by: [syncStrategy, sync headers, legacy sync logic]
     steps:
       - do: Wait for the automatic retry to log `finished synchronizing api sessions`.
+        assumes: just-began
         command: "@log ziti-router | grep 'synchronizing api sessions' | tail -3"
         run-on: the router's host
       - do: If the sync never finishes, check the controller's load and the network path to it.

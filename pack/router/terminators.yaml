@@ -70,6 +70,7 @@ signatures:
         command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{.router}
         if: {text: [invalid service]}
       - do: Wait up to 3 minutes for the router to retry.
+        assumes: just-began
     see-also: >-
       The controller logs `responded with error` with the `routerId` and `terminatorId`. Before 2.1.0, the router
       logged nothing (openziti/ziti#4193).

@@ -210,6 +210,7 @@ signatures:
       - cause: If other clients report the same error, the router is overloaded or hung.
     steps:
       - do: Wait for the client to reconnect.
+        assumes: just-began
       - do: If this recurs at regular intervals, raise the idle timeout on the firewall.
       - do: If other clients are affected, read the router's log.
         command: '@log-recent ziti-router 1h'

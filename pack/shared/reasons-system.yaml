@@ -166,6 +166,7 @@ reasons:
         if: {text: [text file busy]}
     steps:
       - do: Wait a minute for any backup or antivirus scan to finish, then retry.
+        assumes: just-began
       - do: If the error persists, find the process that is using the file.
         command: sudo fuser -v {.path}
         run-on: '{.at|the affected host}'
