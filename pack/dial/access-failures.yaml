@@ -336,13 +336,13 @@ diagnoses:
     cause: A tunneler gives such a connection to only one service, so these dials were probably meant for {dial.other}.
     remedy:
       - do: Compare the intercept configs of {dial.service} and {dial.other}.
-        command: ziti edge list service configs {dial.service} -j
+        command: ziti edge list configs 'limit none' -j
       - do: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
         warning: if both services share one config, create a new one. An edit would change both.
       - do: If {dial.service} is the intended service, check that an identity hosts it.
         command: ziti edge policy-advisor services {dial.service} -q
     confirm:
-      - command: ziti edge list service configs {dial.other} -j
+      - command: ziti edge list configs 'limit none' -j
         expect: the same addresses and port ranges as in the intercept config of the other service
     alternatives:
       - cause: The overlap is intended, as during a migration, and the new service has no host yet.
