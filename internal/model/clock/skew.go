@@ -35,8 +35,8 @@ func (log *Log) findSkew(witnesses []*Log, entries map[*Log][]intake.Entry) Skew
 	return Skew{}
 }
 
-// lastSkew returns the last run of pairs with one difference that is no time zone. The run must last for a minute, which
-// rules out entries that were replayed in a burst.
+// lastSkew returns the last run of pairs with one difference that is no time zone. The run must last for a minute,
+// which rules out entries that were replayed in a burst.
 func lastSkew(pairs []eventPair) Skew {
 	for end := len(pairs); end > 0; {
 		last := pairs[end-1]
