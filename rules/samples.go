@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -138,10 +139,7 @@ func describeField(field, v string, has bool) string {
 	if !has {
 		return "the line has no " + field
 	}
-	if len(v) > 120 {
-		v = strings.ToValidUTF8(v[:120], "") + "…"
-	}
-	return fmt.Sprintf("it is %q", v)
+	return fmt.Sprintf("it is %q", textutil.ClipBytes(v, 120))
 }
 
 // similarity returns roughly the fraction of the condition's words that occur in v. It is always less than 1.

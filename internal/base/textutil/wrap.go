@@ -59,6 +59,17 @@ func Clip(s string, width int) string {
 	return Truncate(s, max(width, 1), "…")
 }
 
+// ClipMark ends a text that ClipBytes has shortened. Redaction and the check of a bundle recognize it.
+const ClipMark = " …"
+
+// ClipBytes returns s, or at most its first n bytes followed by ClipMark. It never splits a character.
+func ClipBytes(s string, n int) string {
+	if len(s) <= n {
+		return s
+	}
+	return strings.ToValidUTF8(s[:n], "") + ClipMark
+}
+
 // ClipLeft shortens s to at most width cells, replacing its beginning with an ellipsis. It suits paths.
 func ClipLeft(s string, width int) string {
 	if Width(s) <= width {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"zlog/internal/base/textutil"
 )
 
 // LongLineNotice returns the text that replaces a line of n bytes that is too long to redact.
@@ -24,20 +26,17 @@ func (s *Stream) OmitLongLine(head []byte, n int) []byte {
 	return []byte(LongLineNotice(n))
 }
 
-// clipMarker is the suffix that package rules adds to a truncated record.
-const clipMarker = " …"
-
 // redactClipped redacts a record that may have been truncated. It first removes any trailing text that could be the
 // start of a known value, or part of a secret's unterminated object or array.
 func (r *Redactor) redactClipped(s string) string {
-	s, cut := strings.CutSuffix(s, clipMarker)
+	s, cut := strings.CutSuffix(s, textutil.ClipMark)
 	if !cut {
 		return r.RedactText(s)
 	}
 	s = s[:r.unterminatedSecretStart(s)]
 	s = s[:strings.LastIndexAny(s, " \t\n\"',;")+1]
 	s = s[:r.partialValueStart(s)]
-	return strings.TrimRight(r.RedactText(s), " ") + clipMarker
+	return strings.TrimRight(r.RedactText(s), " ") + textutil.ClipMark
 }
 
 // unterminatedSecretStart returns the offset in s of a secret's value that is an unterminated object or array, or

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -45,7 +46,7 @@ func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 		}
 		r.RewoundStream("x").Learn([]byte(p.line))
 		for at := range p.line {
-			res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{{Text: p.line[:at] + clipMarker}}}}}
+			res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{{Text: p.line[:at] + textutil.ClipMark}}}}}
 			r.RedactResult(res)
 			got := res.Diagnoses[0].Evidence[0].Text
 			for _, f := range p.find {
@@ -53,7 +54,7 @@ func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 					t.Fatalf("%s\ncut at %d, %q leaked: %s", p.line, at, head, got)
 				}
 			}
-			if !strings.HasSuffix(got, clipMarker) {
+			if !strings.HasSuffix(got, textutil.ClipMark) {
 				t.Fatalf("cut at %d, the clip marker is missing: %s", at, got)
 			}
 		}

@@ -22,6 +22,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -386,11 +387,7 @@ func sanitize(s string) string {
 		}
 		return r
 	}, s)
-	s = strings.Join(strings.Fields(s), " ")
-	if len(s) > 300 {
-		s = strings.ToValidUTF8(s[:300], "") + " …"
-	}
-	return s
+	return textutil.ClipBytes(strings.Join(strings.Fields(s), " "), 300)
 }
 
 // setTenant adds the tenant headers to r: the account and project (0 by default) for VictoriaLogs, or the organization
