@@ -78,3 +78,16 @@ func TestTUI_DialPathEndsAtTheFault(t *testing.T) {
 		t.Error(s.text())
 	}
 }
+
+func TestTUI_SmallScreenHasTheFirstStep(t *testing.T) {
+	t.Parallel()
+	s, _, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "site-uplink-down"))
+	s.resize(80, 24)
+	if command := last.Result.Diagnoses[0].Remediation[0].Command; command == "" || !strings.Contains(s.text(), command) {
+		t.Errorf("the first screen lacks the command %q:\n%s", command, s.text())
+	}
+	first := s.text()
+	if s.press("R", "q"); s.text() != first {
+		t.Errorf("q does not close the reasoning:\n%s", s.text())
+	}
+}

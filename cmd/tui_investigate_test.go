@@ -34,7 +34,7 @@ func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 		{"the whole day", []string{"C", "right", "right"}, `What changed, 13 Sep 00:00:00`},
 		{"the picker", []string{"a", "jnk"}, `service +jenkins`},
 		{"a service", []string{"a", "jenkins", "enter"}, `Incident: Dials to jenkins fail`},
-		{"a service's errors", []string{"f", "jenkins error", "enter", "g"}, `er-brno +failure`},
+		{"a service's errors", []string{"f", "jenkins error", "enter", "g"}, `er-brno .*\(rejected by application`},
 		{"a router", []string{"a", "er-brno", "enter"}, `── router er-brno`},
 		{"a brief failure", []string{"a", "dalia", "enter", "12 Sep 17:43"}, `(?s)1 dial failed: .*refused`},
 		{"a user without a log", []string{"a", "user-035", "enter"}, `18:08:38 ✘ .*: jenkins`},

@@ -21,7 +21,8 @@ import (
 func (d *tuiDriver) text() string { return ansi.Strip(d.m.View()) }
 
 // For every fixture with a problem, an 80x24 screen must show the headline, the lanes, the selected key evidence and
-// the first step. Enter must show that line with up to four lines of context above it.
+// the first step. Enter must show that line with up to four lines of context above it. In the few cases that leave no
+// room, the lanes give way to the whole step, and the evidence may follow it.
 func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
@@ -29,6 +30,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	crowded := map[string]bool{"all-moved-v2.0.3": true, "standalone-is-added-v1.5.4": true}
 	seen := 0
 	for _, dir := range dirs {
 		_, l, last := loadTUI(t, false, nil, dir)
@@ -39,16 +41,25 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 		s := newTUIDriver(t, l, last, tui.Options{})
 		s.resize(80, 24)
 		got := s.text()
-		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^ 1  \w`} {
+		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^[ ▌]1  \w`} {
 			if !regexp.MustCompile(want).MatchString(got) {
 				t.Errorf("%s: %s is not on the first screen:\n%s", dir, want, got)
 			}
 		}
-		if len(last.Result.Timeline.Lanes) > 0 && last.Result.Timeline.To.Sub(last.Result.Timeline.From.Time) > time.Second &&
+		if crowded[filepath.Base(dir)] {
+			step := last.Result.Diagnoses[0].Remediation[0]
+			if words := strings.Fields(step.Do + " " + step.Danger + " " + step.Command); !strings.Contains(got, words[len(words)-1]) {
+				t.Errorf("%s: the end of the first step is not on the first screen:\n%s", dir, got)
+			}
+		} else if len(last.Result.Timeline.Lanes) > 0 && last.Result.Timeline.To.Sub(last.Result.Timeline.From.Time) > time.Second &&
 			!regexp.MustCompile(`(?m)^ \S+ +(\(\S+ +)?[│━≈█╳┅]{15}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)
 		}
-		s.press("enter")
+		if strings.Contains(got, "▌1  ") { // Enter would copy the step
+			s.press("2")
+		} else {
+			s.press("enter")
+		}
 		rows := strings.Split(s.text(), "\n")
 		first := slices.IndexFunc(rows, regexp.MustCompile(`^[▌ ]\d\d:\d\d:\d\d|^[▌ ] {12}`).MatchString)
 		at := slices.IndexFunc(rows, func(r string) bool { return strings.HasPrefix(r, "▌") })

@@ -11,8 +11,29 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// build regenerates the page's items for width w.
+// An answerLayout says what the Answer page gives up so that its first screen has the first step.
+type answerLayout struct {
+	hidesLanes bool // the time strip has only its histogram
+	stepsFirst bool // the steps follow the cause, and precede the impact and the evidence
+}
+
+// answerLayouts is in order of preference.
+var answerLayouts = []answerLayout{{}, {hidesLanes: true}, {hidesLanes: true, stepsFirst: true}}
+
+// build regenerates the page's items for width w, in the first layout that shows the first step. If none does, it uses
+// the first.
 func (p *answerPage) build(m *Model, w int) {
+	for _, p.layout = range answerLayouts {
+		if p.layOut(m, w) {
+			return
+		}
+	}
+	p.layout = answerLayouts[0]
+	p.layOut(m, w)
+}
+
+// layOut regenerates the page's items, and reports whether the first screen has the first step, if there is one.
+func (p *answerPage) layOut(m *Model, w int) (showsStep bool) {
 	p.items, p.finding, p.laterIncident, p.bestEvidenceKey = nil, nil, nil, ""
 	list := m.incidents()
 	i := list.index(p.chosen)
@@ -42,6 +63,7 @@ func (p *answerPage) build(m *Model, w int) {
 		b.addFinding(root)
 	}
 	b.addOtherFindings(m.overallSummary(), list.all[list.count:])
+	return !b.hidesStep
 }
 
 // answerBuilder lays out the items of the Answer page for one width.
@@ -49,6 +71,9 @@ type answerBuilder struct {
 	page *answerPage
 	m    *Model
 	w    int
+
+	unfoldedLines int  // the number of lines that only the user's unfolding has added
+	hidesStep     bool // the first step is not on the first screen until something is unfolded
 }
 
 func (b *answerBuilder) add(u answerItem) { b.page.items = append(b.page.items, u) }
@@ -96,19 +121,24 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	d := root.incident.Finding
 	a := summary.ForFinding(b.m.result, d)
 	if root.finding == d {
-		b.addExplanation(root.incident, a)
+		b.addCause(root.incident, a)
 	} else { // the explanation describes only the reported occurrence
 		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
 	}
-	b.addCaveats()
-	b.addBlankLine()
-	b.addChain(root, b.m.h-b.m.stripHeight()-b.lineCount()-b.reservedLines(d))
-	b.addBlankLine()
-	for _, s := range summary.Actions(b.m.result, d) {
-		if s.Kind == summary.KindSteps && root.finding != d { // they have the times and names of the reported one
-			s.Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
-		}
-		b.addSections(d.ID, s)
+	if b.page.layout.stepsFirst {
+		b.addCaveats()
+		b.addActions(root, a)
+	}
+	if root.finding == d {
+		b.addImpact(d, a)
+	}
+	if b.page.layout.stepsFirst {
+		b.addChain(root, b.m.h)
+	} else {
+		b.addCaveats()
+		b.addBlankLine()
+		b.addChain(root, b.roomBeforeStep(d))
+		b.addActions(root, a)
 	}
 	if root.finding == d && b.m.h < minHeightForMembers && a.Members != nil {
 		b.addHeading(a.Members.Title, "")
@@ -120,25 +150,43 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	b.addDetails(d)
 }
 
-// addExplanation adds the status, cause, impact and dial path of in, whose summary is a.
-func (b *answerBuilder) addExplanation(in *incident, a *summary.Answer) {
-	labeled := func(label, text string) {
-		var u answerItem
-		b.appendWrapped(&u, label+"  ", text, b.m.styles.bold.Render)
-		b.add(u)
+// addActions adds the steps of the incident that root leads, whose summary is a.
+func (b *answerBuilder) addActions(root *chainLink, a *summary.Answer) {
+	d := root.incident.Finding
+	b.hidesStep = len(d.Remediation) > 0 && b.roomBeforeStep(d) < 0
+	b.addBlankLine()
+	for _, s := range summary.Actions(b.m.result, d) {
+		if s.Kind == summary.KindSteps && root.finding != d { // they have the times and names of the reported one
+			s.Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+		}
+		b.addSections(d.ID, s)
 	}
+}
+
+func (b *answerBuilder) addLabeled(label, text string) {
+	var u answerItem
+	b.appendWrapped(&u, label+"  ", text, b.m.styles.bold.Render)
+	b.add(u)
+}
+
+// addCause adds the status and the cause of in, whose summary is a.
+func (b *answerBuilder) addCause(in *incident, a *summary.Answer) {
 	if !b.m.headlineShows(a.Headline) || !b.m.headlineShows(afterSeparator(a.Subtitle, " · ")) {
 		b.addText(b.m.styles.dim.Render, a.Subtitle)
 	}
 	if in.cause != nil {
-		labeled("Caused by", summary.Title(in.cause.Finding))
+		b.addLabeled("Caused by", summary.Title(in.cause.Finding))
 	}
 	b.addText(b.m.styles.plain.Render, a.Cause)
-	labeled("Impact", a.Impact)
+}
+
+// addImpact adds the impact, members, dial path and phases of d, whose summary is a.
+func (b *answerBuilder) addImpact(d *diagnosis.Diagnosis, a *summary.Answer) {
+	b.addLabeled("Impact", a.Impact)
 	if b.m.h >= minHeightForMembers {
 		b.addMembers(a.Members)
 	}
-	if dial := in.Finding.Dial; dial != nil {
+	if dial := d.Dial; dial != nil {
 		b.addBlankLine()
 		b.addDialPath(dial.Path, "")
 	}
@@ -176,13 +224,15 @@ func (b *answerBuilder) addMembers(list *summary.MemberList) {
 	}
 }
 
-// reservedLines returns the number of lines that the frame and the start of d's first step need on the first screen.
-func (b *answerBuilder) reservedLines(d *diagnosis.Diagnosis) int {
+// roomBeforeStep returns the number of lines that can still be added before the first step of d leaves the first
+// screen. Unfolded rows do not count, so that unfolding never changes the layout.
+func (b *answerBuilder) roomBeforeStep(d *diagnosis.Diagnosis) int {
 	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
+	frame += b.m.stripHeight(!b.page.layout.hidesLanes)
 	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
 	trial.addBlankLine()
 	trial.addSections("", summary.StepList("", d.Remediation[:min(len(d.Remediation), 1)])...)
-	return frame + min(trial.lineCount(), max(b.m.h/3-6, 2))
+	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)
 }
 
 // addDialPath adds the hops of a failing dial after indent, wrapping only between hops.

@@ -38,8 +38,10 @@ func (b *answerBuilder) addChain(root *chainLink, height int) {
 			break
 		}
 	}
+	folded := b.lineCount() + c.lineCount()
 	c.answerBuilder = b
 	c.build()
+	b.unfoldedLines += b.lineCount() - folded
 }
 
 func (c *chainBuilder) build() {

@@ -61,6 +61,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		b.add(u)
 	}
 	if folds {
+		b.unfoldedLines += to - from - rows
 		label := "Show fewer incidents"
 		if to-from < len(found) {
 			label = textutil.Count(len(found)-rows, "more incident", "more incidents")

@@ -18,6 +18,7 @@ type answerPage struct {
 	cur             int // index into items
 	chosen          incidentKey
 	showAllEvidence bool
+	layout          answerLayout
 	unfolded        map[string]bool      // by item key, the rows that the user has unfolded or folded
 	lanes           []rankedLane         // ordered for the chosen incident
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
@@ -88,11 +89,12 @@ func (p *answerPage) sync(m *Model) {
 	}
 	first, had := p.items == nil, p.finding != nil
 	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
+	layout := p.layout
 	p.build(m, max(p.w, minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
 	p.cur = slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == was })
-	if p.cur < 0 || first || !had && (p.finding != nil || justLoaded) {
+	if p.cur < 0 || first || p.atInitialCursor && p.layout != layout || !had && (p.finding != nil || justLoaded) {
 		p.selectBestEvidence(m)
 		p.atInitialCursor = true
 	}
@@ -108,6 +110,7 @@ func (p *answerPage) selectBestEvidence(m *Model) {
 	}); i >= 0 {
 		p.cur = i
 	}
+	firstRow := p.cur
 	isBest := func(u answerItem) bool { return u.key != "" && u.key == p.bestEvidenceKey }
 	if i := slices.IndexFunc(p.items, isBest); i >= 0 {
 		p.cur = i
@@ -118,6 +121,9 @@ func (p *answerPage) selectBestEvidence(m *Model) {
 		return
 	}
 	p.shareCursorWithPages(m)
+	if p.layout.stepsFirst { // the other pages open at the evidence, but this one must not scroll to it
+		p.cur = firstRow
+	}
 }
 
 // shareCursorWithPages shares the line and time under the cursor with the other pages.
@@ -196,10 +202,10 @@ func (p *answerPage) draw(m *Model, w, h int) []string {
 	if m.resultVersion == 0 {
 		return m.loadingMessage(w)
 	}
-	if w < 140 {
+	if answerWidth(w) == w {
 		return p.drawItems(m, w, h)
 	}
-	side := min(w/3, 80)
+	side := w - answerWidth(w) - 3
 	left := p.drawItems(m, w-side-3, h)
 	var right []string
 	if u := p.currentItem(); u != nil {
@@ -208,6 +214,14 @@ func (p *answerPage) draw(m *Model, w, h int) []string {
 		}
 	}
 	return m.joinColumns(left, w-side-3, right, side, h)
+}
+
+// answerWidth returns the width of the items on a screen of w cells.
+func answerWidth(w int) int {
+	if w < 140 {
+		return w
+	}
+	return w - min(w/3, 80) - 3
 }
 
 func (p *answerPage) drawItems(m *Model, w, h int) []string {

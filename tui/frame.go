@@ -47,11 +47,12 @@ func (m *Model) View() string {
 
 func (m *Model) frame() []string {
 	if m.view == viewAnswer {
-		m.answer.sync(m) // the time strip depends on the chosen incident
+		m.answer.w = answerWidth(m.w)
+		m.answer.sync(m) // the time strip depends on the chosen incident and the layout
 	}
 	lines := m.headlineRows()
 	lines = append(lines, m.tabs(len(lines)))
-	fillsPage := m.prompt != nil && (m.prompt.kind == promptList || m.prompt.kind == promptHelp)
+	fillsPage := m.prompt != nil && m.prompt.fillsPage()
 	if m.compare == nil && !fillsPage {
 		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}

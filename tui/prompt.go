@@ -123,7 +123,7 @@ var promptMoveKeys = map[string]int{
 // handleKey handles a key while the prompt is open.
 func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	key, was := k.String(), p.input.Value()
-	if was == "" && (key == "backspace" || p.kind == promptHelp && (key == "?" || key == "q")) {
+	if was == "" && (key == "backspace" || p.fillsPage() && key == "q" || p.kind == promptHelp && key == "?") {
 		key = "esc"
 	}
 	switch {
@@ -149,6 +149,9 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	}
 	return p.refreshSuggestions(m)
 }
+
+// fillsPage reports whether the prompt is a page to read, rather than a question.
+func (p *prompt) fillsPage() bool { return p.kind == promptList || p.kind == promptHelp }
 
 func (p *prompt) step(d int) { p.cur = max(p.minCursor(), min(p.cur+d, len(p.items)-1)) }
 

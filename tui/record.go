@@ -3,13 +3,13 @@ package tui
 import (
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/report/summary"
 )
 
 // errorFields lists the fields that hold the reason for a failure.
@@ -38,8 +38,8 @@ func qualifiedMessage(e *event.Event) string {
 	return sanitize(path.Base(e.Func) + ": " + e.Msg)
 }
 
-// fitMessage formats a record for a row of w cells. A failure that is too long gives up its other fields and then its
-// middle, because the end of an error chain names the cause. Any other record loses its end.
+// fitMessage formats a record for a row of w cells. A failure that is too long gives up its other fields, and then the
+// first links of its error chain, because the last name the cause. Any other record loses its end.
 func (m *Model) fitMessage(e *event.Event, w int) string {
 	text := qualifiedMessage(e)
 	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
@@ -51,9 +51,29 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 	if width(text) <= w || w < minWrapWidth || i < 0 && e.Level < event.LevelWarning {
 		return truncate(m.formatMessage(e), w)
 	}
-	// FitQuote keeps three quarters of the width that it is given, and adds an ellipsis.
-	return truncate(summary.FitQuote(text, "", min((w-3)*4/3, width(text)-1)), w)
+	return fitErrorChain(text, w)
 }
+
+// chainSeparator matches what precedes the next error in a chain.
+var chainSeparator = regexp.MustCompile(`: |\b(?:` + strings.Join(errorFields, "|") + `)=`)
+
+// fitErrorChain returns one unbroken part of a chain of errors, in w cells. It never leaves out words in the middle,
+// which could reverse the meaning. If the errors that fit are too short to stand alone, the one before them loses its
+// end instead.
+func fitErrorChain(text string, w int) string {
+	shown := text
+	for _, at := range chainSeparator.FindAllStringIndex(text, maxChainErrors) {
+		rest := "… " + strings.TrimLeft(text[at[1]:], " ")
+		if width(shown) <= w || width(rest) < w/3 {
+			break
+		}
+		shown = rest
+	}
+	return truncate(shown, w)
+}
+
+// maxChainErrors bounds the work on a very long line.
+const maxChainErrors = 32
 
 func truncateBytes(s string, n int) string {
 	if len(s) <= n {

@@ -200,3 +200,22 @@ func (r *blockingReader) Read(b []byte) (int, error) {
 	r.left = r.left[n:]
 	return n, nil
 }
+
+func TestFitErrorChain_NeverCutsTheMiddle(t *testing.T) {
+	const chain = "tunnel failed  error=unable to dial service 'wiki' (dial failed: service wiki has no online terminators)"
+	for _, c := range []struct {
+		text  string
+		width int
+		want  string
+	}{
+		{chain, 90, "… unable to dial service 'wiki' (dial failed: service wiki has no online terminators)"},
+		{chain, 50, "… service wiki has no online terminators)"},
+		{chain, 30, "… service wiki has no online …"},
+		{"heartbeat not received in time, closing the control channel", 30, "heartbeat not received in tim…"},
+		{"could not read the hello message of the peer: EOF", 30, "could not read the hello mess…"},
+	} {
+		if got := fitErrorChain(c.text, c.width); got != c.want {
+			t.Errorf("in %d cells: got %q, want %q", c.width, got, c.want)
+		}
+	}
+}

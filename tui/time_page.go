@@ -264,18 +264,29 @@ func (m *Model) nodeStateTable(w, h int) []string {
 		nw = max(nw, min(width(sanitize(all[i].Node)), 16))
 	}
 	out := []string{m.heading("Nodes at "+m.cursorTimeText(), "", w)}
-	roleWidth := 0
+	roles, roleWidth := make([]string, len(all)), 0
 	for i := range all {
-		roleWidth = max(roleWidth, width(roleText(&all[i])))
+		roles[i] = m.tableRole(&all[i])
+		roleWidth = max(roleWidth, width(roles[i]))
 	}
 	for i := range all {
 		s := &all[i]
 		lead := " " + m.styles.stateStyle(s.Role)(m.symbols.stateSymbol(s.Role)) + " " +
 			m.renderInNodeColor(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
 		facts := sanitize(strings.Join(stateFacts(s), " "+m.symbols.dot+" "))
-		out = append(out, truncate(lead+fitWidth(roleText(s), roleWidth)+"  "+facts, w))
+		out = append(out, truncate(lead+fitWidth(roles[i], roleWidth)+"  "+facts, w))
 	}
 	return out
+}
+
+// tableRole is like roleText, but calls a node degraded if its lane does.
+func (m *Model) tableRole(s *diagnosis.State) string {
+	for _, l := range m.answer.lanes {
+		if l.Node == s.Node && laneRole(s, l.Links, narrowRoleWidth) == degraded {
+			return degraded
+		}
+	}
+	return roleText(s)
 }
 
 // roleText returns a node's role, with its Raft term if that is known.

@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report"
 	"zlog/internal/report/summary"
 )
 
@@ -71,13 +72,16 @@ func (s *timeStrip) updateWidthAndRange(m *Model) {
 // laneLabelWidth returns the width of the label column.
 func (m *Model) laneLabelWidth() int { return max(m.nodeWidth(), len("incident")) }
 
+// narrowRoleWidth has room for the longest name of a role, without a term or a count.
+const narrowRoleWidth = len("crash loop") + 1
+
 // roleWidth returns the width of the column that shows each node's role.
 func (m *Model) roleWidth() int {
 	switch {
 	case m.w >= 100:
 		return 20
 	case m.w >= 72:
-		return 10
+		return narrowRoleWidth
 	}
 	return 0
 }
@@ -125,11 +129,14 @@ func (s *timeStrip) columnMiddle(col int) time.Time {
 	return s.columnStart(col).Add(s.columnStart(col+1).Sub(s.columnStart(col)) / 2)
 }
 
-// stripHeight returns the number of rows that the time strip takes on the Answer page.
-func (m *Model) stripHeight() int {
+// stripHeight returns the number of rows that the time strip takes on the Answer page, with or without its lanes.
+func (m *Model) stripHeight(withLanes bool) int {
 	n := len(m.visibleLanes())
 	if n == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
 		return 0
+	}
+	if !withLanes {
+		n = 0
 	}
 	if m.h >= minIncidentRowHeight && m.incidents().count > 0 {
 		n++
@@ -137,16 +144,21 @@ func (m *Model) stripHeight() int {
 	return n + 2 // the histogram and the axis
 }
 
+// hidesLanes reports whether the current page needs the rows that the lanes would take.
+func (m *Model) hidesLanes() bool {
+	return m.isLogCramped() || m.view == viewAnswer && m.answer.layout.hidesLanes
+}
+
 // minIncidentRowHeight is the screen height from which the incident row is on every page.
 const minIncidentRowHeight = 28
 
 // drawStrip renders the lanes, the histogram and the time axis from row y. It returns nil if there is no time range.
 func (m *Model) drawStrip(w, y int) []string {
-	if m.stripHeight() == 0 {
+	if m.stripHeight(true) == 0 {
 		return nil
 	}
 	lanes := m.visibleLanes()
-	if m.isLogCramped() {
+	if m.hidesLanes() {
 		lanes = nil
 	}
 	s := &m.strip
@@ -197,10 +209,12 @@ func isRestarting(l *diagnosis.Lane, at time.Time) bool {
 	})
 }
 
+// degraded is the role of a node that is running with a connection down.
+const degraded = "degraded"
+
 // laneRole describes a node's state beside its lane, in a column of w cells. Like the lane, whose lost connections are
 // in cuts, it leaves out a connection that is down only because the peer has failed.
 func laneRole(s *diagnosis.State, cuts []diagnosis.DownLink, w int) string {
-	const narrow = 10
 	down := 0
 	for _, l := range s.Links {
 		drawn := func(k diagnosis.DownLink) bool {
@@ -211,11 +225,11 @@ func laneRole(s *diagnosis.State, cuts []diagnosis.DownLink, w int) string {
 		}
 	}
 	switch {
-	case down > 0 && w > narrow:
+	case down > 0 && w > narrowRoleWidth:
 		return plural(down, "connection") + " down"
 	case down > 0:
-		return "degraded"
-	case w > narrow:
+		return degraded
+	case w > narrowRoleWidth:
 		return roleText(s)
 	}
 	return s.RoleName()
@@ -305,7 +319,11 @@ func (s *timeStrip) drawHistogram(m *Model, nw, here int) string {
 
 // drawAxis renders the time labels below the lanes, between the number of hidden lanes and the cursor time.
 func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
-	layout, step := "15:04:05", 20
+	const labelColumns = 12 // at least, from one label to the next
+	layout, step := "15:04:05", report.RoundInterval(s.columnStart(labelColumns).Sub(s.from))
+	if step >= time.Minute {
+		layout = "15:04"
+	}
 	if s.to.Sub(s.from) > 36*time.Hour {
 		layout = "2 Jan 15:04"
 	}
@@ -317,15 +335,13 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 		at = "at " + m.cursorTimeText()
 	}
 	cells := []byte(strings.Repeat(" ", w+24))
-	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 && !m.isLogCramped() {
+	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 && !m.hidesLanes() {
 		copy(cells[1:nw+1], fmt.Sprintf("+%d more", n))
 	}
 	room := w - 2 - len(at)
-	last := ""
-	for c := 0; c < s.cols; c += step {
-		if text := s.columnStart(c).UTC().Format(layout); nw+2+c+len(text) < room && text != last {
-			copy(cells[nw+2+c:], text)
-			last = text
+	for t := s.from.Add(-1).Truncate(step).Add(step); s.column(t) >= 0; t = t.Add(step) {
+		if x, text := nw+2+s.column(t), t.UTC().Format(layout); x+len(text) < room {
+			copy(cells[x:], text)
 		}
 	}
 	if room > 0 {

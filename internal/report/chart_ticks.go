@@ -76,7 +76,11 @@ func (c *chart) addFold(before, after axisSegment) {
 
 // tickStep returns the smallest round interval that spans at least the given number of pixels in s.
 func tickStep(s axisSegment, pixels float64) time.Duration {
-	minStep := time.Duration(float64(s.to.Sub(s.from)) * pixels / (s.right - s.left))
+	return RoundInterval(time.Duration(float64(s.to.Sub(s.from)) * pixels / (s.right - s.left)))
+}
+
+// RoundInterval returns the smallest interval between the labels of a time axis that is at least minStep.
+func RoundInterval(minStep time.Duration) time.Duration {
 	for _, d := range []time.Duration{time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 15 * time.Second,
 		30 * time.Second, time.Minute,
 		2 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute, time.Hour,

@@ -174,8 +174,11 @@ func (h htmlPage) CountsLines() bool {
 func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 	for i, row := range a.Rows {
 		class, mark := statusClassAndSymbol(row.Status)
-		h.Rows = append(h.Rows,
-			pageRow{row, class, mark, anchorOf(r, row.Finding), i + 1, summary.ImpactStatement(row.Finding)})
+		impact := summary.ImpactStatement(row.Finding)
+		if row.Finding == a.Finding { // its impact follows the list
+			impact = ""
+		}
+		h.Rows = append(h.Rows, pageRow{row, class, mark, anchorOf(r, row.Finding), i + 1, impact})
 	}
 	h.RowsImpact = a.ImpactOfAll(r)
 }
