@@ -63,15 +63,14 @@ func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
 		}
 	}
 	out, _, _ := zlog(t, log.String(), "report", "-", "-o", "brief")
-	incident, background, _ := strings.Cut(out, "### Background")
 	for _, want := range []string{"circuit exceeds idle threshold", "- aB3dE9fGh1: service"} {
-		if !strings.Contains(incident, want) {
+		if !strings.Contains(out, want) {
 			t.Errorf("%q is not part of the incident:\n%s", want, out)
 		}
 	}
 	for _, noise := range []string{"handshake failed", "unable to forward payload"} {
-		if strings.Count(background, noise) != 1 || strings.Contains(incident, noise) {
-			t.Errorf("%q must appear once, as background:\n%s", noise, out)
+		if strings.Contains(out, noise) {
+			t.Errorf("%q is as frequent without the incident, and must be left out:\n%s", noise, out)
 		}
 	}
 }
@@ -107,4 +106,18 @@ func inContext(brief, text string) (n int) {
 		}
 	}
 	return n
+}
+
+func TestBrief_OpensWithWhatHappenedWhatWorkedAndTheSteps(t *testing.T) {
+	t.Parallel()
+	out, _, _ := zlog(t, "", "report", filepath.Join(networkFixtures, "backend-stopped"), "-o", "brief", "--level", "off")
+	sections := strings.Split(out, "\n### ")[1:]
+	for i, want := range []string{"What happened\n", "What kept working\n", "Next steps"} {
+		if !strings.HasPrefix(sections[i], want) {
+			t.Fatalf("section %d does not begin with %q:\n%s", i+1, want, out)
+		}
+	}
+	if !strings.Contains(sections[1], "Dials to fileshare and grafana succeeded") {
+		t.Errorf("these are not the services that worked:\n%s", sections[1])
+	}
 }

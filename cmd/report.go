@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/base/timespec"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
@@ -121,8 +122,9 @@ func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[
 		case o.file == "":
 			err = e.writeStdout(b.Bytes())
 		default:
-			note := " (redaction: " + r.Redaction.Mode + ")"
-			err = e.confirmWritten(o.file, note, fileio.WritePrivate(o.file, &b))
+			if err = fileio.WritePrivate(o.file, &b); err == nil && !e.quiet {
+				fmt.Fprintf(e.err, "Wrote %s (redaction: %s)\n", textutil.Escape(o.file), r.Redaction.Mode)
+			}
 		}
 		if err != nil {
 			return err

@@ -19,7 +19,7 @@ func rulesCommand(e *env) *cobra.Command {
 		Use:   "rules",
 		Short: "List, test and write diagnostic rules",
 		Long: `zlog's rules are written in YAML. A signature matches one log line, a diagnosis correlates several, and a
-recipe is a procedure that their steps can share. To write your own, see docs/first-rule.md.`,
+recipe is a procedure that their steps can share. To write your own, start with zlog rules new.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}

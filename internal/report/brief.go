@@ -31,11 +31,11 @@ type Brief struct {
 	Unexplained []diagnosis.Unknown // warnings, errors and plain text that no rule matches
 	Changes     []diagnosis.Unknown // routine messages that first appeared shortly before the incident
 	Recognized  []diagnosis.Unknown // warnings and errors that a rule matches
-	Routine     []diagnosis.Unknown // warnings and errors that are about as frequent without the incident
 	Restarts    []diagnosis.Moment  // the last exits and starts of each node
 	Entities    []diagnosis.Entity  // those involved in a problem
+	Working     []string            // the services whose dials succeeded throughout the leading incident
 
-	UnexplainedTypes, RecognizedTypes, RoutineTypes int // totals, of which the lists may be a part
+	UnexplainedTypes, RecognizedTypes int // totals, of which the lists may be a part
 }
 
 // briefSection is a heading with items in order of importance.
@@ -54,21 +54,23 @@ func (b *Brief) Write(w io.Writer, size int) error {
 	a := summary.ForResult(r)
 	q := &briefRecordFormatter{cite: summary.NewCiter(r), contexts: b.Contexts, quoted: map[string]bool{}}
 	clues := q.clues(a.Finding)
-	findings := q.findings(r, a)
+	findings, minor := q.findings(r, a)
 	sections := []*briefSection{
-		{heading: "Clues", fenced: true, percent: 10, items: clues},
-		{heading: "Findings", percent: 32, items: findings},
-		{heading: "Involved", percent: 6, items: briefEntities(b.Entities)},
-		{heading: "Nodes with logs", percent: 10, items: briefNodes(r, b.Restarts, q.cite.Clock)},
-		{heading: "Messages that zlog cannot explain", fenced: true, percent: 16, total: b.UnexplainedTypes,
+		{heading: summary.TurnsTitle, percent: 10, items: briefCourse(r, a, q.cite)},
+		{heading: "What kept working", percent: 3, items: briefWorking(a.Finding, b.Working)},
+		briefSteps(a),
+		{heading: "Clues", fenced: true, percent: 6, items: clues},
+		{heading: "Findings", percent: 28, items: findings},
+		{heading: "Consequences and other events", percent: 5, items: minor},
+		{heading: "Involved", percent: 4, items: briefEntities(b.Entities)},
+		{heading: "Nodes with logs", percent: 6, items: briefNodes(r, b.Restarts, q.cite.Clock)},
+		{heading: "Messages that zlog cannot explain", fenced: true, percent: 10, total: b.UnexplainedTypes,
 			items: q.formatUnknownGroups(b.Unexplained, briefContexts)},
-		{heading: "Other warnings and errors, most notable first", fenced: true, percent: 12,
+		{heading: "Other warnings and errors, most notable first", fenced: true, percent: 6,
 			total: b.RecognizedTypes, items: q.formatUnknownGroups(b.Recognized, 0)},
 		{heading: "New messages shortly before the incident", fenced: true, percent: 8,
 			items: q.formatUnknownGroups(b.Changes, 0)},
-		{heading: "Limits", percent: 6, items: bullets(slices.Concat(a.Alerts, a.Suppressed, a.Limitations, a.Notes))},
-		{heading: "Background: about as frequent without the incident", fenced: true, total: b.RoutineTypes,
-			items: q.formatUnknownGroups(b.Routine, 0)},
+		{heading: "Limits", percent: 4, items: bullets(slices.Concat(a.Alerts, a.Suppressed, a.Limitations, a.Notes))},
 	}
 	head := briefHeader(r, a)
 	fitSections(sections, size-len(head))
@@ -95,24 +97,34 @@ func briefHeader(r *diagnosis.Result, a *summary.Answer) string {
 		redaction)
 }
 
-// briefNodes describes each node, with its last exits and starts.
+// briefNodes describes each node, with its last exits and starts. Nodes of which only the kind is known share a line.
 func briefNodes(r *diagnosis.Result, restarts []diagnosis.Moment, clock summary.Clock) []string {
 	events := map[string][]string{}
 	for _, m := range restarts {
 		events[sanitize(m.Node)] = append(events[sanitize(m.Node)], m.What+" "+clock.At(m.Time))
 	}
 	var nodes []string
+	others := map[string][]string{} // by kind
 	for _, n := range r.Nodes {
-		facts := []string{string(n.Kind), cmp.Or(n.Version, "version unknown"), n.DescribeState()}
+		facts := []string{n.Version, n.DescribeState()}
 		facts = slices.DeleteFunc(facts, func(s string) bool { return s == "" || s == "unknown" })
+		kind := cmp.Or(strings.TrimPrefix(string(n.Kind), "unknown"), "node")
+		if len(facts)+len(events[n.Name]) == 0 {
+			others[kind] = append(others[kind], n.Name)
+			continue
+		}
 		if n.Starts > 2 {
 			facts = append(facts, textutil.Count(n.Starts, "start", "starts"))
 		}
-		text := n.Name + ": " + strings.Join(facts, ", ")
+		text := n.Name + ": " + strings.Join(append([]string{kind}, facts...), ", ")
 		if len(events[n.Name]) > 0 {
 			text += "; " + strings.Join(events[n.Name], ", ")
 		}
 		nodes = append(nodes, text)
+	}
+	for _, kind := range textutil.SortedKeys(others) {
+		names := textutil.AndAtMost(others[kind], mdMaxNames, "more")
+		nodes = append(nodes, names+": "+textutil.Plural(len(others[kind]), kind, kind+"s"))
 	}
 	return bullets(nodes)
 }
@@ -213,9 +225,9 @@ func (f *briefRecordFormatter) clues(d *diagnosis.Diagnosis) (items []string) {
 	return items
 }
 
-// findings formats each diagnosis with its evidence, the main findings first.
-func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) []string {
-	var items []string
+// findings formats each diagnosis with its evidence, the main findings first. Consequences and transient events are
+// minor, and get a line each.
+func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) (items, minor []string) {
 	all := mainFindings(r, a)
 	detailed := len(all)
 	for _, d := range summary.AllDiagnoses(r) {
@@ -225,15 +237,17 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 	}
 	for i, d := range all {
 		about, m := summary.ForFinding(r, d), &markdownBuilder{}
+		if i >= detailed && (d.Role == diagnosis.Consequence || d.Role == diagnosis.Transient) {
+			minor = append(minor, fmt.Sprintf("- %s (%s) `%s`\n",
+				escapeMarkdown(summary.ElideMiddleBytes(d.Title, 200)), escapeMarkdown(about.Subtitle), d.Label()))
+			continue
+		}
 		m.printf("**%s**\n%s · %s · confidence: %s · `%s`\n\n",
 			escapeMarkdown(summary.ElideMiddleBytes(about.Headline, 200)), escapeMarkdown(about.Subtitle),
 			summary.Words(d.Role), d.Confidence, d.Label())
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
 			m.writeParagraphs(summary.ElideMiddleBytes(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
-			if i == 0 {
-				m.writeTurns(about.Turns)
-			}
 			m.writeMembers(about.Members)
 			var lines strings.Builder
 			for _, q := range withoutEchoes(f.cite.KeyEvidence(about)) {
@@ -246,12 +260,12 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
 			m.writeSections(f.cite.Reasoning(&diagnosis.Diagnosis{Changes: d.Changes}))
-		} else if d.Role != diagnosis.Consequence {
+		} else {
 			m.writeParagraphs(failingDial(r, d).String())
 		}
 		items = append(items, m.b.String())
 	}
-	return items
+	return items, minor
 }
 
 // withoutEchoes keeps one of the quotes that several nodes logged alike, and counts the others with it.

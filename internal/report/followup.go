@@ -84,7 +84,9 @@ func followUpHeadline(all []diagnosis.FollowUpFinding) (mark summary.Status, hea
 // followUpFinding writes one finding and the log line that shows its current status.
 func (t *textReport) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
 	title := label + ": " + x.Title
-	if len(x.Nodes) > 0 {
+	isNamed := func(node string) bool { return namesNode(x.Title, node) }
+	if len(x.Nodes) > 0 && !slices.ContainsFunc(x.Nodes, isNamed) &&
+		!slices.ContainsFunc(t.r.Nodes, func(n diagnosis.Node) bool { return isNamed(n.Name) }) {
 		title += " (" + strings.Join(x.Nodes, ", ") + ")"
 	}
 	t.wrapped(mark, title, mark.style)

@@ -17,6 +17,7 @@ const (
 	issueBytes     = 4_000
 	maxIssueProse  = 700 // bytes of one paragraph
 	maxIssueQuote  = 320 // bytes of one log message
+	issueWidth     = 90  // of a quote; a code block does not wrap, and the error is at the end
 	maxNewMessages = 3
 )
 
@@ -59,7 +60,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 	}
 	footer := attachmentNote(name, size, manifest) + "\n" + provenanceLine(r) + "\n"
 	if r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) {
-		footer += "\nNames of the form service-N or host-N are aliases. Please use them unchanged in replies.\n"
+		footer += "\nNames of the form service-N or identity-N are aliases. Please use them unchanged in replies.\n"
 	}
 	fitSections(sections, max(issueBytes-m.b.Len()-len(footer), issueBytes/2))
 	for _, s := range sections {
@@ -125,7 +126,8 @@ func issueNewMessages(cite *summary.Citer, a *summary.Answer) []string {
 
 func issueQuote(q summary.Quote) string {
 	message := summary.ElideMiddleBytes(q.Message.String(), maxIssueQuote)
-	return textutil.Escape(strings.TrimSpace(q.Location+" "+q.At+"  "+q.Annotate(message))) + "\n"
+	quote := textutil.Escape(strings.TrimSpace(q.Location + " " + q.At + " " + q.Annotate(message)))
+	return strings.Join(textutil.Wrap(quote, issueWidth), "\n    ") + "\n"
 }
 
 // attachmentNote says which archive is attached, and what is missing from it.
@@ -140,7 +142,7 @@ func attachmentNote(name string, size int64, m *diagnosis.Manifest) string {
 	if kept >= lines {
 		fmt.Fprintf(&b, "It contains all %s log lines.", textutil.Thousands(lines))
 	} else {
-		fmt.Fprintf(&b, "It contains the %s most relevant of %s log lines.", textutil.Thousands(kept),
+		fmt.Fprintf(&b, "It contains %s of the %s log lines.", textutil.Thousands(kept),
 			textutil.Thousands(lines))
 		if m.Why != "" {
 			fmt.Fprintf(&b, " It was reduced because %s. Counts taken from it may be too low.",

@@ -49,7 +49,10 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
-			m.writeSections(summary.Actions(r, d), summary.Causes(d), m.cite.Reasoning(d), summary.Background(d))
+			m.writeSections(summary.Actions(r, d), summary.Causes(d), summary.Background(d))
+			if reasoning := m.cite.Reasoning(d); len(reasoning) > 0 {
+				m.writeCollapsed("How zlog reached this answer", func() { m.writeSections(reasoning) })
+			}
 			m.writeEvidence(d, mdMaxEvidence)
 		}
 		m.endSection(escapeMarkdown(d.Title))

@@ -50,7 +50,7 @@ func Timeline(
 		}
 	}
 	if diagnosis.AnyMerged(moments) {
-		writeHanging(w, "", "A row for several nodes has the time of the first.", width)
+		writeHanging(w, "", "An event that several nodes logged is shown once, at its earliest time.", width)
 	}
 	if len(uncompared) > 0 && len(all) > 1 {
 		writeHanging(w, "", "Times are not corrected for clock skew on "+strings.Join(uncompared, ", ")+".", width)
@@ -99,8 +99,7 @@ func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
 	case diagnosis.IncidentResolved:
 		lead += "✔ "
 	}
-	words := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" ,;:()", r) })
-	unnamed := func(node string) bool { return !slices.Contains(words, node) }
+	unnamed := func(node string) bool { return !namesNode(text, node) }
 	switch {
 	case m.Node == "":
 	case !m.IsIncident():
@@ -109,6 +108,12 @@ func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
 		text += " (" + m.Node + ")"
 	}
 	writeHanging(t.w, lead, textutil.Escape(text), t.width)
+}
+
+// namesNode reports whether a node's name is one of the words of text.
+func namesNode(text, node string) bool {
+	isSeparator := func(r rune) bool { return strings.ContainsRune(" ,;:()'", r) }
+	return slices.Contains(strings.FieldsFunc(text, isSeparator), node)
 }
 
 func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {

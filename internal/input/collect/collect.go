@@ -75,7 +75,7 @@ type file struct {
 type collector struct {
 	Options
 	cancel context.CancelCauseFunc // stops the collection after a local failure, such as a full disk
-	plan   func(command string)    // if set, commands are passed to it instead of being run
+	plan   func(*command)          // if set, commands are passed to it instead of being run
 
 	mu     sync.Mutex // guards result and Progress
 	result *Result
@@ -158,22 +158,35 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 	return r, nil
 }
 
-// Plan returns the commands that Run may execute, without executing any. Names that only a command's output would
-// reveal appear as placeholders, such as CONTAINER.
+// Plan lists the commands that Run may execute, without executing any. Names that only a command's output would reveal
+// appear as placeholders, such as CONTAINER. All hosts get the same commands, which are listed once.
 func Plan(ctx context.Context, opt Options) ([]string, error) {
 	if err := opt.Validate(); err != nil {
 		return nil, err
 	}
-	opt.Progress = nil
-	var commands []string
-	c := newCollector(opt)
-	c.plan = func(command string) {
-		if !slices.Contains(commands, command) {
-			commands = append(commands, command)
+	var lines []string
+	add := func(line string) {
+		if !slices.Contains(lines, line) {
+			lines = append(lines, line)
 		}
 	}
+	if len(opt.Hosts) > 0 {
+		add("# HOST is " + textutil.Or(opt.Hosts) + ". COMMAND is each of the indented lines, which run on HOST.")
+		opt.Hosts = []string{"HOST"}
+	}
+	opt.Progress = nil
+	c := newCollector(opt)
+	c.plan = func(cmd *command) {
+		if !cmd.isRemote {
+			add(cmd.String())
+			return
+		}
+		last := len(cmd.args) - 1
+		add((&command{args: cmd.args[:last]}).String() + " COMMAND")
+		add("    " + cmd.args[last])
+	}
 	c.collect(ctx, 1)
-	return commands, nil
+	return lines, nil
 }
 
 func newCollector(opt Options) *collector {

@@ -237,3 +237,12 @@ func TestParseSince(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_ListsEachRemoteCommandOnce(t *testing.T) {
+	lines, err := Plan(t.Context(), withDefaults(Options{Hosts: []string{"ctrl1", "ctrl2"}}))
+	plan := strings.Join(lines, "\n")
+	if err != nil || !strings.Contains(lines[0], "ctrl1 or ctrl2") || strings.Count(plan, "ssh -T") != 3 ||
+		strings.Count(plan, "\n    journalctl --unit=ziti-controller.service") != 1 {
+		t.Errorf("%v\n%s", err, plan)
+	}
+}

@@ -41,6 +41,8 @@ func (e *commandError) Unwrap() error { return e.cause }
 // command is a program to run on the local host.
 type command struct {
 	args []string
+	// isRemote is set if the last of args is a command line that ssh runs on a host.
+	isRemote bool
 	// mergeStderr treats standard error as output. Docker replays a container's standard error on its own.
 	mergeStderr bool
 	// withoutSudo, if set, returns the arguments that replace args if sudo refuses to run the program.
@@ -78,7 +80,7 @@ var sudoRefusal = regexp.MustCompile(`a password is required|interactive authent
 
 func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limit int64) (stderr string, err error) {
 	if c.plan != nil {
-		c.plan(cmd.String())
+		c.plan(cmd)
 		return "", nil
 	}
 	ctx, stop := context.WithCancelCause(ctx)

@@ -76,7 +76,7 @@ func (h *host) commandAsUser(args ...string) *command {
 	if h.destination == "" {
 		return &command{args: args}
 	}
-	return &command{args: append(h.sshArgs(), quote(args))}
+	return &command{args: append(h.sshArgs(), quote(args)), isRemote: true}
 }
 
 // commandWithOptionalSudo returns the local command that runs args on the host, with sudo if that was requested. A

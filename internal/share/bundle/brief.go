@@ -3,11 +3,14 @@ package bundle
 import (
 	"context"
 	"slices"
+	"time"
 
 	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
+	"zlog/internal/report/summary"
 	"zlog/internal/share/redact"
 )
 
@@ -16,12 +19,11 @@ const (
 	unexplained = iota
 	changes
 	recognized
-	routine
 	numSections
 )
 
 // sectionLimits holds the maximum length of each list.
-var sectionLimits = [numSections]int{unexplained: 60, changes: 12, recognized: 60, routine: 5}
+var sectionLimits = [numSections]int{unexplained: 60, changes: 12, recognized: 60}
 
 // Brief returns the redacted content of the brief report format: the diagnosis and the most notable unexplained
 // messages, changes and recognized messages.
@@ -51,10 +53,30 @@ func Brief(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redacto
 		return head
 	}
 	b.Result.Unrecognized = take(len(unrecognized))
-	for i, list := range [numSections]*[]diagnosis.Unknown{&b.Unexplained, &b.Changes, &b.Recognized, &b.Routine} {
+	for i, list := range [numSections]*[]diagnosis.Unknown{&b.Unexplained, &b.Changes, &b.Recognized} {
 		*list = take(len(sections[i]))
 	}
 	b.Entities = slices.DeleteFunc(o.Entities(), func(e diagnosis.Entity) bool { return !e.Involved })
 	r.RedactEntities(b.Entities)
+	b.Working = r.RedactServiceNames(workingServices(o))
 	return b, nil
+}
+
+// workingServices returns the services that were dialed successfully during the leading incident, and never in vain.
+func workingServices(o *analysis.Outcome) []string {
+	found := summary.Findings(o.Result)
+	if len(found) == 0 || found[0].From.IsZero() {
+		return nil
+	}
+	d, dials := found[0], o.History.Dials
+	from, to := d.From.Time, event.Later(d.Last.Time, d.Until.Time)
+	if d.Status == diagnosis.Ongoing {
+		to = o.History.End()
+	}
+	isDuring := func(at time.Time) bool { return at.Sub(from) > event.Nearby && to.Sub(at) > event.Nearby }
+	return slices.DeleteFunc(dials.Services(), func(service string) bool {
+		return d.Impact != nil && slices.Contains(d.Impact.Services, service) ||
+			dials.Tally(service, from, to).Failed > 0 ||
+			!slices.ContainsFunc(dials.Successes(service, from, to), isDuring)
+	})
 }

@@ -72,13 +72,7 @@ func (s *ranking) findPeriods() {
 func (s *ranking) rank(b *report.Brief) (sections [numSections][]diagnosis.Unknown) {
 	var groups [numSections][]*messageGroup
 	groups[unexplained] = s.unexplainedGroups()
-	for _, g := range s.recognizedGroups() {
-		section := recognized
-		if s.isRoutine(g) {
-			section = routine
-		}
-		groups[section] = append(groups[section], g)
-	}
+	groups[recognized] = slices.DeleteFunc(s.recognizedGroups(), s.isRoutine)
 	if all := slices.Concat(groups[:]...); s.incident.IsZero() && len(all) > 0 {
 		s.incident = slices.MinFunc(all, s.byScore).at // without a finding, the most notable error marks the incident
 	}
@@ -89,7 +83,6 @@ func (s *ranking) rank(b *report.Brief) (sections [numSections][]diagnosis.Unkno
 		}
 	}
 	b.UnexplainedTypes, b.RecognizedTypes = len(groups[unexplained]), len(groups[recognized])
-	b.RoutineTypes = len(groups[routine])
 	return sections
 }
 

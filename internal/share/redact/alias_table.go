@@ -90,7 +90,7 @@ func (t *aliasTable) useAlias(v *aliasEntry) string {
 		v.alias = "name-1"
 	} else if v.alias == "" && !t.readOnly {
 		t.reserveNumber(v)
-		v.alias = t.copyToArena(string(v.class) + "-" + strconv.Itoa(v.number))
+		v.alias = t.copyToArena(string(v.class.aliasPrefix()) + "-" + strconv.Itoa(v.number))
 	}
 	t.markWritten(v)
 	return v.alias
@@ -99,8 +99,8 @@ func (t *aliasTable) useAlias(v *aliasEntry) string {
 // reserveNumber chooses the number of v's future alias, unless it has one.
 func (t *aliasTable) reserveNumber(v *aliasEntry) {
 	if v.alias == "" && v.number == 0 {
-		t.lastNumber[v.class]++
-		v.number = t.lastNumber[v.class]
+		t.lastNumber[v.class.aliasPrefix()]++
+		v.number = t.lastNumber[v.class.aliasPrefix()]
 	}
 }
 
@@ -217,8 +217,8 @@ func (r *Redactor) Map() []Entry {
 		}
 	}
 	sort.SliceStable(out, func(i, j int) bool {
-		if out[i].Class != out[j].Class {
-			return out[i].Class < out[j].Class
+		if a, b := out[i].Class.aliasPrefix(), out[j].Class.aliasPrefix(); a != b {
+			return a < b
 		}
 		return aliasNumber(out[i].Token) < aliasNumber(out[j].Token)
 	})
@@ -242,7 +242,8 @@ func (r *Redactor) LoadMap(entries []Entry) error {
 		if !r.isAlias(e.Token) {
 			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, e.Token)
 		}
-		r.aliases.lastNumber[e.Class] = max(r.aliases.lastNumber[e.Class], aliasNumber(e.Token))
+		prefix := e.Class.aliasPrefix()
+		r.aliases.lastNumber[prefix] = max(r.aliases.lastNumber[prefix], aliasNumber(e.Token))
 		if a, err := netip.ParseAddr(e.Value); err == nil && e.Class == IP {
 			n, _, _ := strings.Cut(strings.TrimPrefix(e.Token, "net-"), ".")
 			r.aliases.subnets[subnetOf(a)], _ = strconv.Atoi(n)

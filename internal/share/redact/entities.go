@@ -102,6 +102,16 @@ func (r *Redactor) RedactEntities(entities []diagnosis.Entity) {
 	}
 }
 
+// RedactServiceNames returns the redacted form of each name of a service. It drops the IDs among them.
+func (r *Redactor) RedactServiceNames(services []string) (names []string) {
+	for _, s := range services {
+		if !isGeneratedID(s) {
+			names = append(names, r.Alias(Service, s))
+		}
+	}
+	return names
+}
+
 // redactEntityName redacts the name of a node, a service or a server, which may be its ID or its address.
 func (r *Redactor) redactEntityName(name string, logged bool) string {
 	if known := r.aliases.find(name); known != nil && !logged {

@@ -75,6 +75,15 @@ var builtinClasses = []Class{
 // isPersonal reports whether values of class c identify a person or a person's device.
 func (c Class) isPersonal() bool { return c == User || c == Identity || c == Email }
 
+// aliasPrefix returns the word that begins the aliases of class c. Clients and tunnelers are identities, whether they
+// are known from a log of their own, from a finding or from a field in another node's log.
+func (c Class) aliasPrefix() Class {
+	if c == Tunneler || c == Client {
+		return Identity
+	}
+	return c
+}
+
 // minMode returns the lowest mode that redacts values of class c.
 func (c Class) minMode() Mode {
 	switch c {

@@ -15,8 +15,8 @@ var roleClasses = map[diagnosis.Kind]Class{
 }
 
 // DeclareNodes decides which names of nodes and files are private, and makes their aliases follow their roles, as in
-// router-1 and client-1. Controllers and routers keep the short names of their logs. Any other log may be named after a
-// person. dir is the directory that is omitted from the names of sources. Call DeclareNodes before learning. A name
+// router-1 and identity-1. Controllers and routers keep the short names of their logs. Any other log may be named after
+// a person. dir is the directory that is omitted from the names of sources. Call DeclareNodes before learning. A name
 // that already has an alias from an earlier map keeps it.
 func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	if r.mode < Standard {
@@ -77,6 +77,11 @@ func (r *Redactor) declareNode(n *diagnosis.Node, dir string, ofServers map[stri
 	}
 	if name := nameWithoutPath(n); !r.isGenericName(name, hasRole) && !ofServers[name] {
 		r.Declare(class, name)
+		if v := r.aliases.find(name); v != nil && hasRole { // before the many identities that only a field names
+			r.aliases.reserveNumber(v)
+		}
+	} else if hasRole && r.isCommonWord(name) && !r.classes[Class(name)] && !isProgramName(name) {
+		r.wordNames = append(r.wordNames, name)
 	}
 	for _, source := range n.Sources {
 		for _, stem := range pathStems(source, dir) {
@@ -105,10 +110,13 @@ func nameWithoutPath(n *diagnosis.Node) string {
 // isGenericName reports whether the name of a node identifies no one. A client's name may join common words, as in
 // max-pc, so it is generic only if it is a single word or names an OpenZiti program.
 func (r *Redactor) isGenericName(name string, isClient bool) bool {
-	lower := lowerASCII(name)
-	isProgram := strings.HasPrefix(lower, "ziti") || strings.HasPrefix(lower, "zrok")
 	return name == diagnosis.ThisNode || r.isCommonWord(name) ||
-		r.isCommonText(name) && (!isClient || isProgram || !strings.ContainsFunc(name, unicode.IsLetter))
+		r.isCommonText(name) && (!isClient || isProgramName(name) || !strings.ContainsFunc(name, unicode.IsLetter))
+}
+
+func isProgramName(name string) bool {
+	lower := lowerASCII(name)
+	return strings.HasPrefix(lower, "ziti") || strings.HasPrefix(lower, "zrok")
 }
 
 // logSuffixPattern splits a file name such as ctrl1.log.2.gz or ctrl1-2026-11-22.json into its stem, which may be a

@@ -184,7 +184,7 @@ func TestAssignRoles(t *testing.T) {
 	r.DeclareNodes(res, "")
 	r.RewoundStream("a").Learn([]byte(`{"level":"info","msg":"connected","hostname":"nb-ines"}`))
 	r.RedactResult(res)
-	for i, want := range []string{"router-2", "router-1", "client-1", "host-4", "controller-1", "tunneler-1"} {
+	for i, want := range []string{"router-2", "router-1", "identity-1", "host-4", "controller-1", "identity-2"} {
 		if got := res.Nodes[i].Name; got != want {
 			t.Errorf("node %d is %s, want %s", i, got, want)
 		}
@@ -203,5 +203,25 @@ func TestAppendAliasWarning_NamesTheAliasesInTheCommand(t *testing.T) {
 	}
 	if got := r.appendAliasWarning("Show the routes", "ip route"); got != "Show the routes" {
 		t.Errorf("without an alias: %q", got)
+	}
+}
+
+func TestAliases_EveryClientIsAnIdentity(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	res := &diagnosis.Result{
+		Nodes:     []diagnosis.Node{{Name: "nb-ines", Kind: diagnosis.Tunneler}, {Name: "monitor", Kind: diagnosis.Tunneler}},
+		Diagnoses: []diagnosis.Diagnosis{{Impact: &diagnosis.Impact{Clients: []string{"nb-olga"}}}},
+	}
+	r.DeclareNodes(res, "")
+	r.DeclareAffected(res)
+	got := r.RedactText("nb-olga, nb-ines") + " " + r.RedactText("ziti-sdk-c[0]@nb-uwe")
+	if want := "identity-2, identity-1 ziti-sdk-c[0]@identity-3"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if left := r.Review().Left; len(left) != 1 || left[0].Word != "monitor" {
+		t.Errorf("the kept words are %v, want monitor", left)
 	}
 }
