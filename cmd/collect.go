@@ -35,7 +35,7 @@ func collectCommand(e *env) *cobra.Command {
 	}
 	f := c.Flags()
 	f.SortFlags = false
-	e.addVerbosityFlags(c, "the headline of the diagnosis", "the timeline, all evidence and every step")
+	e.addVerbosityFlags(c, "the headline of the diagnosis", "every step, the reasoning, the timeline and more evidence")
 	f.StringSliceVar(&opt.Hosts, "ssh", nil, "`HOSTS` collect from these hosts over SSH")
 	f.BoolVar(&opt.Sudo, "sudo", false, "run the commands on hosts with sudo -n")
 	f.BoolVar(&opt.Kube, "kube", false, "collect from Kubernetes pods")

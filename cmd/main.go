@@ -44,6 +44,7 @@ type env struct {
 	previewsPipe      bool // show the answer so far while an open pipe pauses
 	noColor           bool
 	quiet, verbose    bool
+	finding           int      // the value of --finding
 	readsLogs         bool     // the command's output can contain names and addresses from logs
 	inProcess         bool     // the arguments come from an MCP client, and must not select files
 	reportShowsErrors bool     // the text report goes to the same place as standard error

@@ -33,7 +33,7 @@ var reportWriters = map[string]func(io.Writer, report.Page, report.TextOptions) 
 }
 
 // sharedTextOptions is the layout of a text report that is meant to be shared.
-var sharedTextOptions = report.TextOptions{Width: 100, Verbose: true}
+var sharedTextOptions = report.TextOptions{Width: 100, Verbose: true, Complete: true}
 
 // formatNames returns the sorted names of the report formats.
 func formatNames() []string { return slices.Sorted(maps.Keys(reportWriters)) }
@@ -235,7 +235,7 @@ func (e *env) writeOutput(o output, render func(format string) error) error {
 	case err != nil:
 		return err
 	case o.file != "":
-		return e.confirmWritten(o.file, "", fileio.WriteFile(o.file, c.Bytes()))
+		return e.confirmWritten(o.file, fileio.WriteFile(o.file, c.Bytes()))
 	case o.format == "text":
 		return e.showText(c.escaped())
 	}
@@ -267,9 +267,9 @@ func (e *env) writeJSONOrText(outs []output, v any, renderText func() error) err
 }
 
 // confirmWritten confirms on a terminal that a file was written, unless err is set. It returns err.
-func (e *env) confirmWritten(file, note string, err error) error {
+func (e *env) confirmWritten(file string, err error) error {
 	if err == nil && isTTY(e.err) && !e.quiet {
-		fmt.Fprintf(e.err, "Wrote %s%s\n", textutil.Escape(file), note)
+		fmt.Fprintf(e.err, "Wrote %s\n", textutil.Escape(file))
 	}
 	return err
 }

@@ -80,3 +80,15 @@ func TestVerbosity_Fleet(t *testing.T) {
 		t.Errorf("-v adds %q", added)
 	}
 }
+
+func TestVerbosity_VerboseIsTheNextScreen(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(networkFixtures, "site-uplink-down")
+	out, _, _ := zlog(t, "", dir, "--verbose")
+	if n := strings.Count(out, "\n"); n > 160 || strings.Contains(out, "lead-ended") {
+		t.Errorf("%d lines, or the name of a row:\n%s", n, out)
+	}
+	if out, _, _ = zlog(t, "", "rules", "trace", "uplink-down", dir); !strings.Contains(out, "- lead-ended: ") {
+		t.Errorf("the trace lacks the rows:\n%s", out)
+	}
+}

@@ -52,6 +52,11 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				wants := slices.Clone(answer)
 				if !strings.Contains(out, "shortened to fit into a comment") {
 					wants = append(wants, appendices...)
+					for _, row := range summary.NewCiter(outcome.Result).SourceTable().Limit(10, 0).Rows {
+						if format != "text" || !strings.HasSuffix(row.Detail, " 0 unparsed") {
+							wants = append(wants, row.Detail)
+						}
+					}
 				}
 				if !strings.Contains(format, "TUI") && len(wants) > len(answer) { // the TUI shows one finding at a time
 					wants = append(wants, assembledIntroductions(outcome.Result)...)
@@ -107,7 +112,7 @@ func assembledAppendices(r *diagnosis.Result) (texts []string) {
 	for _, table := range []summary.Table{summary.NodeTable(r.Nodes), cite.SourceTable()} {
 		texts = append(texts, table.Notes...)
 		for _, row := range table.Limit(maxRows, 0).Rows {
-			texts = slices.Concat(texts, row.Cells, row.Warnings, []string{row.Detail})
+			texts = slices.Concat(texts, row.Cells, row.Warnings)
 		}
 	}
 	for _, list := range append(cite.KnownMessages(), cite.UnrecognizedMessages()) {
@@ -134,7 +139,7 @@ func renderFormats(t *testing.T, r *diagnosis.Result) map[string]string {
 	commands := strings.NewReader("evidence\nunrecognized\nknown\nsources\n")
 	var text, markdown, page, plain strings.Builder
 	if err := errors.Join(
-		report.Text(&text, r, report.TextOptions{Verbose: true, Width: unlimitedWidth}),
+		report.Text(&text, r, report.TextOptions{Verbose: true, Complete: true, Width: unlimitedWidth}),
 		report.Markdown(&markdown, report.Page{Result: r}),
 		report.HTML(&page, report.Page{Result: r}),
 		RunPlain(t.Context(), Options{Log: noLog{}, Updates: updates}, commands, &plain),

@@ -17,7 +17,7 @@ func TestReports_ListRedactionCounts(t *testing.T) {
 	r.Redaction = &diagnosis.Redaction{Mode: "standard", Classes: []diagnosis.ClassCount{{Class: "secret", Count: 41}, {Class: "ip", Count: 7}},
 		Sources: []diagnosis.RedactedSource{{Name: "one.log", Classes: count("secret", 41)}, {Name: "two.log", Classes: count("ip", 7)}, {Name: "three.log"}}}
 	var text bytes.Buffer
-	if err := Text(&text, r, TextOptions{Width: 100, Verbose: true}); err != nil {
+	if err := Text(&text, r, TextOptions{Width: 100, Verbose: true, Complete: true}); err != nil {
 		t.Fatal(err)
 	}
 	for kind, out := range map[string]string{"text": text.String(), "markdown": string(uncutMarkdown(r))} {

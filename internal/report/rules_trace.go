@@ -45,13 +45,24 @@ func FaultTrace(w io.Writer, fault string, r *diagnosis.Result, o TextOptions) e
 	return p.flush(w, o)
 }
 
-// tracedReasoning writes the reasoning of the findings with an ID or a fault, and reports whether there is any.
+// tracedReasoning writes the reasoning and the deciding rows of the findings with an ID or a fault. It reports whether
+// one of them has a fault.
 func (tw *termWriter) tracedReasoning(r *diagnosis.Result, id string) (found bool) {
 	for i := range r.Diagnoses {
-		if d := &r.Diagnoses[i]; d.Fault != "" && (d.ID == id || d.Fault == id) {
+		d := &r.Diagnoses[i]
+		if d.ID != id && d.Fault != id {
+			continue
+		}
+		if d.Fault != "" {
 			tw.ruleText("Reported as " + d.Fault + ": " + summary.EnsurePeriod(d.Headline))
 			tw.sections(summary.NewCiter(r).Reasoning(d))
 			found = true
+		}
+		if len(d.DecidedBy) > 0 {
+			tw.heading("Rows of the decision tables that applied", "")
+		}
+		for _, row := range d.DecidedBy {
+			tw.wrapped(span{"  - ", plain}, row.Name+": "+summary.EnsurePeriod(row.Says), plain)
 		}
 	}
 	return found

@@ -27,9 +27,11 @@ func TestReports_ShowCompleteSteps(t *testing.T) {
 		name  string
 		write func(io.Writer, *diagnosis.Result) error
 	}{
-		{"text", func(w io.Writer, r *diagnosis.Result) error { return Text(w, r, TextOptions{Verbose: true}) }},
+		{"text", func(w io.Writer, r *diagnosis.Result) error {
+			return Text(w, r, TextOptions{Verbose: true, Complete: true})
+		}},
 		{"text at 40 columns", func(w io.Writer, r *diagnosis.Result) error {
-			return Text(w, r, TextOptions{Width: 40, Verbose: true})
+			return Text(w, r, TextOptions{Width: 40, Verbose: true, Complete: true})
 		}},
 		{"html", func(w io.Writer, r *diagnosis.Result) error { return HTML(w, Page{Result: r}) }},
 		{"markdown", func(w io.Writer, r *diagnosis.Result) error { return Markdown(w, Page{Result: r}) }},

@@ -10,11 +10,12 @@ import (
 
 // TextOptions control a text report. The zero value is 80 columns without color.
 type TextOptions struct {
-	Width   int  // columns; 80 if unset, and at least 40
-	Color   bool // use the terminal's 16 colors
-	Quiet   bool // print only the headline
-	Verbose bool // add the timeline, all evidence, full procedures and the list of sources
-	ASCII   bool // use only ASCII symbols
+	Width    int  // columns; 80 if unset, and at least 40
+	Color    bool // use the terminal's 16 colors
+	Quiet    bool // print only the headline
+	Verbose  bool // add the full procedure, more evidence, the reasoning and the timeline of the leading incident
+	Complete bool // with Verbose, leave out nothing
+	ASCII    bool // use only ASCII symbols
 }
 
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits
@@ -26,8 +27,10 @@ func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	case o.Quiet:
 		t.proseWidth = t.width
 		t.headlineOnly(a)
-	case o.Verbose:
-		t.writeVerboseOutput(a)
+	case o.Verbose && !o.Complete && (a.Status == summary.StatusProblem || a.Status == summary.StatusResolved):
+		t.writeLeadingIncident(a)
+	case o.Verbose: // without an incident, the lists of messages are the answer
+		t.writeEverything(a)
 	default:
 		t.writeDefaultOutput(a)
 	}

@@ -10,8 +10,8 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// writeVerboseOutput writes the output for --verbose: every finding in full, then the timeline and the input.
-func (t *textReport) writeVerboseOutput(a *summary.Answer) {
+// writeEverything writes every finding in full, then the timeline and the input.
+func (t *textReport) writeEverything(a *summary.Answer) {
 	t.writeAlertsAndHeadline(a)
 	t.causedBy = summary.LinkConsequences(t.r)
 	shown := map[*diagnosis.Diagnosis]bool{}
@@ -31,14 +31,9 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 			t.fullFinding(d, other.Explanation, shown)
 		}
 	}
-	if notes := slices.Concat(a.Suppressed, a.Notes, a.Details, a.Limitations); len(notes) > 0 {
-		t.heading("Notes", "")
-		for _, n := range notes {
-			t.wrapped(indentBy(2), n, plain)
-		}
-	}
+	t.notes(a)
 	t.otherEvents(shown)
-	t.timeline()
+	t.timeline(t.cite.Events())
 	for _, list := range append(t.cite.KnownMessages(), t.cite.UnrecognizedMessages()) {
 		t.messageList(list)
 	}
@@ -47,16 +42,22 @@ func (t *textReport) writeVerboseOutput(a *summary.Answer) {
 	t.writeSourcesSection()
 }
 
+// notes writes every note and limitation of a.
+func (t *textReport) notes(a *summary.Answer) {
+	if notes := slices.Concat(a.Suppressed, a.Notes, a.Details, a.Limitations); len(notes) > 0 {
+		t.heading("Notes", "")
+		for _, n := range notes {
+			t.wrapped(indentBy(2), n, plain)
+		}
+	}
+}
+
 // fullFinding writes the paragraph why, then the causes, steps, evidence and consequences of d. It adds d and its
 // consequences to shown.
 func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
 	shown[d] = true
 	t.paragraph(why)
-	t.members(t.cite.Clock.Members(d.Members, d.Status == diagnosis.Resolved))
-	if d.Dial != nil {
-		t.dialPath(d.Dial.Path)
-	}
-	t.sections(slices.Concat(summary.Causes(d), summary.Actions(t.r, d)))
+	t.placeAndProcedure(d)
 	if len(d.Evidence) > 0 {
 		t.heading("Evidence", "")
 		t.allEvidence(summary.FoldRetries(t.r, d))
@@ -68,6 +69,15 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 			t.minorFinding(c)
 		}
 	}
+}
+
+// placeAndProcedure writes the members or the dial path of d, its possible causes and all of its steps.
+func (t *textReport) placeAndProcedure(d *diagnosis.Diagnosis) {
+	t.members(t.cite.Clock.Members(d.Members, d.Status == diagnosis.Resolved))
+	if d.Dial != nil {
+		t.dialPath(d.Dial.Path)
+	}
+	t.sections(slices.Concat(summary.Causes(d), summary.Actions(t.r, d)))
 }
 
 // collectConsequences returns the diagnoses that d caused, directly or indirectly, and adds them to shown.
@@ -128,9 +138,8 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	}
 }
 
-// timeline writes the most important events in time order.
-func (t *textReport) timeline() {
-	events := t.cite.Events()
+// timeline writes some or all of the key events.
+func (t *textReport) timeline(events []summary.Event) {
 	if len(events) == 0 {
 		return
 	}

@@ -83,6 +83,9 @@ func TestText_Golden(t *testing.T) {
 		t.Run(name+" verbose", func(t *testing.T) {
 			checkGolden(t, name+"-verbose", renderText(t, r, TextOptions{Verbose: true}))
 		})
+		t.Run(name+" complete", func(t *testing.T) {
+			checkGolden(t, name+"-complete", renderText(t, r, TextOptions{Verbose: true, Complete: true}))
+		})
 		t.Run(name+" quiet", func(t *testing.T) {
 			checkGolden(t, name+"-quiet", renderText(t, r, TextOptions{Quiet: true}))
 		})
@@ -118,7 +121,7 @@ func TestText_FitsWidth(t *testing.T) {
 }
 
 func TestText_EscapesControlCharacters(t *testing.T) {
-	for _, o := range []TextOptions{{}, {Verbose: true}, {Quiet: true}, {Width: 40}, {Color: true}, {Color: true, Verbose: true}} {
+	for _, o := range []TextOptions{{}, {Verbose: true}, {Quiet: true}, {Width: 40}, {Color: true}, {Color: true, Verbose: true}, {Verbose: true, Complete: true}} {
 		got := renderText(t, loadResult(t, "hostile"), o)
 		for _, line := range strings.Split(got, "\n") {
 			if o.Color {

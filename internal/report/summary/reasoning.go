@@ -2,7 +2,6 @@ package summary
 
 import (
 	"fmt"
-	"strings"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -16,9 +15,6 @@ func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 			item.Source, item.Line, item.See = a.Source, a.Line, "See "+c.Location(a.Source, a.Line)+"."
 		}
 		arguments.add(item)
-	}
-	for _, rule := range d.DecidedBy {
-		arguments.add(Item{Label: "Decided", Text: strings.TrimSuffix(rule.Says, ".") + " (row " + rule.Name + ")."})
 	}
 	changes := Section{Kind: KindQuotes, Title: "Changes shortly before", Label: "Change"}
 	for _, e := range d.Changes {
