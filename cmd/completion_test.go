@@ -26,7 +26,7 @@ func completionsAt(t *testing.T, line string) []string {
 	before, after, _ := strings.Cut(line, "|")
 	t.Setenv("ZLOG_COMPLETE_REST", after)
 	var out bytes.Buffer
-	Main(append([]string{"__complete"}, strings.Split(before, " ")...), unreadInput{t}, &out, io.Discard, os.DirFS(".."))
+	Main(append([]string{"__complete"}, strings.Split(before, " ")...), unreadInput{t}, &out, io.Discard, builtinPack)
 	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
 	return lines[:len(lines)-1] // without the directive
 }
@@ -73,7 +73,7 @@ func TestCompletion_ScriptsPassTheRestOfTheLine(t *testing.T) {
 	t.Parallel()
 	for shell, s := range completionScripts {
 		var out bytes.Buffer
-		Main([]string{"completion", shell}, nil, &out, io.Discard, os.DirFS(".."))
+		Main([]string{"completion", shell}, nil, &out, io.Discard, builtinPack)
 		for pair := range slices.Chunk(s.replacements, 2) {
 			if !strings.Contains(out.String(), pair[1]) {
 				t.Errorf("the script for %s has no %q to replace", shell, pair[0])

@@ -44,7 +44,7 @@ func TestExplain_MangledLines(t *testing.T) {
 func explainOutput(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
 	var out, errOut bytes.Buffer
-	code := Main(append([]string{"explain"}, args...), strings.NewReader(stdin), &out, &errOut, os.DirFS(".."))
+	code := Main(append([]string{"explain"}, args...), strings.NewReader(stdin), &out, &errOut, builtinPack)
 	if code != 0 {
 		t.Fatalf("explain %q: exit status %d\n%s", args, code, errOut.String())
 	}
@@ -72,7 +72,7 @@ func TestRulesTrace_ShowsSupersededMatch(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out, errOut bytes.Buffer
-	code := Main([]string{"rules", "trace", "controller-panic", log}, strings.NewReader(""), &out, &errOut, os.DirFS(".."))
+	code := Main([]string{"rules", "trace", "controller-panic", log}, strings.NewReader(""), &out, &errOut, builtinPack)
 	if code != 0 || !strings.Contains(out.String(), "Variant 1 (certain) matched") {
 		t.Errorf("%d\n%s%s", code, out.String(), errOut.String())
 	}
@@ -150,7 +150,7 @@ func TestExplain_EveryIDIsKnown(t *testing.T) {
 func TestExplain_MCPCannotReadFiles(t *testing.T) {
 	t.Parallel()
 	const at = "../testdata/logs/two-bootstrapped-join/ctrl2.log:58"
-	out, err := (&env{pack: os.DirFS("..")}).runInProcess(t.Context(), nil, []string{"explain", "--json", "--", at})
+	out, err := (&env{pack: builtinPack}).runInProcess(t.Context(), nil, []string{"explain", "--json", "--", at})
 	if err != nil || !bytes.Contains(out, []byte(`"known":false`)) || bytes.Contains(out, []byte("record")) {
 		t.Errorf("%s, %v", out, err)
 	}

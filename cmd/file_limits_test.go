@@ -18,7 +18,7 @@ func TestConfigFiles_SizeIsLimited(t *testing.T) {
 		{"diagnose", "--rules", big, "x"}, {"rules", "check", big}, {"redact", "-o", "-", "--redact-config", big, "x"}, {"diagnose", "--baseline", big, "x"},
 	} {
 		var out, errOut strings.Builder
-		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitError || !strings.Contains(errOut.String(), "exceeds the limit") {
+		if code := newEnv(nil, &out, &errOut, builtinPack).run(context.Background(), args); code != exitError || !strings.Contains(errOut.String(), "exceeds the limit") {
 			t.Errorf("%v: exit code %d, stderr: %s", args, code, errOut.String())
 		}
 	}

@@ -46,7 +46,7 @@ func TestFollow_FailedOutputIsRetriedAfterRestart(t *testing.T) {
 	t.Parallel()
 	log, state := diskFullLog(t)
 	args := []string{"diagnose", "--follow", "--resume", state, log}
-	if code := newEnv(nil, fullDevice{}, newSyncBuffer(), os.DirFS("..")).run(t.Context(), args); code != exitError {
+	if code := newEnv(nil, fullDevice{}, newSyncBuffer(), builtinPack).run(t.Context(), args); code != exitError {
 		t.Errorf("exit code %d, want %d", code, exitError)
 	}
 	for _, want := range []int{1, 0} {

@@ -71,7 +71,7 @@ func startFollow(t testing.TB, in io.Reader, args ...string) *followRun {
 	ctx, cancel := context.WithCancel(context.Background())
 	f := &followRun{out: newSyncBuffer(), err: newSyncBuffer(), cancel: cancel, done: make(chan int, 1)}
 	go func() {
-		f.done <- newEnv(in, f.out, f.err, os.DirFS("..")).run(ctx, append([]string{"diagnose", "--follow", "--no-ignore"}, args...))
+		f.done <- newEnv(in, f.out, f.err, builtinPack).run(ctx, append([]string{"diagnose", "--follow", "--no-ignore"}, args...))
 	}()
 	t.Cleanup(func() { f.stop(t) })
 	return f

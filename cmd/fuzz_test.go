@@ -26,7 +26,7 @@ func FuzzDiagnose(f *testing.F) {
 		fuzzseed.Add(f, []byte(strings.Join(all[len(all)*2/3:min(len(all), len(all)*2/3+40)], "")))
 	}
 	fuzzseed.Add(f, []byte(diskFullLine+portInUseLine+"\x1b[2J\x00\xff\xfe"+strings.Repeat("[", 10_000)))
-	set, err := builtin.Load(os.DirFS(".."), nil)
+	set, err := builtin.Load(builtinPack, nil)
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -28,7 +28,7 @@ type expectation struct {
 
 // cachedRules returns the built-in rules, which are loaded once.
 var cachedRules = sync.OnceValue(func() *rules.Set {
-	set, err := builtin.Load(os.DirFS(".."), nil)
+	set, err := builtin.Load(builtinPack, nil)
 	if err != nil {
 		panic(err)
 	}

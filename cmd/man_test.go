@@ -17,7 +17,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 	t.Setenv("SOURCE_DATE_EPOCH", "1767225600") // test binaries have no commit date
 	dir := filepath.Join(t.TempDir(), "man")
 	var errs bytes.Buffer
-	if code := Main([]string{"man", dir}, strings.NewReader(""), io.Discard, &errs, os.DirFS("..")); code != exitOK {
+	if code := Main([]string{"man", dir}, strings.NewReader(""), io.Discard, &errs, builtinPack); code != exitOK {
 		t.Fatalf("exit %d: %s", code, &errs)
 	}
 	pages := 0

@@ -30,7 +30,7 @@ func TestOutput_IsNotMistakenForALog(t *testing.T) {
 		}
 		for _, w := range words {
 			var out, errOut bytes.Buffer
-			Main(strings.Fields(w), bytes.NewReader(log), &out, &errOut, os.DirFS(".."))
+			Main(strings.Fields(w), bytes.NewReader(log), &out, &errOut, builtinPack)
 			if out.Len() == 0 || !parser.IsOwnOutput(out.Bytes()) {
 				t.Errorf("%s: %s is mistaken for a log: %.200q %s", name, w, out.String(), errOut.String())
 			}

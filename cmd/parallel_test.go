@@ -109,7 +109,7 @@ func TestRead_OutputDoesNotDependOnParallelism(t *testing.T) {
 			runtime.GOMAXPROCS(procs)
 			var out, errs bytes.Buffer
 			args := append([]string{"diagnose", "-o", "json"}, paths...)
-			if code := Main(args, strings.NewReader(""), &out, &errs, os.DirFS("..")); code == exitError {
+			if code := Main(args, strings.NewReader(""), &out, &errs, builtinPack); code == exitError {
 				t.Fatalf("%s: exit status %d: %s", name, code, &errs)
 			}
 			return out.String()

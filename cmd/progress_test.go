@@ -62,7 +62,7 @@ func TestSharing_InterruptInAnyPhaseLeavesNothing(t *testing.T) {
 			dir, tracker := t.TempDir(), &progress.Tracker{}
 			ctx, cancel := context.WithCancel(progress.With(t.Context(), tracker))
 			var errOut strings.Builder
-			newEnv(nil, &errOut, &errOut, os.DirFS("..")).run(interruptingContext{ctx, cancel, tracker, phase}, []string{
+			newEnv(nil, &errOut, &errOut, builtinPack).run(interruptingContext{ctx, cancel, tracker, phase}, []string{
 				command, "../testdata/logs/quorum-loss", "-o", filepath.Join(dir, "out.html"),
 				"--map", filepath.Join(dir, "map.json"),
 			})

@@ -44,7 +44,7 @@ func releasedPack(t *testing.T, dir string) []rules.File {
 func TestReleased_CopyOfPackLoads(t *testing.T) {
 	t.Parallel()
 	forEachRelease(t, func(t *testing.T, dir string) {
-		_, err := builtin.Load(os.DirFS(".."), releasedPack(t, dir))
+		_, err := builtin.Load(builtinPack, releasedPack(t, dir))
 		must(t, err)
 	})
 }

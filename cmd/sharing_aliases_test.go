@@ -49,7 +49,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 		{"redact", "-o", filepath.Join(out, "copies")},
 	}, more...) {
 		var errOut bytes.Buffer
-		if Main(append(args, flags(fmt.Sprint(i))...), strings.NewReader(""), io.Discard, &errOut, os.DirFS("..")) != exitOK {
+		if Main(append(args, flags(fmt.Sprint(i))...), strings.NewReader(""), io.Discard, &errOut, builtinPack) != exitOK {
 			t.Fatalf("%s: %s", args[0], &errOut)
 		}
 	}
@@ -119,7 +119,7 @@ func askAssistantTools(t *testing.T, args ...string) map[string]string {
 	clientIn, serverOut := io.Pipe()
 	done := make(chan int)
 	go func() {
-		code := Main(append([]string{"mcp"}, args...), serverIn, serverOut, io.Discard, os.DirFS(".."))
+		code := Main(append([]string{"mcp"}, args...), serverIn, serverOut, io.Discard, builtinPack)
 		serverIn.Close()
 		serverOut.Close()
 		done <- code
@@ -151,7 +151,7 @@ func askAssistantTools(t *testing.T, args ...string) map[string]string {
 // savedByTUI returns the report that the key r saves.
 func savedByTUI(t *testing.T, input string) string {
 	t.Helper()
-	e := &env{pack: os.DirFS("..")}
+	e := &env{pack: builtinPack}
 	in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
 		sources, _ := parser.Expand([]string{input}, nil, parser.DefaultLimits())
 		return sources
@@ -208,7 +208,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 			inputs[filepath.Base(dir)] = dir
 		}
 	}
-	dictionary, err := bundle.NewRedactor(os.DirFS(".."), bundle.RedactOptions{Level: redact.Strict})
+	dictionary, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: redact.Strict})
 	must(t, err)
 	var mu sync.Mutex
 	isOrdinaryWord := func(v string) bool {

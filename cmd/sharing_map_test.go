@@ -44,7 +44,7 @@ func TestMap_SecondCommandWaits(t *testing.T) {
 			}
 		})
 		args = append(args, "--map", name, logWithHost(t, "wiki.kappa.example"))
-		Main(args, nil, writerFunc(func([]byte) {}), finishFirst, os.DirFS(".."))
+		Main(args, nil, writerFunc(func([]byte) {}), finishFirst, builtinPack)
 		got, _, _ := zlog(t, "host-1 host-2", "redact", "--restore", "--map", name)
 		if left, _ := os.ReadDir(dir); got != "payroll.kappa.example wiki.kappa.example" || len(left) != 1 {
 			t.Errorf("%s: restored %q, and left %v", args[0], got, left)
@@ -58,7 +58,7 @@ func TestMap_ChangeWithoutLockIsNotOverwritten(t *testing.T) {
 	change := writerFunc(func([]byte) { _ = os.WriteFile(name, []byte("[]"), 0o600) })
 	var errOut strings.Builder
 	args := []string{"redact", "-o", "-", "--map", name, logWithHost(t, "wiki.kappa.example")}
-	if code := Main(args, nil, change, &errOut, os.DirFS("..")); code != exitError ||
+	if code := Main(args, nil, change, &errOut, builtinPack); code != exitError ||
 		!strings.Contains(errOut.String(), "changed the map") {
 		t.Errorf("exit status %d: %s", code, &errOut)
 	}

@@ -77,7 +77,7 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 			original := analyzeFiles(t, []string{dir})
 			want := normalize(diagnosisOutline(original.Result))
 			for _, level := range []redact.Mode{redact.Secrets, redact.Standard, redact.Strict} {
-				r, err := bundle.NewRedactor(os.DirFS(".."), bundle.RedactOptions{Level: level})
+				r, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: level})
 				must(t, err)
 				copies := t.TempDir()
 				_, err = bundle.CopyLogs(t.Context(), in, original, r, bundle.CopyOptions{Dir: copies})

@@ -16,7 +16,7 @@ import (
 func TestMCP_RemovesSnapshot(t *testing.T) {
 	const serve = "ZLOG_TEST_SERVE"
 	if logs := os.Getenv(serve); logs != "" {
-		os.Exit(Main([]string{"mcp", logs}, os.Stdin, os.Stdout, os.Stderr, os.DirFS("..")))
+		os.Exit(Main([]string{"mcp", logs}, os.Stdin, os.Stdout, os.Stderr, builtinPack))
 	}
 	endings := map[string]os.Signal{"closed output": nil}
 	for _, sig := range []os.Signal{syscall.SIGHUP, syscall.SIGINT, syscall.SIGTERM} {

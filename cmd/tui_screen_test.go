@@ -77,7 +77,7 @@ func (d *tuiDriver) press(names ...string) {
 }
 
 func testEnv(stdin io.Reader) *env {
-	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: os.DirFS(".."), state: &runState{}}
+	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: builtinPack, state: &runState{}}
 }
 
 // startTestLoader starts loading paths as zlog tui does. stop cancels and closes the loader.

@@ -38,7 +38,7 @@ func routerLog(first, last int) string {
 func diagnoseStdin(t *testing.T, log string, args ...string) (code int, r diagnosis.Result) {
 	t.Helper()
 	var out, errOut bytes.Buffer
-	code = Main(append([]string{"diagnose", "-o", "json"}, args...), strings.NewReader(log), &out, &errOut, os.DirFS(".."))
+	code = Main(append([]string{"diagnose", "-o", "json"}, args...), strings.NewReader(log), &out, &errOut, builtinPack)
 	if err := json.Unmarshal(out.Bytes(), &r); err != nil {
 		t.Fatalf("%v\n%s", err, errOut.String())
 	}

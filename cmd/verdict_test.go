@@ -2,7 +2,6 @@ package cmd
 
 import (
 	"context"
-	"os"
 	"strings"
 	"testing"
 )
@@ -13,7 +12,7 @@ func TestVerdict_TruncatedRecordIsNotHealthy(t *testing.T) {
 		`{"a":[[[[`: exitError, `{"level":"info","msg":"A`: exitError, `{"level":"info","msg":"A","time":"2026-11-22T19:32:20.112Z"}`: exitOK,
 	} {
 		var out, errOut strings.Builder
-		code := newEnv(strings.NewReader(in), &out, &errOut, os.DirFS("..")).run(context.Background(), []string{"diagnose", "--no-ignore", "-q"})
+		code := newEnv(strings.NewReader(in), &out, &errOut, builtinPack).run(context.Background(), []string{"diagnose", "--no-ignore", "-q"})
 		if code != want {
 			t.Errorf("%s: exit code %d, want %d; stderr: %s%s", in, code, want, out.String(), errOut.String())
 		}

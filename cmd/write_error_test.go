@@ -2,7 +2,6 @@ package cmd
 
 import (
 	"bytes"
-	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -19,13 +18,13 @@ func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
 		t.Run(args, func(t *testing.T) {
 			var errOut bytes.Buffer
 			var whole bytes.Buffer
-			code := Main(strings.Fields(args), strings.NewReader(""), &whole, &errOut, os.DirFS(".."))
+			code := Main(strings.Fields(args), strings.NewReader(""), &whole, &errOut, builtinPack)
 			if whole.Len() == 0 {
 				t.Fatalf("prints nothing: exit code %d: %s", code, errOut.String())
 			}
 			before := errOut.String()
 			errOut.Reset()
-			if got := Main(strings.Fields(args), strings.NewReader(""), failingWriter{syscall.ENOSPC}, &errOut, os.DirFS("..")); got != exitError {
+			if got := Main(strings.Fields(args), strings.NewReader(""), failingWriter{syscall.ENOSPC}, &errOut, builtinPack); got != exitError {
 				t.Errorf("exit code %d", got)
 			}
 			if more := strings.TrimPrefix(errOut.String(), before); strings.Count(more, "\n") != 1 || !strings.Contains(more, syscall.ENOSPC.Error()) {
@@ -34,7 +33,7 @@ func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
 		})
 	}
 	var errOut bytes.Buffer
-	if code := Main([]string{"--help"}, strings.NewReader(""), failingWriter{syscall.EPIPE}, &errOut, os.DirFS("..")); code != exitOK || errOut.Len() > 0 {
+	if code := Main([]string{"--help"}, strings.NewReader(""), failingWriter{syscall.EPIPE}, &errOut, builtinPack); code != exitOK || errOut.Len() > 0 {
 		t.Errorf("broken pipe: exit code %d: %s", code, errOut.String())
 	}
 }
