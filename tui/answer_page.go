@@ -24,10 +24,9 @@ type answerPage struct {
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
 	laterIncident   *summary.Answer      // of the chosen incident, if it is in the list but not the first
 	bestEvidenceKey string               // item key of the most informative evidence line
-	w               int
-	builtFor        answerCacheKey // inputs from which items was built
-	atInitialCursor bool           // the user has not moved the cursor yet
-	scrolled        bool           // the user scrolled, so the current item may be off screen
+	builtFor        answerCacheKey       // inputs from which items was built
+	atInitialCursor bool                 // the user has not moved the cursor yet
+	scrolled        bool                 // the user scrolled, so the current item may be off screen
 }
 
 // answerCacheKey holds the inputs that the Answer page's items depend on.
@@ -76,7 +75,7 @@ func (p *answerPage) learn(m *Model) { p.sync(m) }
 // sync rebuilds the items if the result, the chosen incident or the width changed. The cursor stays on its item.
 func (p *answerPage) sync(m *Model) {
 	incomplete := m.latest.Live || m.latest.Share < 1
-	key := answerCacheKey{m.resultVersion, p.w, m.h, p.chosen, p.showAllEvidence, 0, incomplete}
+	key := answerCacheKey{m.resultVersion, m.w, m.h, p.chosen, p.showAllEvidence, 0, incomplete}
 	if m.latest.Live || p.finding == nil { // the page shows the latest lines
 		key.logVersion = m.opt.Log.Version()
 	}
@@ -90,7 +89,7 @@ func (p *answerPage) sync(m *Model) {
 	first, had := p.items == nil, p.finding != nil
 	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
 	layout := p.layout
-	p.build(m, max(p.w, minWidth))
+	p.build(m, max(answerWidth(m.w), minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
 	p.cur = slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == was })
@@ -225,7 +224,6 @@ func answerWidth(w int) int {
 }
 
 func (p *answerPage) drawItems(m *Model, w, h int) []string {
-	p.w = w
 	p.sync(m)
 	var lines []string
 	var unitAt []int // item index of each line

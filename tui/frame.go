@@ -47,7 +47,6 @@ func (m *Model) View() string {
 
 func (m *Model) frame() []string {
 	if m.view == viewAnswer {
-		m.answer.w = answerWidth(m.w)
 		m.answer.sync(m) // the time strip depends on the chosen incident and the layout
 	}
 	lines := m.headlineRows()
