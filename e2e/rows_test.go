@@ -47,11 +47,16 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 		maps.Copy(fixtures, readRowFile[rowFixture](t, name))
 	}
 	for _, row := range table.Names() {
-		fixture, found := fixtures[row]
-		delete(fixtures, row)
-		t.Run(row, func(t *testing.T) {
-			if !found {
-				t.Fatal("e2e/testdata/rows has no fixture for this row; add one, or delete the row")
+		if _, found := fixtures[row]; !found {
+			t.Errorf("e2e/testdata/rows has no fixture for the row %s; add one, or delete the row", row)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
+		fixture := fixtures[name]
+		row, _, _ := strings.Cut(name, "/")
+		t.Run(name, func(t *testing.T) {
+			if !slices.Contains(table.Names(), row) {
+				t.Fatalf("no table has the row %s; rename or delete its fixture", row)
 			}
 			files := fixture.files(t, messages)
 			with := listFindings(diagnoseFiles(t, files))
@@ -63,9 +68,6 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 				t.Errorf("got\nwith: %q\nwithout: %q\nwant\nwith: %q\nwithout: %q", with, without, fixture.With, fixture.Without)
 			}
 		})
-	}
-	for name := range fixtures {
-		t.Errorf("no table has the row %s; rename or delete its fixture", name)
 	}
 }
 

@@ -199,6 +199,24 @@ signatures:
       match: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
       no-match: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=anna","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
 
+  - id: dial-worked-in-edge-tunnel
+    title: Client's tunneler reported a successful dial
+    category: dial
+    severity: info
+    effect: dial
+    # ziti_tunnel.c, at debug level. A service such as ziti:dns-resolver is the tunneler's own.
+    when: [{msg: 'ziti dial succeeded: client['}]
+    unless: [{msg: 'service[ziti:'}]
+    capture:
+      at: {text: client}
+      went: {text: ok}
+      service: {field: msg, regex: 'service\[(.*?)\]'}
+    harmless-note: This is a routine message.
+    meaning: The path to the backend server is working.
+    samples:
+      match: ['(77)[      120.250]   DEBUG tunnel-sdk:ziti_tunnel.c:300 ziti_tunneler_dial_completed() ziti dial succeeded: client[tcp:100.64.0.1:41426] service[billing]']
+      no-match: ['(77)[      120.250]   DEBUG tunnel-sdk:ziti_tunnel.c:300 ziti_tunneler_dial_completed() ziti dial succeeded: client[udp:100.64.0.1:37944] service[ziti:dns-resolver]']
+
   # The initiating router
   - id: dial-answered-by-router
     title: Edge router completed a client's dial

@@ -50,7 +50,7 @@ apart-in-time:
     - link-dial-fails over 10:00-10:10
 
 # Quorum returns at 19:35, and a router still cannot reach ctrl3 at 20:00.
-outlasts-cluster:
+apart-in-time/outlasts-cluster:
   recording: testdata/logs/quorum-loss
   logs:
     er1: [19:34:45..20:00/20s control-fails ctrl3 connect:_connection_refused]
@@ -147,3 +147,19 @@ later-defect:
       - 09:40..09:50 controller-lacks-san
   with: [certificate-hostname-mismatch ongoing 09:40-, cert-remote-expired over 09:00-09:39]
   without: [certificate-hostname-mismatch ongoing 09:00-, '> cert-remote-expired ongoing 09:00-']
+
+# A host cannot reach its router. At another site, a service has no terminators for a while.
+off-the-path:
+  logs:
+    gw1:
+      - 07:00 tunneler-starts gw1 er1
+      - 09:04..10:00/20s edge-fails er1 -111/connection_refused
+      - 10:00 tunneler-runs
+    gw2:
+      - 07:00 tunneler-starts gw2 er2
+      - 07:00:01 hosts wiki
+      - 08:50..08:59/20s dial-arrives wiki
+      - 09:21..10:00/20s dial-arrives wiki
+    anna: [07:00 tunneler-starts anna er3, 09:02..09:20/20s no-terminator wiki, 10:00 tunneler-runs]
+  with: [client-edge-router-unreachable ongoing 09:04-, client-dial-no-terminators over 09:02-09:20]
+  without: [client-edge-router-unreachable ongoing 09:02-, '> client-dial-no-terminators over 09:02-09:20']

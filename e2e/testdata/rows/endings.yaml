@@ -23,7 +23,7 @@ crash-loop:
   without: [killed-without-trace ongoing 09:30-, host-out-of-memory over 09:00-09:30]
 
 # A router reconnects to ctrl2, but not to ctrl3.
-partly-reconnected:
+still-down:
   logs:
     er1:
       - 07:00 router-starts er1
@@ -56,7 +56,7 @@ cluster-not-recovered:
     - '> dial-service-no-terminators over 19:32:30-19:39:50'
 
 # A tunneler loses its router, retries for ten minutes, and never logs a reconnect.
-success-missing:
+still-down/never-reconnected:
   logs:
     anna:
       - 07:00 tunneler-starts anna er1
@@ -105,7 +105,7 @@ works-again:
   without: [host-server-unreachable ongoing 09:00-]
 
 # Dials fail until their router reconnects, and nobody dials afterward.
-reconnected:
+works-again/reconnected:
   logs:
     ctrl1:
       - 07:00 controller-starts ctrl1
@@ -126,7 +126,7 @@ attempts-stopped:
   without: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
 
 # Two tunnelers retry a controller every 15 seconds until 09:30. Their slower retries of a router are not yet overdue.
-cause-stopped:
+attempts-stopped/cause:
   logs:
     anna:
       - 07:00 tunneler-starts anna er1
@@ -169,3 +169,15 @@ gave-way:
     - client-edge-router-unreachable ongoing 09:00-
     - '> client-dial-no-terminators ongoing 09:00:20-'
     - '> client-edge-router-lost ongoing 09:00-'
+
+# A laptop's dials get no answer until it notices that its router connection is dead, and reconnects.
+works-again/dead-connection:
+  logs:
+    anna:
+      - 07:00 tunneler-starts anna er1
+      - 09:00..09:06/10s dial-abandoned
+      - 09:06:05 edge-lost er1
+      - 09:06:12 edge-back er1
+      - 09:10 tunneler-runs
+  with: [client-dial-unanswered over 09:00-09:06:12]
+  without: [client-dial-unanswered ongoing 09:00-]

@@ -120,9 +120,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		if s.away != nil && s.away.isOwn {
 			o.Down = s.away.node
 		}
-		for _, node := range c.providers(service) {
-			o.Nodes = append(o.Nodes, node.Name)
-		}
+		o.Nodes = c.Providers(service)
 		failed := selectDials(dials, false, o.From, o.Last)
 		atBackend := slices.DeleteFunc(slices.Clone(failed), func(k *observation) bool { return k.step != "server" })
 		for _, k := range atBackend {

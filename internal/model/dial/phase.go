@@ -26,7 +26,7 @@ type span struct {
 	from, last time.Time // the first and the last failed dial
 	failed     int
 	succeeded  int  // between its failures
-	endsLogs   bool // no dial follows its last failure, so it may have only begun
+	endsLogs   bool // no dial succeeds after it, and the logs end failing, so it may have only begun
 	// opens is the earliest time of a line about its cause. It is zero if no other span precedes it closely.
 	opens time.Time
 	away  *absence // the node whose absence the span began with, or nil
@@ -57,6 +57,13 @@ func (n *Network) spansOf(service string) []*span {
 	var all []*span
 	var worked *Period // since the last span
 	periods, hosts := n.Periods(service), n.hostLogs(service)
+	lastWorked, final := -1, n.lastPeriod(service)
+	endsFailing := final.endsFailing() && n.lastLine.Sub(final.Last) <= minPhase
+	for i, p := range periods {
+		if !p.IsFailing() {
+			lastWorked = i
+		}
+	}
 	for i, p := range periods {
 		if !p.IsFailing() {
 			worked = &p
@@ -64,7 +71,7 @@ func (n *Network) spansOf(service string) []*span {
 		}
 		next := &span{Error: p.Error, from: p.From, last: p.Failures.Last.Time, failed: p.Failures.Failed}
 		next.succeeded = p.Dials - next.failed
-		next.endsLogs = i == len(periods)-1 && p.endsFailing() && n.lastLine.Sub(next.last) <= minPhase
+		next.endsLogs = endsFailing && (i == len(periods)-1 || worked != nil && i > lastWorked)
 		if next.Step == "" && coverTime(hosts, next.from) {
 			next.Step = beforeBackend
 		}
@@ -110,7 +117,7 @@ func (s *span) absorb(next *span, worked *Period) bool {
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	switch isPhase := s.isSignificant() && next.isSignificant(); {
 	case pause > maxOutagePause:
-	case isPhase && worked != nil && pause >= minRecovery && !sparesSome:
+	case (isPhase || s.isSignificant() && next.endsLogs) && worked != nil && pause >= minRecovery && !sparesSome:
 		next.opens = worked.From.Add(worked.Last.Sub(worked.From) / 2)
 		s.ended = s.last
 		if worked.From.Sub(s.last) <= minRecovery { // a later success does not date the recovery
@@ -173,6 +180,14 @@ func (n *Network) cutAtReturn(service string, s *span, absences []absence) *span
 	return rest
 }
 
+// Providers returns the names of the hosts and the terminating routers of a service whose logs were provided.
+func (n *Network) Providers(service string) (names []string) {
+	for _, node := range n.providers(service) {
+		names = append(names, node.Name)
+	}
+	return names
+}
+
 // providers returns the hosts and the terminating routers of a service whose logs were provided.
 func (n *Network) providers(service string) []*nodes.Node {
 	all, known := n.providersOf[service]
@@ -198,7 +213,8 @@ func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 		loop := p.Loop()
 		isLooping := loop != nil && !p.From.Before(loop.From) && (loop.Until.IsZero() || p.From.Before(loop.Until))
 		isOpen := len(all) > 0 && all[len(all)-1].until.IsZero()
-		switch isAway := !p.IsProven() || isLooping; {
+		endsWithLogs := p.State == diagnosis.MemberRunning && n.lastLine.Sub(p.From) < minPhase
+		switch isAway := !p.IsProven() && !endsWithLogs || isLooping; {
 		case isAway && !isOpen:
 			all = append(all, absence{node: node.Name, from: p.From, isOwn: true})
 		case !isAway && isOpen:

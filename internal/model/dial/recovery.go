@@ -6,6 +6,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -97,6 +98,19 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 	}
 	isOwn := func(o *observation) bool { return o.ok && o.log == first.log }
 	return times, slices.ContainsFunc(n.outcomes(first.service), isOwn)
+}
+
+// ServicesOf returns the services of the failed dials that some lines are about, although the lines may not name them.
+func (n *Network) ServicesOf(lines []*event.Match) []string {
+	services := map[string]bool{}
+	for _, m := range lines {
+		for _, o := range n.failuresBefore(m, 0) {
+			if o.service != "" {
+				services[o.service] = true
+			}
+		}
+	}
+	return textutil.SortedKeys(services)
 }
 
 // RouterReturned reports whether a router lost its control channel as some failures began, and reconnected as they

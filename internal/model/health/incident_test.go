@@ -21,11 +21,13 @@ func TestIncident_Outcome(t *testing.T) {
 	}
 	fast, slow := failing(40, 15*time.Second), failing(4, 10*time.Minute)
 	dials, awaiting, loop := failing(40, time.Minute), fast, slow
-	dials.OnDemand, awaiting.AwaitsSuccess = true, true
+	dials.OnDemand, awaiting.StillDown = true, true
 	loop.Own, loop.Status, loop.Until = true, diagnosis.Resolved, loop.Last
 	soon := last.Add(10 * time.Second)
 	fastLoop := loop
 	fastLoop.Lines = failing(7, 30*time.Second).Lines
+	endlessLoop := fastLoop
+	endlessLoop.StillDown = true
 	for _, tc := range []struct {
 		name     string
 		in       Incident
@@ -43,13 +45,14 @@ func TestIncident_Outcome(t *testing.T) {
 		{"another node reconnected", Incident{Symptoms: []Symptom{fast, slow}, Reconnected: soon}, 10, true},
 		{"a reconnect, and a retry is not yet due", Incident{Symptoms: []Symptom{slow}, Reconnected: soon}, 2, false},
 		{"the success line is missing", Incident{Symptoms: []Symptom{awaiting}}, 600, false},
+		{"but a dial succeeded", Incident{Symptoms: []Symptom{awaiting}, Recovered: soon}, 600, true},
 		{"a burst has no pace", Incident{Symptoms: []Symptom{failing(10, 3*time.Second)}}, 10, false},
 		{"few dials are missed", Incident{Symptoms: []Symptom{dials}}, 9, false},
 		{"many dials are missed", Incident{Symptoms: []Symptom{dials}}, 12, true},
 		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsRecovery: true}, 12, false},
 		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
 		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
-		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{fastLoop}}, 0, false},
+		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{endlessLoop}}, 0, false},
 		{"a fast crash loop stopped", Incident{Symptoms: []Symptom{fastLoop}}, 2, true},
 		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},
 	} {

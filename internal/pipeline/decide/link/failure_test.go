@@ -14,6 +14,8 @@ func TestFailures_Runs(t *testing.T) {
 		})
 	}, []row{
 		{"a pause of 40 minutes continues a run", "a api 10 t1>; a api 50 t1>", "10-50 2 lines in 2"},
+		{"a proven recovery splits it", "a api 10 t1> resolved=20; a api 30 t1>", "10-10 1 lines in 1; 30-30 1 lines in 1"},
+		{"that of a flap does not", "a api 10 t1> resolved=11; a api 30 t1>", "10-30 2 lines in 2"},
 		{"a longer pause splits it", "a api 10,11 t1>; a api 52 t1>", "10-11 2 lines in 1; 52-52 1 lines in 1"},
 	})
 }

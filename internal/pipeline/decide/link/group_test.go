@@ -56,6 +56,8 @@ func parseFailures(text string) []*finding.Failure {
 				f.OnDemand = true
 			case "ongoing":
 				f.Occurrences[0].Status, f.Occurrences[0].Until = diagnosis.Ongoing, diagnosis.Time{}
+			case "recovered":
+				f.Occurrences[0].From.Time, f.Occurrences[0].Until.Time = f.Start, f.Last.Add(time.Minute)
 			case "retried":
 				c.Retried, f.Edges = true, []finding.Edge{{}}
 			case "same-error":
@@ -148,6 +150,8 @@ func TestGroupFailures(t *testing.T) {
 		{"binds without some router", "a process 0-90 r1> own; z bind 30-60 t1>s1 on-demand", "a z"},
 		{"API errors without a controller", "a process 0-90 c1> own; z api 30-60 t1>", "a+z"},
 		{"a connection outlasts the cluster's outage", "a raft 0-10 c1> history; z control 0-90 r1>c1 ongoing retried", "a z"},
+		{"dials soon after a proven recovery", "a control 0-20 r1>c1 recovered; z dial 30-60 t1>s1 on-demand", "a z"},
+		{"and after a mere pause", "a control 0-20 r1>c1; z dial 30-60 t1>s1 on-demand", "a+z"},
 		{"a rule lists its consequence", "a api 0-90 t1>c1 explains; other backend 30-60 t2>b1", "a+other"},
 		{"a bug is its own cause", "a host 0-90 c1> own bug; z link 1-90 c1> bug", "a z"},
 		{"an hour in the middle of days", "a control 0-4000 r1>c1; z dial 2000-2060 t1> on-demand", "a z"},
@@ -165,6 +169,18 @@ func TestGroupFailures(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestSplitAtRelapses(t *testing.T) {
+	const relapse = "a control 10 r1> resolved=20; a control 35 r1>; "
+	check(t, func(s *scenario) any {
+		return list(s.net.splitAtRelapses(s.failures()), func(f *finding.Failure) string {
+			return words(f.Of.ID, period(f.Start, f.Last))
+		})
+	}, []row{
+		{"a failure that pauses with it", relapse + "z dial 10,20,35,40 t1>", "a 10-10; a 35-35; z 10-20; z 35-40"},
+		{"one that goes on", relapse + "z dial 10,20,28,40 t1>", "a 10-10; a 35-35; z 10-40"},
+	})
 }
 
 func TestNewGroup_LateFailureDoesNotLead(t *testing.T) {
@@ -235,7 +251,8 @@ func TestGroup_Explains(t *testing.T) {
 		{"a relation", "a control 10 r1> rule explains=z; z link 15 r2> rule", "origin"},
 		{"a reversed relation", "a control 10 r1> rule; z link 15 r2> rule explains=a", "origin"},
 		{"a service depends on its host's router", "a control 10 r1>; z dial 30 t1>s1; s1 needs t2; t2 needs r1", "entity"},
-		{"soon after the recovery", "a control 10 r1> resolved=30; z link 45 r1>", "entity"},
+		{"soon after the recovery", "a control 10 r1> resolved=30; z link 34 r1>", "entity"},
+		{"later after it", "a control 10 r1> resolved=30; z link 45 r1>", "no"},
 		{"long after the recovery", "a control 10 r1> resolved=30; z link 55 r1>", "no"},
 		{"over before the cause", "a control 20 r1> silence; z link 10 r1>", "no"},
 		{"a displaced cause", "a api 900 t1>; z edge 10 t1>" + threeLogs, "entity"},

@@ -38,19 +38,30 @@ func phaseSubjects(
 		return nil, incidents
 	}
 	slices.SortStableFunc(phases, func(a, b dial.Outage) int { return a.Last.Compare(b.Last) })
-	lines := assignLines(s, phases)
-	for i, o := range phases[:len(phases)-1] {
+	return outageSubjects(s, phases, taken), whole
+}
+
+// outageSubjects returns a subject for each outage but the last, which keeps the remaining lines. It adds their lines to
+// taken.
+func outageSubjects(s *finding.Scope, outages []dial.Outage, taken map[*event.Match]bool) (all []Subject) {
+	if len(outages) < 2 {
+		return nil
+	}
+	lines := assignLines(s, outages)
+	for i, o := range outages[:len(outages)-1] {
 		subject := Subject{Name: listed(o.Services), Lines: map[*event.Match]bool{}}
 		subject.Phase = finding.Phase{Closes: o.Closes, Ended: o.Ended}
 		if !o.Closes.IsZero() {
 			subject.Name += " from " + o.From.UTC().Format(time.RFC3339)
 		}
 		for _, m := range lines[i] {
-			subject.Lines[m], taken[m] = true, true
+			if !taken[m] {
+				subject.Lines[m], taken[m] = true, true
+			}
 		}
 		all = append(all, subject)
 	}
-	return all, whole
+	return all
 }
 
 // phasesOf returns the outages within inc, if one follows another or begins with the loss of a node of its own.
@@ -71,7 +82,8 @@ func phasesOf(s *finding.Scope, inc *finding.Incident) (phases []dial.Outage) {
 		}
 		// One fault in the network reaches each service in its own time.
 		i := slices.IndexFunc(phases, func(p dial.Outage) bool {
-			return p.Overlaps(o) && !p.AtBackend && !o.AtBackend && (o.Down == "" || o.Down == p.Down) &&
+			coincides := p.Overlaps(o) || p.From.Sub(o.From).Abs() <= minRecovery
+			return coincides && !p.AtBackend && !o.AtBackend && (o.Down == "" || o.Down == p.Down) &&
 				(p.Down == "" || slices.Contains(o.Nodes, p.Down))
 		})
 		if i >= 0 {

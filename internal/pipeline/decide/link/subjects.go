@@ -2,14 +2,11 @@ package link
 
 import (
 	"slices"
-	"sort"
 	"strings"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -43,11 +40,7 @@ func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 		all = append(all, routerSubjects(s, inc, taken)...)
 	}
 	for _, inc := range incidents {
-		for _, o := range otherOutages(s, inc, incidents) {
-			if lines := linesOf(s, o, taken); len(lines) > 0 {
-				all = append(all, Subject{Name: listed(o.Services), Lines: lines})
-			}
-		}
+		all = append(all, outageSubjects(s, parallelOutages(s, inc, incidents), taken)...)
 	}
 	return all
 }
@@ -59,9 +52,9 @@ func isAboutServices(inc *finding.Incident) bool {
 	return inc.Lead().Layer.Depth() >= rules.BindLayer.Depth() && len(inc.Services) > 0
 }
 
-// otherOutages returns the independent outages of services within inc, except for the outage with the most failures,
-// which keeps the incident. all are the incidents of the cluster.
-func otherOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Incident) []dial.Outage {
+// parallelOutages returns the independent outages of services within inc, with the largest last. all are the incidents
+// of the cluster.
+func parallelOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Incident) []dial.Outage {
 	if !isAboutServices(inc) {
 		return nil
 	}
@@ -78,45 +71,8 @@ func otherOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Incide
 		return nil
 	}
 	slices.SortStableFunc(outages, func(a, b dial.Outage) int { return len(b.Failures) - len(a.Failures) })
-	return outages[1:]
-}
-
-// linesOf returns the facts and the lines about the outage o, and adds them to taken. A line that names no service
-// counts if it was logged together with one of the failed dials.
-func linesOf(s *finding.Scope, o dial.Outage, taken map[*event.Match]bool) map[*event.Match]bool {
-	own := map[*event.Match]bool{}
-	take := func(m *event.Match) {
-		if !taken[m] {
-			own[m], taken[m] = true, true
-		}
-	}
-	isDuring := func(m *event.Match) bool { // a host logs that it lost a service before any dial fails
-		return m.At.Sub(o.Last) <= event.Nearby && o.From.Sub(m.LastAt) <= 2*lag
-	}
-	for _, m := range s.Facts {
-		if d := s.Dials.Incident(m); d != nil && isDuring(m) && textutil.Intersect(d.Services, o.Services) {
-			if !generic.Every(d.Services, func(name string) bool { return slices.Contains(o.Services, name) }) {
-				return nil // the fact has traced these and other services to one cause
-			}
-			take(m)
-		}
-	}
-	lines := generic.Filter(s.Matches, func(m *event.Match) bool { return isDuring(m) && isServiceFailure(s, m) })
-	for i, text := range s.Read(lines...) {
-		named := inventory.Set{}
-		for _, ref := range text.References {
-			if ref.Kind == string(inventory.Service) {
-				named.Add(s.Inventory.Add(ref, lines[i].Node))
-			}
-		}
-		at := lines[i].At
-		next := sort.Search(len(o.Failures), func(k int) bool { return at.Sub(o.Failures[k]) <= event.Simultaneous })
-		coincides := next < len(o.Failures) && o.Failures[next].Sub(at) <= event.Simultaneous
-		if textutil.Intersect(named.Names(), o.Services) || len(named) == 0 && coincides {
-			take(lines[i])
-		}
-	}
-	return own
+	slices.Reverse(outages)
+	return outages
 }
 
 // isServiceFailure reports whether a line is a warning or an error that may be about one service.

@@ -1,0 +1,88 @@
+package link
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// minRecovery is how long an operation must work to divide two of its outages.
+const minRecovery = event.Related / 2
+
+// A respite is the time from the proven recovery of an operation to its next failure.
+type respite struct{ from, until time.Time }
+
+// hasRecovered reports whether a success ended the last occurrence of f, which had lasted too long to be one turn of a
+// flapping connection.
+func hasRecovered(f *finding.Failure) bool {
+	o := lastOccurrence(f)
+	return o.Status == diagnosis.Resolved && o.Until.After(o.Last.Time) && o.Until.Sub(o.From.Time) > minRecovery
+}
+
+// beginsAfter reports whether g began too long after the end of an earlier group to continue it. A proven recovery
+// leaves less room than a pause.
+func (g *group) beginsAfter(end time.Time, earlier *group) bool {
+	pause := g.start.Sub(end)
+	return pause > lag || pause > minRecovery && hasRecovered(earlier.Lead())
+}
+
+// splitAtRelapses splits the failures that paused while another had provably recovered, and returned with it. They log
+// no success of their own, so they would join a fault and its relapse into one incident. The failures of each candidate
+// must be adjacent and in order.
+func (n *network) splitAtRelapses(all []*finding.Failure) (out []*finding.Failure) {
+	var respites []respite
+	for i := 1; i < len(all); i++ {
+		if f, next := all[i-1], all[i]; f.Of == next.Of && hasRecovered(f) && next.Start.Sub(f.Last) <= 2*lag {
+			respites = append(respites, respite{lastOccurrence(f).Until.Time, next.Start})
+		}
+	}
+	slices.SortFunc(respites, func(a, b respite) int { return a.from.Compare(b.from) })
+	for _, f := range all {
+		i := sort.Search(len(respites), func(i int) bool { return respites[i].from.After(f.Start) })
+		for ; i < len(respites) && respites[i].from.Before(f.Last) && !fromHistory(f); i++ {
+			if before, after := n.splitAt(f, respites[i]); after != nil {
+				out, f = append(out, before), after
+			}
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// splitAt returns the parts of f before and after a respite, or nil if f did not pause during it.
+func (n *network) splitAt(f *finding.Failure, r respite) (before, after *finding.Failure) {
+	attempts := health.Attempts(f.Lines)
+	i := sort.Search(len(attempts), func(i int) bool { return attempts[i].Sub(r.from) > together })
+	if i == 0 || i == len(attempts) || r.until.Sub(attempts[i]) > event.Nearby {
+		return nil, nil
+	}
+	last, start := attempts[i-1], attempts[i]
+	before = &finding.Failure{Of: f.Of, Start: f.Start, Last: last}
+	after = &finding.Failure{Of: f.Of, Start: start, Last: f.Last}
+	before.Lines = generic.Filter(f.Lines, func(m *event.Match) bool { return m.At.Before(start) })
+	after.Lines = generic.Filter(f.Lines, func(m *event.Match) bool { return !m.LastAt.Before(start) })
+	for _, o := range f.Occurrences {
+		if early := o; o.From.Before(start) {
+			if !o.Last.Before(start) || o.Status != diagnosis.Resolved {
+				early.Status, early.Last.Time, early.Until.Time = diagnosis.Resolved, last, last
+			}
+			before.Occurrences = append(before.Occurrences, early)
+		}
+		if !o.Last.Before(start) {
+			o.From.Time = event.Later(o.From.Time, start)
+			after.Occurrences = append(after.Occurrences, o)
+		}
+	}
+	if len(before.Occurrences) == 0 || len(after.Occurrences) == 0 {
+		return nil, nil
+	}
+	n.characterize(before)
+	n.characterize(after)
+	return before, after
+}
