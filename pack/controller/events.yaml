@@ -231,7 +231,7 @@ signatures:
     retried: {limit: 10m, once: true}
     meaning: >-
       The controller retries indefinitely, backing off from 1 second to 5 minutes, and drops events once its small
-      buffer fills. The `unable to dial amqp server` message exposes the broker's username and password in plain text.
+      buffer fills. The `unable to dial amqp server` message can expose the broker's username and password in plain text.
     causes:
       - cause: The broker is down, or its address is wrong.
         check: read the end of the error.

@@ -128,7 +128,8 @@ diagnoses:
     summary: '{node} entered read-only mode after connecting to {entered.peer|a peer}.'
     cause: In that mode a controller rejects writes, including new terminators, until the versions match.
     resolved-summary: >-
-      {node} rejected writes, including new terminators, while {entered.peer|a peer} ran a different version.
+      {node} was read-only while {entered.peer|a peer} ran a different version, so it could accept no writes, such as
+      new terminators.
     remedy:
       - do: Back up the database.
         command: '@controller snapshot-db'

@@ -498,7 +498,7 @@ reasons:
       - The network location cannot be reached. For information about network troubleshooting, see Windows Help.
       - address family not supported by protocol
       - An address incompatible with the requested protocol was used.
-    meaning: The local routing table has no route to the target address.
+    meaning: The local routing table had no route to the target address.
     causes:
       - cause: The network is not up yet, or the cable, Wi-Fi or VPN is disconnected.
         check: run `ip route get IP`.
@@ -552,7 +552,7 @@ reasons:
       - can't assign requested address
       - address not available
       - The requested address is not valid in its context.
-    meaning: The host has no usable local address or port for this socket.
+    meaning: The host had no usable local address or port for this socket.
     see-also: >-
       On `listen`, the address does not belong to this host. On `dial`, the host has lost its address, run out of
       ephemeral ports or has no IPv6 address for an IPv6 target.

@@ -52,7 +52,7 @@ const (
 var gapLimits = map[nodes.GapKind]string{
 	nodes.GapLate:  "log-begins-late",
 	nodes.GapHole:  "log-has-a-hole",
-	nodes.GapEarly: "log-ends-early",
+	nodes.GapEarly: diagnosis.EndsEarly,
 	nodes.GapStart: diagnosis.EndsAtStart,
 }
 

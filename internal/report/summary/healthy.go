@@ -22,7 +22,7 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 		a.Headline += ", but " + a.describeStops(r.Stopped)
 	} else if slices.ContainsFunc(r.NotAssessable, provesMissingLines) {
 		a.Headline += ", but the logs are incomplete"
-	} else if r.HasLimitation(diagnosis.EndsAtStart) {
+	} else if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
 		a.Headline += ", but the logs may be incomplete"
 	}
 	if countErrors(r.Unrecognized) > 0 {
@@ -41,10 +41,10 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	a.Notes = slices.Concat(a.eventNotes(r), dispositionNotes(r))
 }
 
-// provesMissingLines reports whether u shows that the input lacks something. An idle process logs nothing after its
-// startup, so a log that ends there may be whole.
+// provesMissingLines reports whether u shows that the input lacks something. An idle process logs nothing, so a log
+// that ends early may be whole.
 func provesMissingLines(u diagnosis.Unassessed) bool {
-	return u.IsLimitation() && u.ID != diagnosis.EndsAtStart
+	return u.IsLimitation() && u.ID != diagnosis.EndsAtStart && u.ID != diagnosis.EndsEarly
 }
 
 // describeStops returns a clause about the nodes whose logs end with a shutdown.
