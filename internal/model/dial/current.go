@@ -10,9 +10,9 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// currentFailures returns the failures of one service that belong to its outage at the end of the logs. Those come
-// after the last success of their client, and after the last new terminator if they found none.
-// Isolated bursts are left out, unless there is nothing else.
+// currentFailures returns the failures of one service that belong to its outage at the end of the logs. Of the
+// failures in its last periods, it selects those after the last success of their client, and after the last new
+// terminator if they found none. Isolated bursts are left out, unless there is nothing else.
 func (n *Network) currentFailures(failures, successes []*observation) []*observation {
 	type key struct {
 		client string // "" is any client
@@ -51,7 +51,7 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 		since = rest
 	}
 	sortByTime(since)
-	start := n.seriesOf(since).LastStart()
+	start := n.outageStart(since[0].service, latest(since).lastTime())
 	if spans := n.spansOf(since[0].service); len(spans) > 0 {
 		if opens := spans[len(spans)-1].opens; latest(since).lastTime().After(opens) && !opens.IsZero() {
 			since = selectDials(since, false, opens, latest(since).lastTime())

@@ -20,6 +20,8 @@ type Period struct {
 	Failures diagnosis.DialTally
 	Error
 	Line event.Position // the first line with that error
+
+	isFresh bool // its failures have nothing to do with the earlier ones
 }
 
 // An Error is the way in which some dials fail, according to the log that knows most about them.
@@ -46,8 +48,23 @@ func (n *Network) lastPeriod(service string) *Period {
 	return &Period{}
 }
 
-// periods divides the dials of a service into periods.
-func (l *ledger) periods(service string) (all []Period) {
+// outageStart returns when the failures of a service began that lead up to a time.
+func (n *Network) outageStart(service string, at time.Time) time.Time {
+	for _, p := range slices.Backward(n.Periods(service)) {
+		if p.isFresh && !p.From.After(at) {
+			return p.From
+		}
+	}
+	return time.Time{}
+}
+
+// periods divides the dials of a service into periods. starts are the times, in order, of the failures that have
+// nothing to do with those before them.
+func (l *ledger) periods(service string, starts []time.Time) (all []Period) {
+	isFresh := func(i int) bool {
+		_, found := slices.BinarySearchFunc(starts, l.failures[i].at, time.Time.Compare)
+		return found && (i == 0 || l.failures[i-1].at.Before(l.failures[i].at))
+	}
 	addSuccesses := func(s *successes) {
 		if !s.first.IsZero() {
 			all = append(all, Period{From: s.first, Last: s.last, Dials: s.total()})
@@ -55,12 +72,12 @@ func (l *ledger) periods(service string) (all []Period) {
 	}
 	addSuccesses(&l.successes[0])
 	for i := 0; i < len(l.failures); {
-		end, recovered := l.endOfOutage(i)
+		end, recovered := l.endOfOutage(i, isFresh)
 		for _, part := range l.phases(i, end) {
 			tally := l.tally(part.start, part.end)
 			tally.Service = service
 			p := Period{From: tally.First.Time, Last: tally.Last.Time, Dials: max(tally.Dials, tally.Failed)}
-			p.Failures, p.Error = tally, part.deciding.errorOf()
+			p.Failures, p.Error, p.isFresh = tally, part.deciding.errorOf(), isFresh(part.start)
 			p.Line.Source, p.Line.Line = part.deciding.source, part.deciding.line
 			if after := &l.successes[part.end]; !after.first.IsZero() && (part.end < end || !recovered) {
 				p.Last, p.Dials = after.last, p.Dials+after.total()
@@ -77,7 +94,7 @@ func (l *ledger) periods(service string) (all []Period) {
 
 // endOfOutage returns the position after the last failure of the outage that begins at start, and whether the successes
 // there prove a recovery.
-func (l *ledger) endOfOutage(start int) (end int, recovered bool) {
+func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recovered bool) {
 	var failed, succeeded dialCount
 	var worked time.Time // the last success during the outage
 	for end = start + 1; ; end++ {
@@ -91,10 +108,10 @@ func (l *ledger) endOfOutage(start int) (end int, recovered bool) {
 		next := l.failures[end]
 		switch pause := next.at.Sub(f.at); {
 		case pause <= max(event.Nearby, next.delay()): // the lines may be about the same dial
-		case after.first.IsZero() && pause > health.MaxLull:
+		case after.first.IsZero() && (pause > health.MaxLull || isFresh(end)):
 			return end, false
 		case after.first.IsZero():
-		case pause > maxOutagePause || isRecovery(failed.total(), succeeded.total(), after.total()):
+		case pause > maxOutagePause || isFresh(end) || isRecovery(failed.total(), succeeded.total(), after.total()):
 			return end, true
 		}
 		if !after.first.IsZero() && next.delay() == 0 {

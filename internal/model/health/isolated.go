@@ -76,17 +76,16 @@ func (s *Series) IsUnrepeated() bool {
 	return len(s.Attempts) == 1 && s.End.Sub(s.Attempts[0]) > RetryGap
 }
 
-// LastStart returns when the last outage began, among requests of which none succeeded. A burst that fails in another
-// way neither begins nor extends one.
-func (s *Series) LastStart() (start time.Time) {
+// Starts returns when each outage began, judging by the failures alone. A burst that fails in another way does not
+// extend one.
+func (s *Series) Starts() (starts []time.Time) {
 	runs := s.runs(event.Settled)
-	for i, r := range slices.Backward(runs) {
-		start = r.From
+	for i, r := range runs {
 		if i == 0 || !r.continues(runs[i-1]) {
-			break
+			starts = append(starts, r.From)
 		}
 	}
-	return start
+	return starts
 }
 
 // Persists reports whether the requests, of which none succeeded in a period, have failed for long enough to be an
