@@ -123,7 +123,8 @@ func TestCluster_StateAgreesWithAnswer(t *testing.T) {
 	}
 }
 
-// migrationLog returns the log of a controller that ran standalone and then started in cluster mode.
+// migrationLog returns the log of a controller that ran standalone and then started in cluster mode. 2.0 does not log
+// that it is initialized, and warns only once that it is not.
 func migrationLog(version, uninitialized string, standalone bool, then ...string) string {
 	line := func(clock, level, message, rest string) string {
 		return fmt.Sprintf(`{"level":%q,"msg":%q,"time":"2026-03-02T%sZ"%s}`+"\n", level, message, clock, rest)
@@ -133,18 +134,26 @@ func migrationLog(version, uninitialized string, standalone bool, then ...string
 	}
 	const initialized = `,"func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized"`
 	var log strings.Builder
+	isOld := strings.HasPrefix(version, "v1.")
 	if standalone {
-		log.WriteString(started("08:00:00") + line("08:00:02", "info", "edge initialized", initialized) +
-			line("08:59:50", "info", "shutting down ziti-controller", ""))
+		log.WriteString(started("08:00:00") + line("08:00:01", "info", "edge datastore is up to date at version 41", ""))
+		if isOld {
+			log.WriteString(line("08:00:02", "info", "edge initialized", initialized))
+		}
+		log.WriteString(line("08:59:50", "info", "shutting down ziti-controller", ""))
 	}
 	log.WriteString(started("09:00:00") +
 		line("09:00:00.010", "info", "initializing fsm", `,"dbPath":"/var/lib/ziti-controller/raft/ctrl-ha.db"`) +
 		line("09:00:00.020", "info", "initial configuration", `,"index":0,"servers":"[[]]"`))
 	for minute := range 8 {
-		log.WriteString(line(fmt.Sprintf("09:%02d:03", minute), "warning", uninitialized+", no default admin exists. Add this "+
-			"node to a cluster using 'ziti agent cluster add tls:ctrl1.example.com:6262' against an existing cluster member", initialized))
+		if isOld || minute == 0 {
+			log.WriteString(line(fmt.Sprintf("09:%02d:03", minute), "warning", uninitialized+", no default admin exists. Add this "+
+				"node to a cluster using 'ziti agent cluster add tls:ctrl1.example.com:6262' against an existing cluster member", initialized))
+		}
 		for _, router := range []string{"Rq3kLw9aZ", "Tb7mXe2cY"} {
-			log.WriteString(line(fmt.Sprintf("09:%02d:20", minute), "error", "unknown/unenrolled router", `,"routerId":"`+router+`"`))
+			if minute > 1 {
+				log.WriteString(line(fmt.Sprintf("09:%02d:20", minute), "error", "unknown/unenrolled router", `,"routerId":"`+router+`"`))
+			}
 		}
 	}
 	for i, message := range then {

@@ -235,6 +235,7 @@ signatures:
     capture:
       address: [address, {field: error, regex: 'peer at ([^\s)]+)'}, {field: msg, regex: 'peer at ([^\s)]+)'}]
       why: {text: awaited}
+      caller: [{field: msg, regex: 'connect (raft) peer channel'}]
     harmless-note: This is expected for a few seconds while a peer restarts. The controller keeps dialing it.
     meaning: >-
       In 2.1 and later, the controller maintains peer connections and Raft waits up to ten seconds for one. The reason

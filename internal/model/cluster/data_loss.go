@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"sync"
 	"time"
 
 	"zlog/internal/data/event"
@@ -19,15 +18,13 @@ import (
 // the member was removed, and does not apply to a second process with the same ID.
 func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 	var state, before *event.Match // evidence of Raft state, and the previous uninitialized startup
-	removals := sync.OnceValue(func() []time.Time { return raft.removalsOf(n) })
 	for _, m := range n.Significant {
 		switch {
-		case m.Effect == effect.Blank:
+		case startsBlank(n, m):
 			if state == nil {
 				state = cmp.Or(raft.findMemberListing(n, before, m), exitWithState(n, before, m))
 			}
-			between := func(at time.Time) bool { return at.After(state.At) && at.Before(m.At) }
-			if state != nil && !slices.ContainsFunc(removals(), between) && !previousExitInGap(n, m.At) {
+			if state != nil && !raft.roster.wasRemovedBefore(m, state.At) && !previousExitInGap(n, m.At) {
 				removal := "none"
 				if !raft.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"
@@ -39,11 +36,21 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 			}
 			state = nil
 			before = m
-		case len(raftlog.ParseServers(m.Capture("servers"))) > 0,
+		case len(raftlog.ServersIn(m)) > 0,
 			m.Effect == effect.BecameLeader, m.Effect == effect.LogShort:
 			state = m
 		}
 	}
+}
+
+// startsBlank reports whether m is the line that shows a process of n starting without Raft state. Without Raft's own
+// line, that is an empty member list.
+func startsBlank(n *nodes.Node, m *event.Match) bool {
+	if raftlog.StoresEmptyList(m) {
+		l := n.LifetimeAt(m.At)
+		return l != nil && l.Start != nil && l.Blank == nil
+	}
+	return m.Effect == effect.Blank
 }
 
 // exitWithState returns the line with which the process before an uninitialized startup exited, if the node had applied
@@ -163,14 +170,15 @@ func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
 	})
 }
 
-// removalsOf returns the times at which n was removed from the cluster.
-func (raft *Raft) removalsOf(n *nodes.Node) (times []time.Time) {
-	for _, m := range raft.set.Significant {
-		if n.ID != "" && isRemoval(m) && m.Capture("member") == n.ID {
-			times = append(times, m.At)
-		}
+// wasRemovedBefore reports whether the writer of an uninitialized startup was no member then, or had been removed since
+// an earlier time.
+func (r *roster) wasRemovedBefore(blank *event.Match, since time.Time) bool {
+	mb := r.writerOf(blank)
+	if mb == nil {
+		return false
 	}
-	return times
+	i := latest(mb.removals, blank.At)
+	return i >= 0 && (mb.removals[i].from.After(since) || r.removalOf(mb, blank.At) != nil)
 }
 
 // RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this

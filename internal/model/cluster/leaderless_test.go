@@ -44,14 +44,14 @@ func TestLeaderless_EndsWhenElectionsStopAfterContact(t *testing.T) {
 
 func TestQuorumLost_IgnoresLeaderOfOtherCluster(t *testing.T) {
 	lines := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "stepped-down@ctrl1 20s", "became-candidate@ctrl1 23s",
-		"unreachable@ctrl1 24s peer=ctrl2 why=refused", "unreachable@ctrl1 24s peer=ctrl3 why=refused", "became-candidate@ctrl1 60s", "started@ctrl4 0s id=ctrl4"}
+		"unreachable@ctrl1 24s peer=ctrl2 why=timeout", "unreachable@ctrl1 24s peer=ctrl3 why=timeout", "became-candidate@ctrl1 60s", "started@ctrl4 0s id=ctrl4"}
 	for _, x := range []struct{ name, servers, lost string }{
 		{"a non-member", "{Suffrage:Voter~ID:ctrl4~Address:tls:10.0.0.4:6262}", "ctrl1"},
 		{"a member", logtest.ThreeVoters + "~{Suffrage:Voter~ID:ctrl4~Address:tls:10.0.0.4:6262}", ""},
 	} {
 		s := logtest.Build(append(append([]string{}, lines...), "configured@ctrl4 1s servers=["+x.servers+"]", "became-leader@ctrl4 30s", "waiting@ctrl4 70s")...)
-		if got := logtest.FactNodes(s, "quorum-lost"); got != x.lost {
-			t.Errorf("%s leads: quorum-lost on %q, want %q", x.name, got, x.lost)
+		if got := logtest.FactNodes(s, "quorum-unreachable"); got != x.lost {
+			t.Errorf("%s leads: quorum-unreachable on %q, want %q", x.name, got, x.lost)
 		}
 	}
 }

@@ -1,9 +1,10 @@
 package cluster_test
 
 import (
-	"slices"
+	"strings"
 	"testing"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/raftlog"
 	"zlog/internal/pipeline/logtest"
 )
@@ -15,10 +16,10 @@ const (
 )
 
 func TestMemberLists_AllFormats(t *testing.T) {
-	for _, list := range []string{memberListJSON, memberListText} {
+	for list, suffrage := range map[string]diagnosis.Suffrage{memberListJSON: diagnosis.Voter, memberListText: ""} {
 		s := logtest.Build("started@ctrl1 0s id=ctrl1", "members-updated@ctrl1 5s "+list)
-		v := slices.DeleteFunc(s.Memberships[0].Servers, func(sv raftlog.Server) bool { return !sv.Voter })
-		if len(v) != 3 || v[2].ID != "ctrl3" || v[2].Address != "tls:10.0.0.3:6262" {
+		v := s.Memberships[0].Servers
+		if len(v) != 3 || v[2] != (raftlog.Server{ID: "ctrl3", Address: "tls:10.0.0.3:6262", Suffrage: suffrage}) {
 			t.Errorf("%s: voters %v", list, v)
 		}
 	}
@@ -58,7 +59,7 @@ func TestRemovedRunning_FromMemberLists(t *testing.T) {
 			t.Errorf("%s: removed-running on %q, want %q", last, got, want)
 		}
 	}
-	if got := logtest.FactNodes(logtest.Build(append(lines, "members-updated@ctrl1 20s "+memberListText, "noise@ctrl3 70s", "noise@ctrl1 71s")...), "removed-running"); got != "" {
+	if got := logtest.FactNodes(logtest.Build(append(lines, "members-updated@ctrl1 20s "+strings.Replace(memberListText, "~8", "~10", 1), "noise@ctrl3 70s", "noise@ctrl1 71s")...), "removed-running"); got != "" {
 		t.Errorf("added back: removed-running on %q", got)
 	}
 }

@@ -18,17 +18,23 @@ type Membership struct {
 	Match   *event.Match
 }
 
-// collectMemberships collects every configuration that Raft logged. If there is none, it uses the member lists that
-// controllers log in 2.0 and later.
+// collectMemberships collects every configuration that Raft logged. The lists that controllers store fill in if there
+// is none, and for each process that started without Raft's lines, as after an upgrade to 2.1.
 func (raft *Raft) collectMemberships() {
-	for _, capture := range []string{"servers", "list"} {
-		for _, m := range raft.set.Significant {
-			if sv := raftlog.ParseServers(m.Capture(capture)); len(sv) > 0 {
-				raft.addMemberships(Membership{m.At, m.Node, sv, m})
-			}
+	hasRaftList := slices.ContainsFunc(raft.set.Significant, func(m *event.Match) bool {
+		return len(raftlog.ParseServers(m.Capture("servers"))) > 0
+	})
+	lacksRaftLines := map[string]bool{} // by node, for its current process
+	for _, m := range raft.set.Significant {
+		if raftlog.OpensStorage(m.Effect) {
+			lacksRaftLines[m.Node] = m.Effect == effect.StorageOpened
 		}
-		if len(raft.Memberships) > 0 {
-			return
+		list := m.Capture("servers")
+		if list == "" && (!hasRaftList || lacksRaftLines[m.Node]) {
+			list = m.Capture("list")
+		}
+		if servers := raftlog.ParseServers(list); len(servers) > 0 {
+			raft.addMemberships(Membership{m.At, m.Node, servers, m})
 		}
 	}
 }

@@ -168,7 +168,9 @@ func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 		id := cmp.Or(m.Capture("peer"), m.Capture("leader"))
 		address := m.Capture("address")
 		if mb := raft.roster.find("", address); mb != nil && (id == "" || strings.Contains(id, ":")) {
-			id = cmp.Or(mb.id, id)
+			if id = cmp.Or(mb.id, id); id == "" && mb.node == nil {
+				id = mb.name
+			}
 		}
 		if raftStates[m.Effect] == connection.Failed && raft.roster.isFormerAddress(id, address, m.At) {
 			continue

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -56,7 +57,7 @@ func (raft *Raft) Property(controller, property string) string {
 	case "other-voters":
 		var ids []string
 		for _, sv := range raft.lastMembersWithout(n) {
-			if sv.Voter && !isServer(n, sv) {
+			if sv.Suffrage == diagnosis.Voter && !isServer(n, sv) {
 				ids = append(ids, sv.ID)
 			}
 		}

@@ -134,6 +134,8 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 		return elected
 	case own.Name == process.Follower, mb.isOutsider && own.Name != process.Starting:
 		return own
+	case own.Name != process.Candidate && r.hasSeceded(mb, at): // the leader is that of the other cluster
+		return process.Role{}
 	// Only a leader can make a member apply an entry, and that leader is not the member itself.
 	case own.Name == process.Candidate,
 		hasApplied && (r.areListedTogether(mb, leader.leader, at) || own.Name == process.Starting && logged.complete):

@@ -243,7 +243,9 @@ func isLastingLoss(t *Trouble) bool {
 // without which the cluster is whole.
 func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 	away := generic.Filter(open, func(st *Status) bool {
-		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, (*failure).isSilence)
+		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, func(f *failure) bool {
+			return f.isSilence() && !s.Find(f.by.name).Leaderless // in 2.1, a member that is cut off dials them all
+		})
 		_, isMissed := covering(st.member.absences, s.At)
 		return st.State.IsAway() && st.State != diagnosis.MemberStalled && isMissed || isCutOff
 	})

@@ -73,7 +73,7 @@ var captures = map[Effect][]Capture{
 	RouterDeleted:   anyValue("routerId"),
 	RouterStarting:  anyValue("release"),
 	Started:         anyValue("id version"),
-	Unreachable: append(anyValue("error-name suffrage"),
+	Unreachable: append(anyValue("caller error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
 
 	Dial: append(anyValue(`cause circuit client client-id conn egress from instance-id router server service-id

@@ -1,0 +1,69 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// In 2.1, every member dials every other one to keep the mesh connected, and logs only the address. Raft itself waits
+// for such a connection, and its waits show more: only a leader or a candidate makes them, and only for members.
+
+// maxRaftDial is how long a dial that Raft began as leader can outlast its leadership: twice the transport's timeout.
+const maxRaftDial = 20 * time.Second
+
+// isRaftDial reports whether m shows that Raft itself failed to reach an address.
+func isRaftDial(m *event.Match) bool {
+	return m.Effect == effect.Unreachable && m.Capture("caller") == "raft" && m.Capture("address") != ""
+}
+
+// addDialedAddresses adds a member for each address that Raft dials and that cannot be a known member's. One that has
+// been down since before the logs begin appears in no other way.
+func (r *roster) addDialedAddresses() {
+	var addresses []string
+	first, dialers := map[string]time.Time{}, map[string][]*member{}
+	for _, m := range r.set.Significant {
+		if !isRaftDial(m) {
+			continue
+		}
+		address, writer := m.Capture("address"), r.writerOf(m)
+		if dialers[address] == nil {
+			addresses, first[address] = append(addresses, address), m.At
+		}
+		if !slices.Contains(dialers[address], writer) {
+			dialers[address] = append(dialers[address], writer)
+		}
+	}
+	for _, address := range addresses {
+		mayBeThere := func(mb *member) bool {
+			isServed := !mb.writeAfter(first[address].Add(maxRaftDial)).IsZero() // so the leader reaches it
+			return mb.address == "" && !isServed && !slices.Contains(dialers[address], mb)
+		}
+		if r.find("", address) == nil && !slices.ContainsFunc(r.members, mayBeThere) {
+			_, hostAndPort, _ := strings.Cut(address, ":")
+			r.byAddress[address] = r.add(&member{name: hostAndPort, address: address})
+		}
+	}
+}
+
+// noteVotersIn records who votes, if m is a dial by Raft. Its writer does, and a candidate dials only voters.
+func (r *roster) noteVotersIn(m *event.Match) {
+	if !isRaftDial(m) {
+		return
+	}
+	writer, address := r.writerOf(m), m.Capture("address")
+	writer.suffrage, writer.tookPart = diagnosis.Voter, true
+	mb := r.find("", address)
+	if mb == nil {
+		return
+	}
+	mb.tookPart, mb.dialed = true, cmp.Or(mb.dialed, address)
+	if p, isLeaderless := covering(writer.leaderless, m.LastAt); isLeaderless && m.LastAt.Sub(p.From) > maxRaftDial {
+		mb.suffrage = diagnosis.Voter
+	}
+}
