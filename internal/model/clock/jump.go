@@ -69,7 +69,7 @@ func (log *Log) findClockJump(witnesses []*Log, theirs map[*Log][]intake.Entry) 
 					by = 0
 				}
 			}
-			if by != 0 {
+			if by != 0 && !mayBeSlowDisk(by) {
 				i := max(0, sort.SearchInts(starts, line)-1)
 				line -= starts[i]
 				before := cmp.Or(matchBeforeLine(pieces[i], line), matchBeforeLine(pieces[max(i-1, 0)], math.MaxInt))

@@ -14,6 +14,10 @@ type Skew struct {
 	From, Until time.Time     // the first and the last shared event, on the common clock
 }
 
+// mayBeSlowDisk reports whether a member that applies entries so much later than the others may only have a slow disk.
+// Only the offset of the whole log, which connections confirm, can tell that from a clock that is ahead.
+func mayBeSlowDisk(delay time.Duration) bool { return delay > 0 && delay <= 15*time.Second }
+
 // findSkew returns the last period in which the log applied Raft entries at a steady distance from its witnesses, or
 // the zero Skew. Two witnesses must agree, unless the distance is the offset of the whole log, because one does not
 // show whose clock is wrong. entries holds the sorted entries of each log.
@@ -27,7 +31,7 @@ func (log *Log) findSkew(witnesses []*Log, entries map[*Log][]intake.Entry) Skew
 		s := lastSkew(pairs)
 		agrees := func(by time.Duration) bool { return (by - s.By).Abs() <= jumpTolerance }
 		isConfirmed := slices.ContainsFunc(found, func(earlier Skew) bool { return agrees(earlier.By) })
-		if s.By != 0 && (isConfirmed || agrees(log.Offset)) {
+		if s.By != 0 && (isConfirmed && !mayBeSlowDisk(s.By) || agrees(log.Offset)) {
 			return s
 		}
 		found = append(found, s)

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"sort"
 	"strconv"
 	"time"
 
@@ -89,8 +90,8 @@ func (raft *Raft) findTenures() {
 				raft.Tenures = append(raft.Tenures, open[m.Node])
 			}
 		case effect.BecameFollower, effect.SteppedDown:
-			if m.Capture("leader") != "" {
-				lostLeader[m.Node] = false
+			if m.Capture("leader") != "" || m.Effect == effect.SteppedDown {
+				lostLeader[m.Node] = m.Effect == effect.SteppedDown
 			}
 			if m.Effect == effect.BecameFollower {
 				follows[m.Node] = m
@@ -216,8 +217,11 @@ func (raft *Raft) addLeadershipFacts() {
 			if raft.set.Node(before.Node) == nil && raft.appearsToHaveExited(before.Node, r.From) {
 				continue // only its own log could show whether the exit was planned
 			}
+			if raft.roster.hasKnownCause(before, r) {
+				continue
+			}
 			unplanned = append(unplanned, f)
-			if k := len(unplanned) - 1; k >= 2 && unplanned[k].At.Sub(unplanned[k-2].At) <= 10*time.Minute {
+			if k := len(unplanned) - 1; k >= 2 && unplanned[k].At.Sub(unplanned[k-2].At) <= flapWindow {
 				gap := unplanned[k].At.Sub(unplanned[k-2].At) / 2
 				ev := []*event.Match{r.Start, before.end}
 				for _, u := range unplanned[max(0, k-6):k] {
@@ -228,7 +232,38 @@ func (raft *Raft) addLeadershipFacts() {
 			}
 		}
 	}
-	raft.addSlowFlappingFacts(unplanned)
+	if !raft.addSlowFlappingFacts(unplanned) {
+		raft.addStableFacts(unplanned)
+	}
+}
+
+// hasKnownCause reports whether the election that began a tenure is explained: the previous leader was down by then, or
+// the cluster had been without quorum for longer than an election takes.
+func (r *roster) hasKnownCause(before, next *Tenure) bool {
+	if mb := r.named(before.Node); mb != nil {
+		if p := mb.periods.At(next.From); p.State.IsDown() && p.Loop() == nil {
+			return true
+		}
+	}
+	ended := next.From.Add(-maxElectionPause)
+	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(ended) })
+	return i < len(r.leaderless) && next.From.Sub(r.leaderless[i].From) > maxElectionPause
+}
+
+// flapWindow is how close three unplanned elections must be to be flapping, and how long a leader must last to end it.
+const flapWindow = 10 * time.Minute
+
+// addStableFacts adds the fact recovered for each unplanned election that no other follows soon.
+func (raft *Raft) addStableFacts(changes []*event.Match) {
+	for i, c := range changes {
+		next := raft.set.End()
+		if i+1 < len(changes) {
+			next = changes[i+1].At
+		}
+		if i >= 2 && next.Sub(c.At) > flapWindow {
+			raft.set.AddFact("recovered", c.Node, c.At.Add(time.Millisecond), nodes.Fields("trouble", "flapping"))
+		}
+	}
 }
 
 // Leadership flaps slowly if it changes unplanned at least slowFlaps times within slowFlapWindow. A nightly backup
@@ -239,8 +274,8 @@ const (
 )
 
 // addSlowFlappingFacts adds one flapping fact for each period in which leadership changed too often over hours or days.
-// changes are the unplanned leader changes, in order.
-func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) {
+// changes are the unplanned leader changes, in order. It reports whether it added any.
+func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) (found bool) {
 	// A burst of elections is one event here. Bursts are reported as flapping on their own.
 	var events []*event.Match
 	for i, c := range changes {
@@ -256,6 +291,7 @@ func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) {
 			continue
 		}
 		first := i
+		found = true
 		for tooMany(i + 1) {
 			i++
 		}
@@ -277,6 +313,7 @@ func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) {
 			nodes.ExtendFact(raft.set.AddFact("flapping", node, begin.At, captures, because...), end.At)
 		}
 	}
+	return found
 }
 
 // trimOutlyingChanges removes the changes at either end that are much further from the rest than is typical.

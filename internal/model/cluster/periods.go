@@ -65,9 +65,12 @@ func (mb *member) ownPeriods() process.Periods {
 // stateAt returns the state of a member. Its own log comes first, and the other logs fill in what that leaves open.
 func (mb *member) stateAt(at time.Time) process.Period {
 	own := mb.ownPeriods().At(at)
+	pause, isPaused := covering(mb.pauses, at)
 	switch stall, isStalled := covering(mb.stalls, at); {
 	case isStalled:
 		return away(diagnosis.MemberStalled, stall.from, nil, own.Process)
+	case isPaused:
+		return away(diagnosis.MemberSilent, pause.from, pause.line, own.Process)
 	case own.IsProven():
 		return own
 	case own.Process == nil: // its log begins later, or was not provided
@@ -88,11 +91,10 @@ func away(state diagnosis.MemberState, since time.Time, line *event.Match, l *pr
 // stateAfterLastLine returns the state of a member whose log has fallen silent without an exit. An idle controller logs
 // nothing, so nothing changes until a peer loses it.
 func (mb *member) stateAfterLastLine(own process.Period, at time.Time) process.Period {
-	i := latest(mb.absences, at)
-	if i < 0 || !mb.absences[i].followsExitAt(own.LastSeen) {
+	lost := mb.lossAfter(own.LastSeen, at)
+	if lost == nil {
 		return own
 	}
-	lost := mb.absences[i]
 	since := event.Later(lost.from, own.LastSeen)
 	switch {
 	case mb.heardBetween(since.Add(raftlog.MaxDetectionTime), at): // its log was collected early
@@ -103,6 +105,22 @@ func (mb *member) stateAfterLastLine(own process.Period, at time.Time) process.P
 	p := away(diagnosis.MemberSilent, since, lost.line, own.Process)
 	p.LastSeen = own.LastSeen
 	return p
+}
+
+// lossAfter returns the failure to reach mb that suggests, at a time, that its process ended with its last line. A
+// member that was cut off earlier says nothing about that, and must not hide what another one saw.
+func (mb *member) lossAfter(lastLine, at time.Time) (lost *failure) {
+	if i := latest(mb.absences, at); i >= 0 && mb.absences[i].followsExitAt(lastLine) {
+		return mb.absences[i]
+	}
+	for _, failures := range mb.failures {
+		i := latest(failures, at)
+		if i >= 0 && failures[i].isRefusal() && failures[i].followsExitAt(lastLine) &&
+			(lost == nil || failures[i].line.Seq < lost.line.Seq) {
+			lost = failures[i]
+		}
+	}
+	return lost
 }
 
 // followsExitAt reports whether an absence suggests that a process ended with its last line. One that began while the

@@ -37,13 +37,13 @@ var situations = []situation{
 	// A member runs, but its address refuses connections. ctrl3 restarts at 10:00, and is still refusing at 10:01.
 	{"not-listening", findNotListening, isBack, isUnfinishedOrLasts(minAbsence), (*roster).reportNotListening},
 
+	// No member has a leader, and too few voters are left to elect one, whatever the cause. Of three voters,
+	// ctrl2 is unreachable from 10:00 and ctrl3 is stopped at 10:30, which is when quorum is lost.
+	{"quorum-lost", findLostQuorum, hasLeaderAgain, isLastingLoss, (*roster).reportLostQuorum},
+
 	// Voters that provably run cannot reach each other. From 10:00, ctrl1's dials to ctrl3 time out, while ctrl3 logs
 	// one election after another. If ctrl3 logs nothing, it is only unreachable.
 	{"partition", findPartition, areAllWell, lasts(minOutage), (*roster).reportPartition},
-
-	// No member has a leader, and too few voters are left to elect one. Of three voters, ctrl2 is unreachable from
-	// 10:00 and ctrl3 is stopped at 10:30, which is when quorum is lost.
-	{"quorum-lost", findLostQuorum, hasLeaderAgain, isLastingLoss, (*roster).reportLostQuorum},
 
 	// A member is away, and the others carry on. ctrl3 crashes at 10:00 and is back at 10:10. A clean stop that has
 	// ended is routine, however long it took.
@@ -145,6 +145,9 @@ func areAllWell(s *Snapshot, t *Trouble) bool {
 // findPartition returns the voters on the far side of the broken connections: those without a leader if the others have
 // one, and otherwise the smaller side.
 func findPartition(s *Snapshot, open []*Status) []*Trouble {
+	if !s.HasLeader() && s.showsAllMembers() { // that is an election, or a lost quorum
+		return nil
+	}
 	running := generic.Filter(open, func(st *Status) bool { return st.IsProven() && st.MayVote() })
 	isSevered := func(a, b *Status) bool {
 		there, back := a.failureBy(b), b.failureBy(a)
@@ -179,37 +182,51 @@ func reachesOtherSide(s *Snapshot, st *Status, side []*Status) bool {
 	if request := st.member.voteRequestAt(s.At); request != nil && !slices.Contains(Names(side), request.by.name) {
 		return true
 	}
+	// A dial that gets no answer takes a while to fail, so only a long cut shows that the other dials succeed.
+	cut, found := covering(st.member.absences, s.At)
+	if !found || cut.until.Sub(cut.from) < minAbsence || !st.Leaderless {
+		return false
+	}
+	fails := func(from, to *Status) bool {
+		i := latest(to.member.failures[from.member], cut.until)
+		return i >= 0 && to.member.failures[from.member][i].until.After(cut.from)
+	}
 	return slices.ContainsFunc(s.Voters(), func(o *Status) bool {
-		isOnOtherSide := !o.State.IsAway() && !slices.Contains(side, o)
-		return isOnOtherSide && st.failureBy(o) == nil && o.failureBy(st) == nil
+		return !o.State.IsAway() && !slices.Contains(side, o) && !fails(st, o) && !fails(o, st)
 	})
 }
 
-// findLostQuorum counts the voters from the side of each member without a leader, and blames as few as it can.
-func findLostQuorum(s *Snapshot, open []*Status) []*Trouble {
+// findLostQuorum counts the voters from the side of each member without a leader, and blames as few as it can. A voter
+// that is cut off counts only if the logs show every member, because it may otherwise have a leader on its side.
+func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	if s.HasLeader() {
 		return nil
 	}
-	voters := s.Voters()
+	voters, seesAll := s.Voters(), s.showsAllMembers()
 	var t *Trouble
+	canElect := false
 	for _, witness := range s.witnesses {
 		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
 			continue
 		}
 		missing := generic.Filter(voters, func(st *Status) bool {
 			f := st.failureBy(witness)
-			isPartitioned := f != nil && f.isSilence() && st.NewAddress == "" && !slices.Contains(open, st)
+			isPartitioned := st.isSeveredFrom(witness)
 			isStarting := f != nil && st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
 				f.latest.LastAt.Sub(f.line.At) < raftlog.MaxListenDelay
-			return st.State.IsAway() || f != nil && !isPartitioned && !isStarting
+			return st.State.IsAway() || f != nil && (!isPartitioned || seesAll) && !isStarting
 		})
 		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
+		canElect = canElect || !isTooFew && slices.Contains(voters, witness)
 		if isTooFew && (t == nil || len(missing) < len(t.Members)) {
 			t = &Trouble{Witness: witness, Members: missing}
 		}
 	}
-	if t == nil {
+	if t == nil || canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
 		return nil
+	}
+	if generic.Every(t.Members, t.isSevered) {
+		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 	}
 	// Voters without a log may have a leader among themselves. Without a list, assume the smallest cluster that could.
 	isUnseen := func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }
@@ -259,10 +276,15 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 func isBack(s *Snapshot, t *Trouble) bool {
 	st := s.Find(t.Subject.Name)
 	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
-	return st.Removal != nil || isRecent && len(st.failures) == 0
+	// A member that is itself cut off fails to reach everyone.
+	isMissed := slices.ContainsFunc(st.failures, func(f *failure) bool {
+		return !s.HasLeader() || !s.Find(f.by.name).Leaderless
+	})
+	return st.Removal != nil || isRecent && !isMissed
 }
 
 func isLastingAbsence(t *Trouble) bool {
 	wasPlanned := t.Subject.State == diagnosis.MemberStopped && t.IsOver()
-	return t.held >= minAbsence && !wasPlanned
+	_, wasPaused := covering(t.Subject.member.pauses, t.Snapshot.At)
+	return (t.held >= minAbsence || wasPaused) && !wasPlanned
 }

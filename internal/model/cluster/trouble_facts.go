@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strconv"
 	"time"
 
@@ -16,9 +17,18 @@ import (
 // addTroubleFacts adds a fact for each trouble in the history, and the fact recovered for each that has ended.
 func (r *roster) addTroubleFacts() {
 	r.troubles = map[*event.Match]*Trouble{}
-	for _, t := range r.findTroubles(situations) {
+	found := r.findTroubles(situations)
+	r.leaderless = generic.Filter(found, func(t *Trouble) bool { return t.Witness != nil })
+	for _, t := range found {
 		t.situation.report(r, t)
 	}
+}
+
+// keptLeader reports whether the cluster had a leader in the snapshot of t and, if t is over, never lost quorum during it.
+func (r *roster) keptLeader(t *Trouble) bool {
+	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(t.From) })
+	lostQuorum := i < len(r.leaderless) && r.leaderless[i].From.Before(t.Until)
+	return t.Snapshot.HasLeader() && !lostQuorum
 }
 
 // addFact adds the fact that reports t at a node. captures alternate between names and values.
@@ -27,16 +37,14 @@ func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.M
 	if t.Subject != nil {
 		key += " " + t.Subject.Name
 	}
-	last := t.Last
 	if t.IsOver() {
-		last = event.Later(t.From, event.Earlier(last, t.Until.Add(-time.Millisecond)))
 		r.set.AddFact("recovered", at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
 	}
 	length := textutil.ParsableDuration(cmp.Or(t.Until, t.Last).Sub(t.From))
 	common := []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())}
 	fields := nodes.Fields(slices.Concat(captures, common)...)
 	fact := r.set.AddFact(name, at.name, t.From, fields, because...)
-	nodes.ExtendFact(fact, last)
+	nodes.ExtendFact(fact, t.LastShown())
 	r.troubles[fact] = t
 }
 
@@ -125,7 +133,7 @@ func (r *roster) reportPartition(t *Trouble) {
 	leader := "unknown"
 	if t.Snapshot.HasLeader() {
 		leader = "yes"
-	} else if !slices.ContainsFunc(t.Snapshot.Members, (*Status).mayRunUnseen) {
+	} else if t.Snapshot.showsAllMembers() {
 		leader = "no"
 	}
 	first, peer := t.Members[0], t.Others[0]
@@ -138,8 +146,12 @@ func (r *roster) reportPartition(t *Trouble) {
 }
 
 // reportLostQuorum adds the fact quorum-lost if voters that are known to be down are enough to explain the loss, and
-// otherwise quorum-unreachable.
+// otherwise quorum-unreachable. If all missing voters are running, it adds the fact partition instead.
 func (r *roster) reportLostQuorum(t *Trouble) {
+	if len(t.Others) > 0 {
+		r.reportPartition(t)
+		return
+	}
 	voters := len(t.Snapshot.Voters())
 	need := Quorum(voters) - (voters - len(t.Members))
 	// The last to go is the most likely to come back, and one that was merely stopped even more so.
@@ -189,7 +201,7 @@ func (r *roster) reportAbsence(t *Trouble) {
 	r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
 		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
 		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
-		"leader", yesOrNo(t.Snapshot.HasLeader()),
+		"leader", yesOrNo(r.keptLeader(t)),
 		"start", textutil.And(Names(down)),
 		"unreachable", textutil.And(Names(generic.Filter(t.Members, func(st *Status) bool {
 			return !st.State.IsDown()
@@ -202,5 +214,3 @@ func yesOrNo(b bool) string {
 	}
 	return "no"
 }
-
-func (st *Status) mayRunUnseen() bool { return !st.HasLog && !st.State.IsAway() }

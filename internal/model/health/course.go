@@ -88,6 +88,15 @@ func (c *Course) Age(lines []*event.Match, endOf func(node string) time.Time) {
 // node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final
 // status of any place; From and Until are those of the last occurrence with that status.
 func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
+	c.setOccurrences(relapseWindow, places)
+}
+
+// SetExactOccurrences is SetOccurrences for occurrences whose recoveries are proven. Only those that overlap are merged.
+func (c *Course) SetExactOccurrences(all []diagnosis.Occurrence) {
+	c.setOccurrences(0, [][]diagnosis.Occurrence{all})
+}
+
+func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occurrence) {
 	c.Occurrences = nil
 	c.Status = ""
 	all := slices.Concat(places...)
@@ -96,7 +105,7 @@ func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
 	}
 	slices.SortStableFunc(all, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
 	for _, o := range all {
-		if n := len(c.Occurrences); n > 0 && c.Occurrences[n-1].Overlaps(o.From.Add(-relapseWindow), o.From.Time) {
+		if n := len(c.Occurrences); n > 0 && c.Occurrences[n-1].Overlaps(o.From.Add(-window), o.From.Time) {
 			extend(&c.Occurrences[n-1], o)
 			continue
 		}

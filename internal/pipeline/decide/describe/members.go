@@ -142,6 +142,10 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 				names, textutil.Thousands(loop.Count), loop.Since.UTC().Format(time.RFC3339))
 		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !wasSeen:
 			sentence = fmt.Sprintf("%s %s already missing when the logs begin.", names, be(n, true))
+		case first.State == diagnosis.MemberSilent && first.HasLog && first.LastSeen.IsZero():
+			sentence = strings.TrimSuffix(sentence, ".") + textutil.Plural(n,
+				", and logged nothing meanwhile, so it was stalled or cut off.",
+				", and logged nothing meanwhile, so they were stalled or cut off.")
 		case first.State == diagnosis.MemberSilent && first.HasLog:
 			sentence = strings.TrimSuffix(sentence, ".") +
 				textutil.Plural(n, ", and has logged nothing since.", ", and have logged nothing since.")
@@ -151,8 +155,12 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 	}
 	running := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return st.State.IsAway() })
 	if len(running) > 0 {
-		sentences = append(sentences, fmt.Sprintf("%s %s running, but the other members could not connect.",
-			listNames(cluster.Names(running)), be(len(running), past)))
+		sentence := fmt.Sprintf("%s %s running, but the other members could not connect",
+			listNames(cluster.Names(running)), be(len(running), past))
+		if since := running[0].UnreachableSince(); len(running) == 1 && since.Sub(logsBegin) > raftlog.MaxDetectionTime {
+			sentence += " from " + since.UTC().Format(time.RFC3339) + " on"
+		}
+		sentences = append(sentences, sentence+".")
 	}
 	return strings.Join(sentences, " ")
 }

@@ -1,0 +1,57 @@
+package cluster
+
+import (
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+)
+
+// minPause is longer than a voter that is cut off stays silent before its next election.
+const minPause = 2 * maxElectionPause
+
+// findPauses returns the periods in which a member's process logged nothing of note while it could not be reached, and after
+// which the same process went on. Its host was paused or stalled, or it was cut off without noticing.
+//
+//	peers   ··✗ timeout ✗✗✗✗✗✗✗✗✗✗✗✗·······
+//	member  ──┤       silence       ├─ continues, no restart
+func (r *roster) findPauses(mb *member) (all []*failure) {
+	var logged time.Time // the last line before m
+	for i := 0; mb.node != nil && i < len(mb.node.Matches); i++ {
+		m := mb.node.Matches[i]
+		from := logged
+		if n := mb.writesUntil(m.At.Add(-event.Simultaneous)); n > 0 {
+			from = event.Later(from, mb.writes[n-1])
+		}
+		logged = event.Later(logged, m.LastAt)
+		if i == 0 || m.At.Sub(from) < minPause || m.Effect == effect.Started || m.Effect == effect.Starting ||
+			mb.node.LifetimeAt(from) != mb.node.LifetimeAt(m.At) || mb.node.HasHole(from, m.At) {
+			continue
+		}
+		var first *failure
+		for _, by := range r.members {
+			f, found := covering(mb.failures[by], m.At.Add(-minPause/2))
+			if found && f.isSilence() && r.isMissedBy(mb, f, from) && (first == nil || f.from.Before(first.from)) {
+				first = f
+			}
+		}
+		if first != nil && m.At.Sub(first.from) >= minPause {
+			pause := *first
+			pause.from, pause.until = event.Later(from, first.from), m.At
+			all = append(all, &pause)
+		}
+	}
+	return all
+}
+
+// isMissedBy reports whether a failure to reach mb shows that it took no part in the cluster. An idle follower is silent
+// too, and only a candidate that is cut off fails to reach it.
+func (r *roster) isMissedBy(mb *member, f *failure, silentSince time.Time) bool {
+	at := event.Later(f.from, silentSince.Add(maxElectionPause))
+	i := latest(r.leaders, event.Later(f.from, silentSince))
+	if i < 0 || r.leaders[i].leader == nil {
+		return false
+	}
+	leader := r.leaders[i].leader
+	return leader == mb || leader == f.by || leader.ownPeriods().At(at).State.IsDown()
+}
