@@ -28,6 +28,9 @@ var raftCases = map[string]string{
 	"only-voter-stopped":   "quorum-loss over",
 	"voter-off":            "member-down ongoing",
 	"voter-maintained":     "",
+	"leader-paused":        "quorum-loss over",
+	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
+		"member-down over",
 }
 
 func raftCase(name string, logs ...string) []string {

@@ -140,3 +140,24 @@ func TestPartition_EndsWhenTheCandidateFindsALeader(t *testing.T) {
 		}
 	}
 }
+
+func TestFlapping_LeavesOutElectionsWithAKnownCause(t *testing.T) {
+	cluster := []string{"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2", "started@ctrl3 0s id=ctrl3",
+		"configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "became-leader@ctrl1 2s",
+		"stepped-down@ctrl1 60s", "lost-leader@ctrl2 61s", "became-leader@ctrl2 62s",
+		"stepped-down@ctrl2 120s", "lost-leader@ctrl3 121s", "became-leader@ctrl3 122s",
+		"lost-leader@ctrl1 181s", "became-leader@ctrl1 182s"}
+	for _, x := range []struct {
+		name, flaps, stable string
+		lines               []string
+	}{
+		{"three elections", "ctrl1", "", []string{"stepped-down@ctrl3 180s", "waiting@ctrl1 300s"}},
+		{"and then ten quiet minutes", "ctrl1", "ctrl1", []string{"stepped-down@ctrl3 180s", "waiting@ctrl1 800s"}},
+		{"the last leader panicked", "", "", []string{"panicked@ctrl3 180s", "waiting@ctrl1 300s"}},
+	} {
+		s := logtest.Build(slices.Concat(cluster, x.lines)...)
+		if flaps, stable := logtest.FactNodes(s, "flapping"), logtest.FactNodes(s, "recovered"); flaps != x.flaps || stable != x.stable {
+			t.Errorf("%s: flapping on %q and recovered on %q, want %q and %q", x.name, flaps, stable, x.flaps, x.stable)
+		}
+	}
+}

@@ -238,7 +238,7 @@ func (raft *Raft) addLeadershipFacts() {
 }
 
 // hasKnownCause reports whether the election that began a tenure is explained: the previous leader was down by then, or
-// the cluster had been without quorum for longer than an election takes.
+// the election ended a loss of quorum that had lasted longer than an election takes.
 func (r *roster) hasKnownCause(before, next *Tenure) bool {
 	if mb := r.named(before.Node); mb != nil {
 		if p := mb.periods.At(next.From); p.State.IsDown() && p.Loop() == nil {
@@ -247,7 +247,8 @@ func (r *roster) hasKnownCause(before, next *Tenure) bool {
 	}
 	ended := next.From.Add(-maxElectionPause)
 	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(ended) })
-	return i < len(r.leaderless) && next.From.Sub(r.leaderless[i].From) > maxElectionPause
+	return i < len(r.leaderless) && r.leaderless[i].End().Sub(next.From) <= maxElectionPause &&
+		r.leaderless[i].held > maxElectionPause
 }
 
 // flapWindow is how close three unplanned elections must be to be flapping, and how long a leader must last to end it.
