@@ -31,6 +31,11 @@ var raftCases = map[string]string{
 	"leader-paused":        "quorum-loss over",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",
+
+	// Without Raft's own lines.
+	"dead-voter-then-stop-v2.1": "quorum-loss ongoing",
+	"removed-running-v2.1":      "removed-member-still-running ongoing",
+	"moved-v2.1":                "advertise-address-changed ongoing",
 }
 
 func raftCase(name string, logs ...string) []string {
@@ -86,6 +91,7 @@ func TestCluster_OneNodesView(t *testing.T) {
 		{"voter-off", "ctrl1", "ctrl3 is unreachable", "partition"},
 		{"partition", "ctrl1", "ctrl1 has no leader: ctrl2 and ctrl3 are unreachable", "cluster has lost quorum"},
 		{"dead-voter-then-stop", "ctrl2", "4 voters, of which 2 are missing", "partition"},
+		{"dead-voter-then-stop-v2.1", "ctrl2", "2 of 4 voters are missing", "still has quorum"},
 		{"member-joins", "ctrl4", "No problems found", "no leader"},
 		{"only-voter-stopped", "ctrl2", "Controller has no leader", "ongoing"},
 		{"moved", "ctrl1", "ctrl3 is not at the address", "partition"},
