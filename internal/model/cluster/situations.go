@@ -242,7 +242,9 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 func hasLeaderAgain(s *Snapshot, t *Trouble) bool {
 	witness := s.Find(t.Witness.Name) // a voter that has just started is not yet known to lack a leader
 	isStillSeeking := witness.IsProven() && witness.Leaderless
-	return s.HasLeader() && !isStillSeeking || !s.LastWrite.Before(t.Last)
+	leader := s.Find(s.Leader)
+	wasElected := leader != nil && leader.IsProven() && !leader.Role.Since.Before(t.Last)
+	return s.HasLeader() && !isStillSeeking || wasElected || !s.LastWrite.Before(t.Last)
 }
 
 // isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.
