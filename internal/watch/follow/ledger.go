@@ -70,6 +70,8 @@ type Incident struct {
 	Open        bool                `json:"open"`
 	Newest      diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	CountDigits int                 `json:"tenfold"`
+	// Affected has all that the events since its opening have named as affected, which Last may no longer list.
+	Affected []string `json:"affected,omitempty"`
 
 	missingSince time.Time
 }
@@ -150,6 +152,7 @@ func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver
 	case d.Role == diagnosis.Transient && !x.hasRecurred(d):
 		isNews = false
 	}
+	x.Affected, x.CountDigits = nil, 0
 	x.update(d)
 	x.Newest.Time = later(x.Newest.Time, newest)
 	if !isNews {
@@ -284,7 +287,10 @@ func (inc *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
 }
 
 func (inc *Incident) update(d *diagnosis.Diagnosis) {
-	inc.Last, inc.CountDigits = *d, countDigits(d.Count)
+	inc.Last, inc.CountDigits = *d, max(inc.CountDigits, countDigits(d.Count))
+	for _, name := range affected(d) {
+		textutil.AppendUnique(&inc.Affected, name)
+	}
 }
 
 // describeChanges describes the changes to a finding that an operator may act on. It returns "" if there are none.
@@ -294,7 +300,7 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 	if d.ID != was.ID {
 		why = append(why, "explanation changed from "+was.ID)
 	}
-	known := affected(was)
+	known := slices.Concat(inc.Affected, affected(was)) // an earlier version saved only the latter
 	fresh := slices.DeleteFunc(affected(d), func(name string) bool { return slices.Contains(known, name) })
 	if len(fresh) > 0 {
 		why = append(why, "also affects "+strings.Join(fresh, ", "))

@@ -44,6 +44,7 @@ func TestLedger_Observe(t *testing.T) {
 	for name, evaluations := range map[string][]evaluation{
 		"repeats produce no event":        {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1)}, {ds: one(diagnosisAt("a", 2, "ctrl1"))}},
 		"significant changes are updates": {{ds: one(ctrl1), want: "open a"}, {ds: one(both), want: "update a"}, {ds: one(sure), want: "update a"}, {ds: one(often), want: "update a"}, {ds: one(often)}},
+		"a node is named only once":       {{ds: one(ctrl1), want: "open a"}, {ds: one(diagnosisAt("a", 2, "ctrl2")), want: "update a"}, {ds: one(ctrl1)}, {ds: one(both)}},
 		"resolved only once":              {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1), resolved: "a", want: "resolved a"}, {ds: one(ctrl1), resolved: "a"}, {ds: one(ctrl1)}},
 		"resolved when first seen":        {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(ctrl1), resolved: "a"}},
 		"a new line reopens it":           {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(diagnosisAt("a", 9)), want: "open a"}},
