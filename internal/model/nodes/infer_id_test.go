@@ -20,6 +20,7 @@ func TestInferIDs(t *testing.T) {
 		{"one logs an extra connection", "- -", append([]string{"peer-connected@b 40s peer=ctrl1"}, pair...)},
 		{"third log from an unmentioned node", "- - -", append([]string{"waiting@c 30s"}, pair...)},
 		{"third member without a log", "- -", append([]string{"unreachable@b 20s peer=ctrl3"}, pair...)},
+		{"three logs name each other", "ctrl1 ctrl2 ctrl3", []string{"unreachable@a 1s peer=ctrl2", "unreachable@a 1s peer=ctrl3", "unreachable@b 1s peer=ctrl1", "unreachable@b 1s peer=ctrl3", "unreachable@c 1s peer=ctrl1", "unreachable@c 1s peer=ctrl2"}},
 		{"others follow the new leader", "ctrl1 -", elected},
 		{"they follow different ones", "- - -", append([]string{"became-follower@c 10s leader=ctrl3"}, elected...)},
 		{"they followed long before", "- -", []string{"became-leader@a 10s term=7", "became-follower@b 1s leader=ctrl1", "unreachable@b 9s peer=ctrl3"}},
