@@ -103,7 +103,7 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 		for _, version := range releaseSeries {
 			steps := stepsForVersion(p.steps, version)
 			moved := indexStep(steps, move)
-			importsDatabase := p.id == "migration-without-database" // so the directory does not stay empty
+			importsDatabase := p.id == "migration-without-database" || p.id == "recipe-migrate-chart" // so the directory does not stay empty
 			if moved < 0 || p.id == "recipe-move-data" || importsDatabase {
 				continue
 			}

@@ -221,7 +221,8 @@ func TestTwoBootstraps_LastStepConfirmsRepair(t *testing.T) {
 	}
 	data, _ := os.ReadFile(filepath.Join(logs, "ctrl2.log"))
 	const rejoined = `{"error":"log not found","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":30,"time":"2026-11-22T19:45:00.395Z"}`
-	os.WriteFile(filepath.Join(logs, "ctrl2.log"), append(data, rejoined+"\n"...), 0o600)
+	const applied = `{"file":"github.com/openziti/ziti/controller/raft/fsm.go:147","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":3,"level":"info","msg":"apply log with type *command.CreateEntityCommand[*github.com/openziti/ziti/controller/model.Identity]","time":"2026-11-22T19:45:00.420Z"}`
+	os.WriteFile(filepath.Join(logs, "ctrl2.log"), append(data, rejoined+"\n"+applied+"\n"...), 0o600)
 	if _, out, _ := runZlog(t, "", "--after", before, logs); !strings.Contains(out, "1 problem is resolved") {
 		t.Errorf("not confirmed after ctrl2 rejoined with an empty Raft log:\n%s", out)
 	}

@@ -240,13 +240,18 @@ diagnoses:
     resolved-by:
       - {see: [peer-connected, raft-pipelining], at: node, where: {address: $dial.address}}
     when:
-      - {confidence: certain, steps: [{see: peer-dns, at: node, as: dial, where: {address: "!"}, times: 2}]}
+      - confidence: certain
+        steps:
+          - {see: peer-dns, at: node, as: dial, where: {address: "!"}, times: 2}
+          # Docker and Kubernetes stop resolving the name of a container that has exited.
+          - {absent: fact:dialed-while-down, at: node, where: {address: $dial.address}, during: dial}
 
   - id: advertise-address-changed
     title: Controller's address does not match the Raft configuration
     headline: '{change.member} is not at the address that the cluster has for it'
     resolved-headline: '{change.member} was not at its listed address for {duration}'
     kind: fault
+    routine: true
     severity: error
     summary: The cluster lists {change.member} at {change.old}, but it is now at {change.new}.
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.

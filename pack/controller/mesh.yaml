@@ -143,6 +143,35 @@ signatures:
         - '{"backoff time":10000000,"error":"connection closed","file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:50:22.448Z"}'
         - '{"file":"github.com/openziti/ziti/controller/events/amqp_logger.go:130","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).connect","level":"error","msg":"unable to dial amqp server at amqp://localhost:5672: dial tcp 127.0.0.1:5672: connect: connection refused","time":"2026-11-22T20:03:11.901Z"}'
 
+  - id: peer-dial-closed
+    title: Dial to a peer controller ended before it responded
+    category: mesh
+    severity: warning
+    when:
+      - {error: "error dialing peer "}
+    unless: # these have signatures of their own, or say nothing about the path to the peer
+      - error: {regex: 'connection refused|timeout|deadline exceeded|no route to host|network is unreachable|no such host|x509: |tls: |cluster id|already present|bindHandler'}
+    effect: unreachable
+    capture:
+      peer: {shared: peer}
+      address: {shared: address}
+      suffrage: {shared: suffrage}
+      error-name: {field: error, regex: '(EOF|connection reset by peer)$'}
+    harmless-note: This is expected while a member behind a proxy restarts, and Raft retries automatically.
+    meaning: >-
+      The connection failed without a response from the peer. A TLS passthrough proxy or a load balancer accepts
+      connections even if the controller behind it is down, and then closes them.
+    causes:
+      - The peer is down behind a proxy, in which case its log ends or shows a shutdown.
+      - The proxy has no route for the peer's hostname, if the peer is running and logs nothing about these dials.
+      - The peer rejected this controller, in which case its log gives the reason.
+    remedy: Check that the peer is running. If it is, read its log and the proxy's log for the same time.
+    samples:
+      match:
+        - '{"backoff time":10000000,"error":"error dialing peer tls:ctrl3.ziti.example.com:6262: EOF","file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:ctrl3.ziti.example.com:6262","time":"2026-06-12T14:09:29.823Z"}'
+      no-match:
+        - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","level":"error","msg":"failed to heartbeat to","time":"2026-11-22T19:33:06.328Z"}'
+
   - id: peer-conn-refused
     title: Connection refused on the peer's control port
     category: mesh

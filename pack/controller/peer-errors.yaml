@@ -137,8 +137,52 @@ signatures:
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
-          copy the ID from the member list, because a wrong ID removes a healthy member. A removed controller must be
-          reset before it can rejoin (`recipe-rejoin-node`).
+          copy the ID from the member list, because a wrong ID removes a healthy member.
+
+  - id: advertise-address-updating
+    title: Controller is updating its address in the Raft configuration
+    category: controllers
+    severity: warning
+    program: controller
+    when:
+      - {msg: {prefix: configured advertise address differs from the address stored in the cluster}}
+    capture: [storedAddr, configuredAddr]
+    harmless-note: This is expected once after a change of `ctrl.options.advertiseAddress`.
+    meaning: The controller has a new advertise address, and asks the leader to store it as soon as there is one.
+    samples:
+      match:
+        - '{"configuredAddr":"tls:10.20.0.23:6262","level":"warning","msg":"configured advertise address differs from the address stored in the cluster configuration, the stored address will be updated once the cluster has a leader","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:29.823Z"}'
+      no-match:
+        - '{"configuredAddr":"tls:10.20.0.23:6262","level":"info","msg":"requested update of advertise address in cluster configuration","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:31.823Z"}'
+
+  - id: advertise-address-not-updated
+    title: Controller cannot update its address in the Raft configuration
+    category: controllers
+    severity: error
+    program: controller
+    texts:
+      - request to update advertise address in cluster configuration timed out # controller/raft/advertise_address.go
+      - failed to update advertise address in cluster configuration, will retry # controller/raft/advertise_address.go
+    capture: [storedAddr, configuredAddr, error]
+    retried: {limit: 5m}
+    meaning: >-
+      The controller has a new advertise address, but the leader has not stored it. The other members dial the old
+      address until a retry succeeds.
+    causes:
+      - cause: The leader runs a version that cannot update addresses.
+        check: the request times out, and the leader logs nothing about it.
+      - cause: The cluster has no leader, or the leader rejected the request.
+        check: read the error in the message.
+    steps:
+      - do: Check that the cluster has a leader, and which address it lists for this controller.
+        command: '@cluster list'
+        run-on: any member, as root
+      - do: If the old address remains, get the procedure that moves the member.
+        command: zlog rules show recipe-move-member
+    samples:
+      match:
+        - '{"configuredAddr":"tls:10.20.0.23:6262","error":"timeout waiting for message reply: context deadline exceeded","level":"warning","msg":"request to update advertise address in cluster configuration timed out, will retry. The leader may be running a version that does not support address updates","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:39.823Z"}'
+        - '{"configuredAddr":"tls:10.20.0.23:6262","error":"node is not the leader","level":"error","msg":"failed to update advertise address in cluster configuration, will retry","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:39.823Z"}'
 
   - id: cluster-id-not-added
     aliases: [cluster-id-backfill-failed]
@@ -229,8 +273,7 @@ signatures:
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
-          copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member. A removed
-          controller must be reset before it can rejoin (`recipe-rejoin-node`).
+          copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member.
     see-also: >-
       The controller logs `successfully connected to peer` on recovery. Run `ziti fabric inspect ctrl-peer-dialer` for
       the current state.

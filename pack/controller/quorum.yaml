@@ -43,6 +43,8 @@ signatures:
       - no leader, unable to forward request # controller/raft/member.go, until 1.2; also logged by clients
       - Cluster has no leader, unable to make model updates # controller/apierror/messages.go; also logged by clients
     effect: write-failed
+    harmless:
+      - {after: [raft-removed-self], within: 1m} # until the former leader is stopped
     meaning: >-
       This controller cannot commit or forward the change. In 1.3.0 and later, API clients receive HTTP 503
       `CLUSTER_NO_LEADER`. Reads and existing sessions still work.
@@ -274,6 +276,7 @@ diagnoses:
     title: Cluster member is down or unreachable
     headline: '{missing-members}; the cluster still has quorum'
     resolved-headline: '{missing-members} for {duration}; the cluster kept quorum'
+    routine: true
     kind: fault
     severity: warning
     summary: '{member-losses} {voter-count}'
@@ -300,7 +303,7 @@ diagnoses:
       - do: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
         command: '@cluster remove {away.id|the listed ID}'
         run-on: the leader, as root
-        warning: it must be reset before it can rejoin.
+        warning: if it starts again, it keeps requesting votes until it is stopped or added back.
         impact: remove
         member: '{away.member}'
         if: {not-text: [restart required]}
@@ -321,7 +324,7 @@ diagnoses:
       - cause: The member is running, and a network fault cuts it off.
         check: its own log would continue, with one election after another.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    evidence: [raft-failed-to-contact, peer-conn-refused, peer-timeout, peer-no-route, cluster-peer-not-connected, other-controller-silent, leaderless-threshold]
+    evidence: [raft-failed-to-contact, peer-conn-refused, peer-timeout, peer-no-route, peer-dns, peer-dial-closed, cluster-peer-not-connected, other-controller-silent, leaderless-threshold]
     resolved-by:
       - {see: fact:recovered, where: {trouble: $away.trouble}}
     when:

@@ -34,6 +34,11 @@ installations:
         deployment: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
         claim: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
       run-on: with kubectl
+      # The deployment already asks for one replica, so scaling it changes nothing.
+      after-crash:
+        replaces: '@start ziti-controller'
+        command: '@explain-exit ziti-controller'
+        note: Kubernetes restarts a crashed pod automatically, so find out what keeps it from running.
       # Only kubectl can reach the data directory.
       unsupported: 'sudo |systemctl|journalctl|nsenter|^(?:[^k].*)?DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
 

@@ -19,8 +19,9 @@ type PriorFinding struct {
 
 // recoveredFacts describes the facts that show recovery.
 var recoveredFacts = map[string]string{
-	"fact:came-up": "the process starts and keeps running",
-	"fact:link-up": "the connection is restored",
+	"fact:came-up":      "the process starts and keeps running",
+	"fact:joined-empty": "the controller starts with an empty Raft log and receives the leader's entries",
+	"fact:link-up":      "the connection is restored",
 }
 
 // FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order, and descriptions of

@@ -94,6 +94,7 @@ func (raft *Raft) AddFacts() {
 	raft.addLinkFacts()
 	raft.addSameIDFacts()
 	raft.addReplacementFacts()
+	raft.addEmptyJoinFacts()
 	raft.addHistoryConflictFacts()
 	raft.addApplyDisagreementFacts()
 }

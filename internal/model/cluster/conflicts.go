@@ -39,11 +39,14 @@ func (raft *Raft) addHistoryConflictFacts() {
 				if raft.InDifferentClusters(o.n, n) || !raft.HaveInteracted(o.n, n) {
 					continue
 				}
-				reported[o.n.Name+"\x00"+n.Name] = true
 				here, there := raft.entryLine(n, st, a), raft.entryLine(o.n, o.s, o.a)
 				if there.At.After(here.At) { // attribute the fact to the node that applied its entry last
 					here, there = there, here
 				}
+				if raft.wasEmptiedBetween(raft.set.Node(there.Node), there.At, here.At) {
+					continue // the earlier entry no longer existed
+				}
+				reported[o.n.Name+"\x00"+n.Name] = true
 				captures := nodes.Fields("index", strconv.Itoa(int(a.Index)), "other", there.Node)
 				raft.set.AddFact("history-conflict", here.Node, here.At, captures, here, there)
 			}

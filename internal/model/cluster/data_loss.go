@@ -180,14 +180,3 @@ func (r *roster) wasRemovedBefore(blank *event.Match, since time.Time) bool {
 	i := latest(mb.removals, blank.At)
 	return i >= 0 && (mb.removals[i].from.After(since) || r.removalOf(mb, blank.At) != nil)
 }
-
-// RejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this
-// as last index 0, and the leader as next index 1.
-func (raft *Raft) RejoinedEmptyAt(at time.Time) bool {
-	return slices.ContainsFunc(raft.set.Matches, func(m *event.Match) bool {
-		if !m.At.Equal(at) {
-			return false
-		}
-		return m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1"
-	})
-}

@@ -144,7 +144,7 @@ func (raft *Raft) MissingMembers() []MissingMember {
 	add := func(id, address, why string) {
 		if id != "" && !seen[id] && len(seen) < 1000 {
 			seen[id] = true
-			if raft.set.FindNode(id, address) == nil && len(out) < maxListed {
+			if raft.set.FindNode(id, address) == nil && !raft.mayHaveLog(id) && len(out) < maxListed {
 				out = append(out, MissingMember{id, address, why})
 			}
 		}

@@ -36,13 +36,18 @@ type Outage struct {
 const MinOutage = 5 * time.Second
 
 // addLinkFacts adds the fact link-down for each outage of at least five seconds between two members, and link-up when
-// it ends. The captures record whether the peer was running and whether a path through other voters remained.
+// it ends. The captures record whether the peer was running and whether a path through other voters remained. It
+// adds dialed-while-down for an outage of any length that the peer's own log explains.
 func (raft *Raft) addLinkFacts() {
 	var all []*Outage
 	for _, n := range raft.set.Nodes {
 		all = append(all, raft.Outages(n)...)
 	}
 	for _, o := range all {
+		if o.isExplainedByPeer() {
+			captures := nodes.Fields("peer", o.ID, "address", cmp.Or(o.Address, o.peer.Address))
+			nodes.ExtendFact(raft.set.AddFact("dialed-while-down", o.Node.Name, o.From, captures, o.Evidence[0]), o.To)
+		}
 		if o.To.Sub(o.From) < MinOutage {
 			continue
 		}
@@ -77,6 +82,17 @@ func (raft *Raft) addLinkFacts() {
 			raft.set.AddFact("link-up", o.Node.Name, o.To, nodes.Fields("peer", o.ID, "address", addr), o.recovery)
 		}
 	}
+}
+
+// isExplainedByPeer reports whether the peer's own log shows that it was down, or had only just started, during each
+// failed attempt of o.
+func (o *Outage) isExplainedByPeer() bool {
+	isDown := func(at time.Time) bool {
+		around := []time.Time{at, at.Add(event.Simultaneous), at.Add(-raftlog.MaxListenDelay)}
+		return slices.ContainsFunc(around, func(t time.Time) bool { return o.peer.Periods.At(t).State.IsDown() })
+	}
+	return o.peer != nil &&
+		generic.Every(o.Attempts, func(m *event.Match) bool { return isDown(m.At) && isDown(m.LastAt) })
 }
 
 // FirstLine returns the line at which the views start o. A node dials a lost peer only when it next needs it.

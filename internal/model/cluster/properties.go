@@ -26,6 +26,7 @@ import (
 //	removed       its ID, if it was removed from the cluster
 //	other-voters  the voters of the other controllers' cluster, not counting itself, if there are at least two
 //	alike-voters  the other voters, if they have a leader and none is known to run another version
+//	foreign       the controllers that it has met and that still have data of their own, if there are at least two
 //	writes        a summary of the Raft entries that it applied
 func (raft *Raft) Property(controller, property string) string {
 	n := raft.set.Controller(controller)
@@ -66,6 +67,10 @@ func (raft *Raft) Property(controller, property string) string {
 		}
 	case "alike-voters":
 		return textutil.And(raft.alikeVoters(n))
+	case "foreign":
+		if names := raft.ForeignTo(controller); len(names) > 1 {
+			return textutil.And(names)
+		}
 	case "writes":
 		return raft.WritesBefore(controller, time.Time{})
 	}
@@ -165,6 +170,19 @@ func dataDir(n *nodes.Node) string {
 		break
 	}
 	return ""
+}
+
+// importCommand is the type of the Raft entry that replaces the whole database, in a migration or a restore.
+const importCommand = "SyncSnapshotCommand"
+
+// HasImported reports whether a controller applied such an entry.
+func (raft *Raft) HasImported(controller string) bool {
+	for _, a := range raft.set.Controller(controller).Applied() {
+		if raft.commandNames[a.Kind] == importCommand {
+			return true
+		}
+	}
+	return false
 }
 
 // maxWriteTypes is how many command types a summary of writes names.

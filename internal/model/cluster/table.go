@@ -21,7 +21,7 @@ func (s *Snapshot) Table() *diagnosis.MemberTable {
 			Name: st.Name, Address: st.Address, Suffrage: st.Suffrage, State: st.State, Logged: st.HasLog,
 			Since: diagnosis.Time{Time: st.Since}, LastSeen: diagnosis.Time{Time: st.LastSeen},
 			Leaderless: st.Leaderless, Uninitialized: st.Uninitialized, NewAddress: st.NewAddress,
-			CrashLoop: st.CrashLoopAt(s.At),
+			CrashLoop: st.CrashLoopAt(s.At), MayBeLogged: !st.HasLog && st.member.isUnmatched,
 		}
 		for i := 0; st.State == diagnosis.MemberRunning && i < len(st.failures); i++ {
 			row.UnreachableFrom = append(row.UnreachableFrom, st.failures[i].by.name)

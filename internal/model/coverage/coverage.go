@@ -136,6 +136,16 @@ func (c *Report) missingLines() []omission {
 			})
 		}
 	}
+	if names := c.raft.UnmatchedLogs(); len(names) > 0 && len(c.set.Nodes) > 1 {
+		subject := textutil.Plural(len(names), "the log from ", "the logs from ") + listNames(names)
+		out = append(out, omission{
+			id:   diagnosis.LogUnmatched,
+			need: subject + ", renamed to the writer's Raft ID, as in ctrl1.log",
+			why:  "no startup line shows which member wrote each",
+			reason: subject + " could not be matched to a cluster member. " +
+				"Name each file after its controller's Raft ID, as in ctrl1.log",
+		})
+	}
 	if names := c.controllersWithoutRaftLog(); len(names) > 0 {
 		out = append(out, omission{
 			id: limitNoRaftLog,

@@ -44,3 +44,27 @@ signatures:
 		}
 	}
 }
+
+func TestRules_RoutineStateIsProvisionalAtFirst(t *testing.T) {
+	set, err := rules.Load([]rules.File{{Name: "a.yaml", Text: `
+signatures:
+  - {id: waits, title: Waits, category: site, severity: info, when: [{msg: waits}]}
+diagnoses:
+  - {id: idle, title: Idle, kind: fault, severity: warning, summary: It waits., cause: Nobody added it., routine: true,
+     when: [{confidence: certain, steps: [{see: waits, at: node}]}]}
+`}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	noon := time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC)
+	for minutes, want := range map[time.Duration]bool{4: true, 6: false} {
+		end := noon.Add(minutes * time.Minute)
+		f := decideLogs(set, solve.Input{
+			Matches: []*event.Match{{Signature: "waits", Source: "a.log", Line: 1, Node: "c1", At: noon, LastAt: end, Count: 5}},
+			Nodes:   []diagnosis.Node{{Name: "c1"}}, NodeName: func(string) string { return "" }, End: func(string) time.Time { return end },
+		})
+		if len(f.Diagnoses) != 1 || f.Diagnoses[0].ProvisionalAt.Equal(end) != want {
+			t.Errorf("after %d minutes: %+v, want provisional: %v", minutes, f.Diagnoses, want)
+		}
+	}
+}

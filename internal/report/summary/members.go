@@ -39,7 +39,7 @@ func (c Clock) Members(t *diagnosis.MemberTable, isPast bool) *MemberList {
 		if row.IsAway = m.State.IsAway() || len(m.UnreachableFrom) > 0; m.Suffrage == "" {
 			row.Suffrage = "member"
 		}
-		if !m.Logged {
+		if !m.Logged && !m.MayBeLogged {
 			row.State += "; its log is missing"
 		}
 		list.Rows = append(list.Rows, row)

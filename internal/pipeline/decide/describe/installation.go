@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -17,19 +18,35 @@ type stepAdapter struct {
 	detector      *rules.InstallationDetector
 	installations map[string]rules.DetectedInstallation // by node name
 	nodes         []diagnosis.Node
+	crashed       []string // the cluster members that are down after a crash
 }
 
 // detectInstallations records in r how each node is installed, if there are findings that it could matter for.
 func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
-	a := &stepAdapter{whole.Rules, whole.Rules.InstallationDetector(), map[string]rules.DetectedInstallation{}, r.Nodes}
+	a := &stepAdapter{
+		set: whole.Rules, detector: whole.Rules.InstallationDetector(),
+		installations: map[string]rules.DetectedInstallation{}, nodes: r.Nodes,
+	}
 	if len(found) == 0 {
 		return a
 	}
 	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
 	a.markClustered(whole)
+	for _, p := range whole.History.Parts() {
+		for _, st := range p.Now().Members {
+			if st.State == diagnosis.MemberCrashed {
+				a.crashed = append(a.crashed, st.Name)
+			}
+		}
+	}
 	for i := range r.Nodes {
-		r.Nodes[i].Installation = a.installations[r.Nodes[i].Name].ID()
+		n := &r.Nodes[i]
+		if len(n.Sources) == 1 {
+			file, _, _ := strings.Cut(path.Base(n.Sources[0]), ".")
+			a.installations[n.Name] = a.installations[n.Name].WithFileName(file)
+		}
+		n.Installation = a.installations[n.Name].ID()
 	}
 	return a
 }
@@ -67,6 +84,9 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 	out := all[:0:0]
 	for i, original := range all {
 		home, version := a.targetInstallation(commandsOnHost(original, all), original.Machine, about)
+		if a.isLeftCrashed(original, all[:i]) {
+			original = home.ForCrashed(original)
+		}
 		st, needed := home.WithToolFor(all, version).AdaptStep(original, version)
 		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
 			return withhold(out, st, home)
@@ -78,6 +98,13 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		}
 	}
 	return out
+}
+
+// isLeftCrashed reports whether a step is for a node that has crashed, and no earlier step may have stopped it.
+func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step) bool {
+	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || strings.Contains(o.Script, "@stop ") }
+	return st.Recipe == nil && !slices.ContainsFunc(earlier, mayStop) &&
+		slices.ContainsFunc(a.crashed, func(name string) bool { return hostStartsWithNode(st.Machine, name) })
 }
 
 // commandsOnHost returns the command of a step, and the others that its recipe runs on the same host. One command alone

@@ -18,7 +18,7 @@ func dropCompletedSteps(d *diagnosis.Diagnosis, h *history.History, causeWasRese
 	resets := causeWasReset || slices.ContainsFunc(d.Remediation, func(step diagnosis.Step) bool {
 		return step.Impact == diagnosis.ImpactReset
 	})
-	if resets && d.Status == diagnosis.Resolved && h.RejoinedEmptyAt(d.Until.Time) {
+	if resets && d.Status == diagnosis.Resolved && h.JoinedEmptyAt(d.Until.Time) {
 		d.Remediation = []diagnosis.Step{}
 		return true
 	}

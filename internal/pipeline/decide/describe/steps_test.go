@@ -108,7 +108,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		c.Scope.History.Matches[1].Text, c.Scope.Nodes[0].Installation = text, installation
 		return One(c, c.Scope.Nodes).Remediation[0].Command
 	}
-	const rejoined, removed = "log-short@c2 60s last=0", "members-changed@c1 60s member=c2 command=RemoveServer"
+	const rejoined, removed = "blank@c2 59s; log-short@c2 60s last=0; applied@c2 60s index=1 type=Create", "members-changed@c1 60s member=c2 command=RemoveServer"
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
 		{"the reset of its cause did", remaining(rejoined, diagnosis.Resolved, true, remove), "true"},
@@ -186,7 +186,7 @@ func TestSteps_SpareHealthyMembers(t *testing.T) {
 		d := &diagnosis.Diagnosis{Nodes: list(c.blamed), Remediation: []step{
 			{Do: "Look."}, {Do: "Remove it.", Impact: diagnosis.ImpactRemove, Member: c.member}, {Do: "Add it again."},
 		}}
-		if dropStepsAgainstHealthyMembers(d, now); len(d.Remediation) != c.want {
+		if dropStepsAgainstHealthyMembers(d, now, false); len(d.Remediation) != c.want {
 			t.Errorf("%+v: %d steps remain", c, len(d.Remediation))
 		}
 	}

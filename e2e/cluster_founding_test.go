@@ -1,0 +1,38 @@
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// The cases are runs of lab/raft in which separately bootstrapped controllers are joined.
+func TestCluster_SeparateBootstraps(t *testing.T) {
+	t.Parallel()
+	const joined = "two-bootstrapped-clusters-joined"
+	for _, x := range []struct{ name, want, says string }{
+		{"mismatch-rejected", "cluster-id-mismatch ongoing", "ctrl2 had more writes before they met"},
+		{"mismatch-repaired", "cluster-id-mismatch over", "have since connected"},
+		{"joined-never-reset", joined + " ongoing", "ctrl1 had more writes before they met: its Raft index was 1,1"},
+		{"joined-repaired", joined + " over", "each bootstrapped"},
+		{"joined-three", joined + " ongoing", "To keep ctrl3's data, ctrl1 and ctrl2 must be reset."},
+		{"joined-without-leader", joined + " ongoing", "ctrl2 has had no leader since the join"},
+	} {
+		r := diagnoseJSON(t, "", filepath.Join("testdata", "founding", x.name))
+		if got := incidentsOf(r); got != x.want || !strings.Contains(r.Diagnoses[0].Summary, x.says) {
+			t.Errorf("%s: %s: %s\nwant %s: %s", x.name, got, r.Diagnoses[0].Summary, x.want, x.says)
+		}
+		for _, d := range r.Diagnoses {
+			if d.Status == diagnosis.Ongoing && strings.HasSuffix(x.want, "over") {
+				t.Errorf("%s: %s outlasts the reset", x.name, d.ID)
+			}
+			for _, step := range d.Remediation {
+				if strings.Contains(step.Machine, "{") {
+					t.Errorf("%s: a step runs on %q", x.name, step.Machine)
+				}
+			}
+		}
+	}
+}
