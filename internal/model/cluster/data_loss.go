@@ -24,7 +24,8 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 			if state == nil {
 				state = cmp.Or(raft.findMemberListing(n, before, m), exitWithState(n, before, m))
 			}
-			if state != nil && !raft.roster.wasRemovedBefore(m, state.At) && !previousExitInGap(n, m.At) {
+			if state != nil && !raft.roster.wasRemovedBefore(m, state.At) && !previousExitInGap(n, m.At) &&
+				!raft.gaveUpOwnCluster(n, m) {
 				removal := "none"
 				if !raft.leaderLogCovers(n, state.At, m.At) {
 					removal = "unseen"

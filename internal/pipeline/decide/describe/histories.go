@@ -28,7 +28,7 @@ func describeSides(c *finding.Linked, keep string) string {
 	sides := slices.Concat([]string{keep}, foreign)
 	sentences = append(sentences, compareHistories(c, sides))
 	for _, name := range sides {
-		switch since := h.CandidateSince(name); {
+		switch since := h.LeaderlessSince(name); {
 		case since.IsZero():
 		case since.Sub(c.From.Time).Abs() <= event.Nearby:
 			sentences = append(sentences, name+" has had no leader since the join, and accepts no writes.")
