@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/event"
@@ -16,6 +17,10 @@ const minPause = 2 * maxElectionPause
 //	peers   ··✗ timeout ✗✗✗✗✗✗✗✗✗✗✗✗·······
 //	member  ──┤       silence       ├─ continues, no restart
 func (r *roster) findPauses(mb *member) (all []*failure) {
+	minSilence := minPause
+	if slices.ContainsFunc(r.set.Significant, isRaftDial) { // 2.1 logs no elections
+		minSilence = maxRedialPause
+	}
 	var logged time.Time // the last line before m
 	for i := 0; mb.node != nil && i < len(mb.node.Matches); i++ {
 		m := mb.node.Matches[i]
@@ -24,7 +29,7 @@ func (r *roster) findPauses(mb *member) (all []*failure) {
 			from = event.Later(from, mb.writes[n-1])
 		}
 		logged = event.Later(logged, m.LastAt)
-		if i == 0 || m.At.Sub(from) < minPause || m.Effect == effect.Started || m.Effect == effect.Starting ||
+		if i == 0 || m.At.Sub(from) < minSilence || m.Effect == effect.Started || m.Effect == effect.Starting ||
 			mb.node.LifetimeAt(from) != mb.node.LifetimeAt(m.At) || mb.node.HasHole(from, m.At) {
 			continue
 		}

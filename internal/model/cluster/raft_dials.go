@@ -17,6 +17,10 @@ import (
 // maxRaftDial is how long a dial that Raft began as leader can outlast its leadership: twice the transport's timeout.
 const maxRaftDial = 20 * time.Second
 
+// maxRedialPause is longer than the time between two failed dials of the mesh: a backoff of up to a minute, the wait
+// for the dialer's next turn, and the timeout.
+const maxRedialPause = 90 * time.Second
+
 // isRaftDial reports whether m shows that Raft itself failed to reach an address.
 func isRaftDial(m *event.Match) bool {
 	return m.Effect == effect.Unreachable && m.Capture("caller") == "raft" && m.Capture("address") != ""
