@@ -197,7 +197,8 @@ func EstimateOffset(a, b *intake.Writer) (time.Duration, int) {
 	if zero*2 >= best || countPairsNear(connections, 0) > countPairsNear(connections, delta) { // prefer no correction
 		return 0, zero
 	}
-	if best < MinPairs || countPairsNear(connections, delta) == 0 && looksLikeCatchUp(pairs, delta) {
+	isConfirmed := countPairsNear(connections, delta) > 0
+	if best < MinPairs || !isConfirmed && (looksLikeCatchUp(pairs, delta) || mayBeSlowDisk(delta.Abs())) {
 		return 0, 0
 	}
 	return delta, best

@@ -19,11 +19,13 @@ func TestAlignClocks_IgnoresCatchUpBurst(t *testing.T) {
 		name  string
 		skew  bool
 		apart float64
+		later float64
 	}{
-		{"written and replayed in a burst", false, 0.3},
-		{"spread out, with a clock 10s ahead", true, 3},
+		{"written and replayed in a burst", false, 0.3, 30},
+		{"spread out, with a clock 30s ahead", true, 3, 30},
+		{"a few seconds late, as with a slow disk", false, 3, 6},
 	} {
-		s := logtest.Build(append(append([]string{"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2"}, entries("ctrl1", 5, x.apart)...), entries("ctrl2", 15, x.apart)...)...)
+		s := logtest.Build(append(append([]string{"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2"}, entries("ctrl1", 5, x.apart)...), entries("ctrl2", 5+x.later, x.apart)...)...)
 		if got := logtest.FactNodes(s, "clock-skew") != ""; got != x.skew {
 			t.Errorf("%s: clock skew = %v, want %v", x.name, got, x.skew)
 		}

@@ -4,10 +4,12 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 	"zlog/rules/solve"
 )
 
@@ -39,6 +41,23 @@ func (j *judge) splitByTrouble(all []*finding.Judged) (out []*finding.Judged) {
 			removeSolutions(c, isOwn)
 			out = append(out, &part)
 		}
+	}
+	return out
+}
+
+// splitRecovered gives the controllers that crashed and have come back a candidate of their own, if another is still
+// down. The headline of an ongoing finding must not name a node that is running.
+func (j *judge) splitRecovered(all []*finding.Judged) (out []*finding.Judged) {
+	for _, c := range all {
+		out = append(out, c)
+		back := generic.Filter(c.Subjects, (*solve.Subject).Recovered)
+		if c.Rule.Layer != rules.ProcessLayer || c.Rule.Program == "any" || len(back) == 0 || len(back) == len(c.Subjects) {
+			continue
+		}
+		part := *c
+		part.Subjects, c.Subjects = back, slices.DeleteFunc(slices.Clone(c.Subjects), (*solve.Subject).Recovered)
+		part.Subject = textutil.And(j.blamedNodes(solutions(&part)))
+		out = append(out, &part)
 	}
 	return out
 }
