@@ -153,6 +153,8 @@ func TestFlapping_LeavesOutElectionsWithAKnownCause(t *testing.T) {
 	}{
 		{"three elections", "ctrl1", "", []string{"stepped-down@ctrl3 180s", "waiting@ctrl1 300s"}},
 		{"and then ten quiet minutes", "ctrl1", "ctrl1", []string{"stepped-down@ctrl3 180s", "waiting@ctrl1 800s"}},
+		// What recovers here is the quorum.
+		{"the last leader lost the voters that it needed", "", "ctrl3", []string{"stopped@ctrl1 170s", "stopped@ctrl2 170s", "stepped-down@ctrl3 180s", "started@ctrl1 180500ms id=ctrl1", "waiting@ctrl1 300s"}},
 		{"the last leader panicked", "", "", []string{"panicked@ctrl3 180s", "waiting@ctrl1 300s"}},
 	} {
 		s := logtest.Build(slices.Concat(cluster, x.lines)...)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -237,13 +238,21 @@ func (raft *Raft) addLeadershipFacts() {
 	}
 }
 
-// hasKnownCause reports whether the election that began a tenure is explained: the previous leader was down by then, or
-// the election ended a loss of quorum that had lasted longer than an election takes.
+// hasKnownCause reports whether the election that began a tenure is explained: the previous leader was down by then, it
+// stepped down when a voter that it needed exited, or the election ended a loss of quorum that had lasted longer than
+// an election takes.
 func (r *roster) hasKnownCause(before, next *Tenure) bool {
 	if mb := r.named(before.Node); mb != nil {
 		if p := mb.periods.At(next.From); p.State.IsDown() && p.Loop() == nil {
 			return true
 		}
+	}
+	voters := r.snapshotAt(before.To.Add(-time.Second)).Voters()
+	exited := generic.Filter(voters, func(st *Status) bool {
+		return st.HasLog && st.State.IsDown() && st.Loop() == nil
+	})
+	if len(exited) > 0 && len(voters)-len(exited) < Quorum(len(voters)) {
+		return true
 	}
 	ended := next.From.Add(-maxElectionPause)
 	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(ended) })
