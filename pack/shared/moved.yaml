@@ -10,6 +10,7 @@
 version: 1
 
 moved:
+  - {from: raft-node-not-leader, to: advertise-address-not-updated, texts: ['update advertise address']}
   - {from: addr-in-use, to: browzer-port-refused, texts: ['address already in use']}
   - {from: addr-in-use, to: container-port-taken, texts: ['address already in use']}
   - {from: addr-in-use, to: controller-did-not-start, texts: ['address already in use']}
