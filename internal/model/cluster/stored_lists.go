@@ -133,7 +133,8 @@ func differByOne(a, b Membership) bool {
 // wasDroppedBy reports whether a controller that a list lacks had been a member: it had applied the cluster's entries,
 // or the others stopped dialing it.
 func (r *roster) wasDroppedBy(l Membership, mb *member) bool {
-	if r.has(l, mb) || mb.isUnidentified() {
+	lacksLog := func(o *member) bool { return o.node == nil && r.has(l, o) }
+	if r.has(l, mb) || mb.isUnidentified() && slices.ContainsFunc(r.members, lacksLog) { // mb may be that member
 		return false
 	}
 	stopsDialing := func(m *event.Match) bool {
