@@ -11,8 +11,8 @@ import (
 // minPause is longer than a voter that is cut off stays silent before its next election.
 const minPause = 2 * maxElectionPause
 
-// findPauses returns the periods in which a member's process logged nothing of note while it could not be reached, and after
-// which the same process went on. Its host was paused or stalled, or it was cut off without noticing.
+// findPauses returns the periods in which a member's process logged nothing of note while it could not be reached,
+// and after which the same process went on. Its host was paused or stalled, or it was cut off without noticing.
 //
 //	peers   ··✗ timeout ✗✗✗✗✗✗✗✗✗✗✗✗·······
 //	member  ──┤       silence       ├─ continues, no restart
@@ -49,8 +49,8 @@ func (r *roster) findPauses(mb *member) (all []*failure) {
 	return all
 }
 
-// isMissedBy reports whether a failure to reach mb shows that it took no part in the cluster. An idle follower is silent
-// too, and only a candidate that is cut off fails to reach it.
+// isMissedBy reports whether a failure to reach mb shows that it took no part in the cluster. An idle follower is
+// silent too, and only a candidate that is cut off fails to reach it.
 func (r *roster) isMissedBy(mb *member, f *failure, silentSince time.Time) bool {
 	at := event.Later(f.from, silentSince.Add(maxElectionPause))
 	i := latest(r.leaders, event.Later(f.from, silentSince))

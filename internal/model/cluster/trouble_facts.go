@@ -24,11 +24,16 @@ func (r *roster) addTroubleFacts() {
 	}
 }
 
-// keptLeader reports whether the cluster had a leader in the snapshot of t and, if t is over, never lost quorum during it.
+// keptLeader reports whether the cluster had a leader in the snapshot of t. If t is over, quorum must never have been
+// lost during it. Otherwise enough voters must be left at the end of the logs, unless the whole cluster was stopped.
 func (r *roster) keptLeader(t *Trouble) bool {
+	if !t.IsOver() {
+		voters := generic.Filter(r.snapshotAt(r.set.End()).Members, (*Status).MayVote)
+		left := len(generic.Filter(voters, func(st *Status) bool { return !st.State.IsAway() }))
+		return t.Snapshot.HasLeader() && (left == 0 || left >= Quorum(len(voters)))
+	}
 	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(t.From) })
-	lostQuorum := i < len(r.leaderless) && r.leaderless[i].From.Before(t.Until)
-	return t.Snapshot.HasLeader() && !lostQuorum
+	return t.Snapshot.HasLeader() && (i == len(r.leaderless) || !r.leaderless[i].From.Before(t.Until))
 }
 
 // addFact adds the fact that reports t at a node. captures alternate between names and values.

@@ -91,7 +91,7 @@ func (c *Course) SetOccurrences(places ...[]diagnosis.Occurrence) {
 	c.setOccurrences(relapseWindow, places)
 }
 
-// SetExactOccurrences is SetOccurrences for occurrences whose recoveries are proven. Only those that overlap are merged.
+// SetExactOccurrences is SetOccurrences for occurrences with proven recoveries. It merges only those that overlap.
 func (c *Course) SetExactOccurrences(all []diagnosis.Occurrence) {
 	c.setOccurrences(0, [][]diagnosis.Occurrence{all})
 }

@@ -22,8 +22,8 @@ type evidenceRow struct {
 	applies func(candidateLine) bool
 }
 
-// evidenceRows ranks the lines of a finding, from the most telling to the least. The first row that applies gives a line
-// its rank.
+// evidenceRows ranks the lines of a finding, from the most telling to the least. The first row that applies gives a
+// line its rank.
 var evidenceRows = []evidenceRow{
 	// ctrl.yml:12 has the wrong address.
 	{"from-a-file", func(l candidateLine) bool { return strings.HasPrefix(l.Signature, "evidence:") }},

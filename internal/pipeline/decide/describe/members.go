@@ -157,7 +157,8 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 	if len(running) > 0 {
 		sentence := fmt.Sprintf("%s %s running, but the other members could not connect",
 			listNames(cluster.Names(running)), be(len(running), past))
-		if since := running[0].UnreachableSince(); len(running) == 1 && since.Sub(logsBegin) > raftlog.MaxDetectionTime {
+		since := running[0].UnreachableSince()
+		if len(running) == 1 && since.Sub(logsBegin) > raftlog.MaxDetectionTime {
 			sentence += " from " + since.UTC().Format(time.RFC3339) + " on"
 		}
 		sentences = append(sentences, sentence+".")

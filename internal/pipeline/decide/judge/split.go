@@ -51,7 +51,8 @@ func (j *judge) splitRecovered(all []*finding.Judged) (out []*finding.Judged) {
 	for _, c := range all {
 		out = append(out, c)
 		back := generic.Filter(c.Subjects, (*solve.Subject).Recovered)
-		if c.Rule.Layer != rules.ProcessLayer || c.Rule.Program == "any" || len(back) == 0 || len(back) == len(c.Subjects) {
+		isAboutCrashes := c.Rule.Layer == rules.ProcessLayer && c.Rule.Program != "any"
+		if !isAboutCrashes || len(back) == 0 || len(back) == len(c.Subjects) {
 			continue
 		}
 		part := *c

@@ -41,8 +41,8 @@ func phaseSubjects(
 	return outageSubjects(s, phases, taken), whole
 }
 
-// outageSubjects returns a subject for each outage but the last, which keeps the remaining lines. It adds their lines to
-// taken.
+// outageSubjects returns a subject for each outage but the last, which keeps the remaining lines. It adds their lines
+// to taken.
 func outageSubjects(s *finding.Scope, outages []dial.Outage, taken map[*event.Match]bool) (all []Subject) {
 	if len(outages) < 2 {
 		return nil
