@@ -167,11 +167,11 @@ func TestFollow_StateOfAnotherVersionIsReadAgain(t *testing.T) {
 
 func TestFollow_QuorumLossOpensAfterMemberDown(t *testing.T) {
 	t.Parallel()
-	const fixture = "../testdata/raft/dead-voter-then-stop/"
+	const fixture = "../testdata/raft/long-absence-then-stop/"
 	dir := t.TempDir()
 	var got []string
-	for _, until := range []string{"06:24:40", "23:59:59"} {
-		for _, name := range []string{"ctrl1.log", "ctrl2.log", "ctrl3.log", "ctrl4.log"} {
+	for _, until := range []string{"02:15:30", "23:59:59"} {
+		for _, name := range []string{"ctrl1.log", "ctrl2.log", "ctrl3.log"} {
 			// Each run finds a new copy of every log, as after rsync.
 			appendTo(t, filepath.Join(dir, "staged"), linesBefore(t, fixture+name+".gz", until)...)
 			must(t, os.Rename(filepath.Join(dir, "staged"), filepath.Join(dir, name)))

@@ -16,19 +16,20 @@ import (
 // raftCases are the saved runs of lab/raft, with the findings that each must give. Every row of the table in
 // internal/model/cluster/situations.go has a case that needs it, and a near miss.
 var raftCases = map[string]string{
-	"removed-running":      "removed-member-still-running ongoing",
-	"member-removed":       "",
-	"member-joins":         "",
-	"moved":                "advertise-address-changed ongoing",
-	"moved-and-added":      "",
-	"not-listening":        "advertise-address-changed ongoing",
-	"partition":            "network-partition ongoing",
-	"partial-cut":          "asymmetric-network-partition ongoing",
-	"dead-voter-then-stop": "quorum-loss ongoing",
-	"only-voter-stopped":   "quorum-loss over",
-	"voter-off":            "member-down ongoing",
-	"voter-maintained":     "",
-	"leader-paused":        "quorum-loss over",
+	"removed-running":        "removed-member-still-running ongoing",
+	"member-removed":         "",
+	"member-joins":           "",
+	"moved":                  "advertise-address-changed ongoing",
+	"moved-and-added":        "",
+	"not-listening":          "advertise-address-changed ongoing",
+	"partition":              "network-partition ongoing",
+	"partial-cut":            "asymmetric-network-partition ongoing",
+	"dead-voter-then-stop":   "quorum-loss ongoing",
+	"only-voter-stopped":     "quorum-loss over",
+	"voter-off":              "member-down ongoing",
+	"voter-maintained":       "",
+	"long-absence-then-stop": "quorum-loss ongoing",
+	"leader-paused":          "quorum-loss over",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",
 

@@ -3,6 +3,7 @@ package summary
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -38,26 +39,26 @@ var evidenceRows = []evidenceRow{
 	// The host's "connect to wiki:8080 failed: connection refused", and not the router's "rejected by application".
 	{"says-why", func(l candidateLine) bool {
 		inHeadline := l.Signature == l.of.ID && strings.Contains(l.of.Error, l.Phrase)
-		return l.Phrase != "" && (inHeadline || l.Key && l.isAtFault())
+		isTraced := l.of.Dial != nil || l.of.HasInferredPlace()
+		return l.Phrase != "" && (inHeadline || isTraced && l.Key && l.isAtFault())
 	}},
 	// An exit without a shutdown message, or a line that was new just before the failures.
 	{silentRow, func(l candidateLine) bool { return l.Source == "" }},
-	// "cluster running without leader for longer than configured threshold"
-	{"critical", func(l candidateLine) bool { return l.severity == diagnosis.Critical }},
 	// The diagnosis rests on the next four kinds. "peer ctrl2 has version v1.6.9" says who else is involved.
 	{"key-event", func(l candidateLine) bool {
-		return l.Key && (l.namesPeer || l.inTimeline && l.severity.Rank() >= diagnosis.Warning.Rank())
+		isFirst := l.inTimeline && l.Time.Sub(l.of.First.Time) <= time.Second
+		return l.Key && (l.namesPeer || isFirst || l.inTimeline && l.severity.Rank() >= diagnosis.Warning.Rank())
 	}},
 	{"key-failure", func(l candidateLine) bool { return l.Key && l.severity.Rank() >= diagnosis.Warning.Rank() }},
 	{"traces-a-dial", func(l candidateLine) bool { return l.Key && l.of.Dial != nil }},
 	{"key-at-the-fault", func(l candidateLine) bool { return l.Key && (l.isAtFault() || l.inTimeline) }},
 	// The reader is likely to search for it.
-	{"error", func(l candidateLine) bool { return l.severity == diagnosis.Error }},
+	{"error", func(l candidateLine) bool { return l.severity.Rank() >= diagnosis.Error.Rank() }},
 	{"key", func(l candidateLine) bool { return l.Key }},
 	{"warning-at-the-fault", func(l candidateLine) bool {
 		return l.severity == diagnosis.Warning && (l.isAtFault() || l.inTimeline)
 	}},
-	{"notable", func(l candidateLine) bool { return l.severity == diagnosis.Warning || l.inTimeline && l.isAtFault() }},
+	{"notable", func(l candidateLine) bool { return l.severity == diagnosis.Warning || l.inTimeline }},
 }
 
 const silentRow = "silent-event"
