@@ -338,6 +338,11 @@ diagnoses:
         headline: '{away.member} exited to load a Raft snapshot and was not restarted in time'
         steps:
           - {see: fact:member-away, at: node, as: away, where: {state: exited, over: "yes"}}
+      - name: removed while it was away
+        confidence: certain
+        headline: '{away.member} was removed from the cluster after {duration} without contact'
+        steps:
+          - {see: fact:member-away, at: node, as: away, where: {removed: "yes"}}
       - confidence: certain
         steps:
           - {see: fact:member-away, at: node, as: away, where: {leader: "yes"}}

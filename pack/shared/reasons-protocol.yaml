@@ -252,7 +252,7 @@ reasons:
         if: {text: [malformed]}
       - cause: The external JWT signer's issuer or audience does not match the identity provider's.
         check: run `ziti edge list ext-jwt-signers -j`.
-        if: {text: [issuer, audience]}
+        if: {text: [invalid issuer, invalid audience]}
     steps:
       - do: Re-authenticate to get a token signed with the current key.
       - do: If every token from the identity provider fails, correct the external JWT signer's issuer or audience.

@@ -206,7 +206,7 @@ func (r *roster) reportAbsence(t *Trouble) {
 	r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
 		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
 		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
-		"leader", yesOrNo(r.keptLeader(t)),
+		"leader", yesOrNo(r.keptLeader(t)), "removed", yesOrNo(t.IsOver() && r.removalOf(st.member, t.Until) != nil),
 		"start", textutil.And(Names(down)),
 		"unreachable", textutil.And(Names(generic.Filter(t.Members, func(st *Status) bool {
 			return !st.State.IsDown()
