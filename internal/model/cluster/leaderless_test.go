@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/logtest"
 )
 
@@ -160,6 +161,18 @@ func TestFlapping_LeavesOutElectionsWithAKnownCause(t *testing.T) {
 		s := logtest.Build(slices.Concat(cluster, x.lines)...)
 		if flaps, stable := logtest.FactNodes(s, "flapping"), logtest.FactNodes(s, "recovered"); flaps != x.flaps || stable != x.stable {
 			t.Errorf("%s: flapping on %q and recovered on %q, want %q and %q", x.name, flaps, stable, x.flaps, x.stable)
+		}
+	}
+}
+
+func TestMemberAway_ClaimsNoQuorumThatTheCountRulesOut(t *testing.T) {
+	lines := []string{"started@ctrl1 0s id=ctrl1", "configured@ctrl1 1s servers=[" + logtest.ThreeVoters + "]", "became-leader@ctrl1 2s",
+		"unreachable@ctrl1 10s peer=ctrl3 why=refused", "unreachable@ctrl1 100s peer=ctrl3 why=refused", "unreachable@ctrl1 200s peer=ctrl3 why=refused"}
+	for last, want := range map[string]string{"waiting@ctrl1 201s": "yes", "stopping@ctrl1 201s": "no"} {
+		facts := logtest.Build(append(slices.Clone(lines), last)...).Facts
+		i := slices.IndexFunc(facts, func(f *event.Match) bool { return f.Signature == "fact:member-away" })
+		if i < 0 || facts[i].Capture("leader") != want {
+			t.Errorf("%s: want the fact member-away with leader=%s, in %v", last, want, facts)
 		}
 	}
 }

@@ -29,7 +29,9 @@ func (r *roster) addTroubleFacts() {
 func (r *roster) keptLeader(t *Trouble) bool {
 	if !t.IsOver() {
 		voters := generic.Filter(r.snapshotAt(r.set.End()).Members, (*Status).MayVote)
-		left := len(generic.Filter(voters, func(st *Status) bool { return !st.State.IsAway() }))
+		left := len(generic.Filter(voters, func(st *Status) bool { // nobody may be left to miss the subject
+			return !st.State.IsAway() && st.member != t.Subject.member
+		}))
 		return t.Snapshot.HasLeader() && (left == 0 || left >= Quorum(len(voters)))
 	}
 	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(t.From) })
