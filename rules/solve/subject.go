@@ -103,9 +103,7 @@ func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, p *Subject) {
 			return slices.ContainsFunc(s.byID[id], func(m *event.Match) bool { return node == "" || m.Node == node })
 		})
 	})
-	// A repair happens once, so its absence counts although the logs have no earlier one.
-	needsRepair := len(steps) > 0 && slices.Contains(steps[0].See, "fact:joined-empty")
-	wouldBeFound := (wrote || needsRepair) && !s.exhausted()
+	wouldBeFound := (wrote || dg.NeedsRepair) && !s.exhausted()
 	p.Observable = wouldBeFound && (s.Missing == nil || s.Missing(node, last, p.End) == "")
 }
 

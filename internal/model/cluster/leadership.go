@@ -90,13 +90,14 @@ func (raft *Raft) findTenures() {
 				open[m.Node] = &Tenure{Node: m.Node, From: m.At, Start: m}
 				raft.Tenures = append(raft.Tenures, open[m.Node])
 			}
-		case effect.BecameFollower, effect.SteppedDown:
-			if m.Capture("leader") != "" || m.Effect == effect.SteppedDown {
-				lostLeader[m.Node] = m.Effect == effect.SteppedDown
+		case effect.BecameFollower:
+			if m.Capture("leader") != "" {
+				lostLeader[m.Node] = false
 			}
-			if m.Effect == effect.BecameFollower {
-				follows[m.Node] = m
-			}
+			follows[m.Node] = m
+			closeAt(r, m, "stepped-down")
+		case effect.SteppedDown:
+			lostLeader[m.Node] = true
 			closeAt(r, m, "stepped-down")
 		case effect.Stopping, effect.Stopped:
 			closeAt(r, m, "stopped")

@@ -57,14 +57,14 @@ diagnoses:
 		t.Fatal(err)
 	}
 	noon := time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC)
-	for minutes, want := range map[time.Duration]bool{4: true, 6: false} {
-		end := noon.Add(minutes * time.Minute)
+	for lasted, want := range map[time.Duration]bool{4 * time.Minute: true, 6 * time.Minute: false} {
+		end := noon.Add(lasted)
 		f := decideLogs(set, solve.Input{
 			Matches: []*event.Match{{Signature: "waits", Source: "a.log", Line: 1, Node: "c1", At: noon, LastAt: end, Count: 5}},
 			Nodes:   []diagnosis.Node{{Name: "c1"}}, NodeName: func(string) string { return "" }, End: func(string) time.Time { return end },
 		})
 		if len(f.Diagnoses) != 1 || f.Diagnoses[0].ProvisionalAt.Equal(end) != want {
-			t.Errorf("after %d minutes: %+v, want provisional: %v", minutes, f.Diagnoses, want)
+			t.Errorf("after %v: %+v, want provisional: %v", lasted, f.Diagnoses, want)
 		}
 	}
 }
