@@ -152,7 +152,7 @@ func TestTUI_GoldenScreens(t *testing.T) {
 		{"answer", []string{"1"}},
 		{"all evidence", []string{"space"}},
 		{"further down", []string{"space", "jjjj"}},
-		{"log at the evidence", []string{"kkkk", "enter"}},
+		{"log at the evidence", []string{"enter"}},
 		{"line details", []string{"enter"}},
 		{"log searched", []string{"esc", "/", "raft", "enter", "g"}},
 		{"filter typed", []string{"f", "warn !refused"}},
@@ -178,6 +178,11 @@ func TestTUI_GoldenScreens(t *testing.T) {
 				for _, w := range walk {
 					if w.name == "log at the evidence" && last.Result.Verdict == diagnosis.Healthy { // there is none
 						w.keys = []string{"2"}
+					} else if w.name == "log at the evidence" { // on a small screen, the steps come before it
+						s.press("kkkk")
+						for i := 0; i < 20 && !strings.Contains(ansi.Strip(s.m.View()), "Enter show in log"); i++ {
+							s.press("j")
+						}
 					}
 					s.press(w.keys...)
 					fmt.Fprintf(&b, "== %s ==\n", w.name)

@@ -35,11 +35,6 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 			rows = rest
 		}
 	}
-	for i := range rows {
-		if c.size.quotes == 1 && rows[i].Note == rows[i].Names { // no room for a comment that proves nothing
-			rows[i].Note = ""
-		}
-	}
 	return rows
 }
 
