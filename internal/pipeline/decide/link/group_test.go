@@ -171,6 +171,35 @@ func TestGroupFailures(t *testing.T) {
 	}
 }
 
+func TestHandOver(t *testing.T) {
+	const first = "a control 10 r1> resolved=20; z dial 10,19,30,40 t1> symptom op=dial"
+	check(t, func(s *scenario) any {
+		return list(s.net.handOver(groupFailures(s.failures())), func(g *group) string {
+			return words(describeGroups([]*group{g}), period(g.start, g.last))
+		})
+	}, []row{
+		{"to a fault that lasts", first + "; b backend 28-40 t2>b1", "a+z 10-19; b+z 28-40"},
+		{"not without one", first, "a+z 10-40"},
+	})
+}
+
+func TestDropBystanders(t *testing.T) {
+	inv := inventory.New()
+	service, host, router := inv.AddNode(inventory.Service, "wiki"), inv.AddNode(inventory.Tunneler, "t1"), inv.AddNode(inventory.Router, "r1")
+	service.Needs(host)
+	at := func(place *inventory.Entity) *group {
+		g := &group{core: inventory.NewSet(place), start: minute("0"), last: minute("20")}
+		g.Services = inventory.NewSet(service)
+		return g
+	}
+	alone, elsewhere, atHost := at(router), at(router), at(host)
+	dropBystanders([]*group{alone})
+	dropBystanders([]*group{elsewhere, atHost})
+	if len(alone.Services) != 1 || len(elsewhere.Services) != 0 || len(atHost.Services) != 1 {
+		t.Errorf("services: %v alone, %v elsewhere, %v at the host", alone.Services.Names(), elsewhere.Services.Names(), atHost.Services.Names())
+	}
+}
+
 func TestSplitAtRelapses(t *testing.T) {
 	const relapse = "a control 10 r1> resolved=20; a control 35 r1>; "
 	check(t, func(s *scenario) any {
@@ -252,6 +281,8 @@ func TestGroup_Explains(t *testing.T) {
 		{"a reversed relation", "a control 10 r1> rule; z link 15 r2> rule explains=a", "origin"},
 		{"a service depends on its host's router", "a control 10 r1>; z dial 30 t1>s1; s1 needs t2; t2 needs r1", "entity"},
 		{"soon after the recovery", "a control 10 r1> resolved=30; z link 34 r1>", "entity"},
+		{"a crash loop that someone stopped", "a process 10 r1> resolved=30; z dial 32 r1>; r1 starts 30; r1 stops 31", "no"},
+		{"one that runs again", "a process 10 r1> resolved=30; z dial 32 r1>; r1 starts 30; r1 logs 40", "entity"},
 		{"later after it", "a control 10 r1> resolved=30; z link 45 r1>", "no"},
 		{"long after the recovery", "a control 10 r1> resolved=30; z link 55 r1>", "no"},
 		{"over before the cause", "a control 20 r1> silence; z link 10 r1>", "no"},

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -62,7 +63,23 @@ func (n *network) splitAt(f *finding.Failure, r respite) (before, after *finding
 	if i == 0 || i == len(attempts) || r.until.Sub(attempts[i]) > event.Nearby {
 		return nil, nil
 	}
-	last, start := attempts[i-1], attempts[i]
+	return n.splitBetween(f, attempts[i-1], attempts[i])
+}
+
+// splitAfter returns the parts of f up to a time and after it. Either may be nil.
+func (n *network) splitAfter(f *finding.Failure, at time.Time) (before, after *finding.Failure) {
+	attempts := health.Attempts(f.Lines)
+	i := sort.Search(len(attempts), func(i int) bool { return attempts[i].After(at) })
+	if i == 0 {
+		return nil, f
+	} else if i < len(attempts) {
+		before, after = n.splitBetween(f, attempts[i-1], attempts[i])
+	}
+	return cmp.Or(before, f), after
+}
+
+// splitBetween returns the parts of f up to one of its attempts and from the next, or nil if it has no two such parts.
+func (n *network) splitBetween(f *finding.Failure, last, start time.Time) (before, after *finding.Failure) {
 	before = &finding.Failure{Of: f.Of, Start: f.Start, Last: last}
 	after = &finding.Failure{Of: f.Of, Start: start, Last: f.Last}
 	before.Lines = generic.Filter(f.Lines, func(m *event.Match) bool { return m.At.Before(start) })
