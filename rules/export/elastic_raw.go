@@ -44,7 +44,8 @@ func rawLeaf(l *leaf) jsonObject {
 		if err != nil {
 			return nil
 		}
-		if l.op == rules.OpIs || l.op == rules.OpIn { // the value may be a number or a boolean
+		// One word may be a number or a boolean. A phrase is always quoted, and a comma may continue it.
+		if (l.op == rules.OpIs || l.op == rules.OpIn) && !strings.Contains(value, " ") {
 			pattern += `\"?(` + text + `)\"?[,}].*`
 		} else {
 			pattern += `\"(` + text + `)\".*`

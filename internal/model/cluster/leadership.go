@@ -113,11 +113,17 @@ func (raft *Raft) findTenures() {
 	raft.endTenuresAtLogEnd(open)
 }
 
-// endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log.
+// endTenuresAtLogEnd ends the tenures that are still open at the end of each leader's log. Without Raft's own lines,
+// a leader does not log that it steps down, but only that there is no leader.
 func (raft *Raft) endTenuresAtLogEnd(open map[string]*Tenure) {
 	for _, r := range open {
 		r.EndReason = "log-end"
 		r.To = raft.set.EndOf(r.Node)
+		if mb := raft.roster.named(r.Node); mb != nil && len(mb.leaderless) > 0 {
+			if p := mb.leaderless[len(mb.leaderless)-1]; !p.found && p.From.After(r.From) && len(p.Evidence) > 0 {
+				r.To, r.end, r.EndReason = p.From, p.Evidence[0], "stepped-down"
+			}
+		}
 	}
 }
 
