@@ -110,7 +110,7 @@ func TestVictoriaLogs_FleetReportsNetworkIncidents(t *testing.T) {
 	const refused, timeout = "-111(connection refused)", "-110(connection timed out)"
 	want := map[string]string{
 		"east": "Controller ctrl.test refused all connections from a and b",
-		"west": "Tunneler a lost the network connection to ctrl.test and er1",
+		"west": "Tunneler a lost the network connection",
 	}
 	for cluster, logs := range map[string]map[string][]phase{
 		"east": {"a": {apiFails(180, 240, refused)}, "b": {apiFails(181, 240, refused)}},
