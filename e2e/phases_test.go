@@ -72,6 +72,16 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 	}
 }
 
+// Only one service is dialed between the two stops of the controller, so the other seems to have one long outage.
+func TestPhases_OneFaultIsNotToldTwice(t *testing.T) {
+	t.Parallel()
+	logs, _ := filepath.Glob("e2e/testdata/relapse/*.log.gz")
+	current, _ := diagnoseJSON(t, "", logs...).Incidents()
+	if len(current) != 1 || len(current[0].Occurrences) != 2 {
+		t.Errorf("got %d ongoing incidents, want one with two occurrences: %+v", len(current), current)
+	}
+}
+
 func TestPhases_WhatHappened(t *testing.T) {
 	t.Parallel()
 	files := maskedBackend(t)

@@ -435,7 +435,7 @@ diagnoses:
       - name: neither side has a majority
         confidence: certain
         headline: 'The cluster lost quorum: a network partition cut {link.members} off from {link.others}'
-        summary: Both sides kept running, but their connections timed out or had no route. Neither has a majority.
+        summary: Both sides kept running, but their connections timed out or had no route. Neither side elected a leader.
         steps:
           - {see: fact:partition, at: node, as: link, where: {leader: "no"}}
       - name: connection drops repeatedly

@@ -217,7 +217,9 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 			return st.State.IsAway() || f != nil && (!isPartitioned || seesAll) && !isStarting
 		})
 		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
-		canElect = canElect || !isTooFew && slices.Contains(voters, witness)
+		wait, _ := covering(witness.member.leaderless, s.At)
+		isHopeless := seesAll && wait.To.Sub(wait.From) >= minAbsence // no election takes that long
+		canElect = canElect || !isTooFew && !isHopeless && slices.Contains(voters, witness)
 		if isTooFew && (t == nil || len(missing) < len(t.Members)) {
 			t = &Trouble{Witness: witness, Members: missing}
 		}

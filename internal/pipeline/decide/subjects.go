@@ -13,18 +13,21 @@ import (
 )
 
 // linkBySubject links the judged candidates of each cluster, and the checks. If that shows that an incident has several
-// independent subjects, it judges those apart and links again.
+// independent subjects, it judges those apart and links again, unless they turn out to have the same fault.
 func linkBySubject(clusters []*finding.Scope, judged [][]*finding.Judged, checks []*finding.Judged) link.Result {
 	linked := link.Run(append(slices.Concat(judged...), checks...))
 	judged = slices.Clone(judged)
 	changed := false
 	for i, s := range clusters {
-		if apart := judgeApart(s, link.Subjects(s, linked.Found)); apart != nil {
+		if apart := judgeApart(s, linked.Subjects(s)); apart != nil {
 			judged[i], changed = apart, true
 		}
 	}
-	if changed {
-		linked = link.Run(append(slices.Concat(judged...), checks...))
+	if !changed {
+		return linked
+	}
+	if apart := link.Run(append(slices.Concat(judged...), checks...)); !apart.RepeatsFault() {
+		return apart
 	}
 	return linked
 }
@@ -36,7 +39,8 @@ func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judge
 	for _, subject := range subjects {
 		part := s.Part(subject.Name, func(m *event.Match) bool {
 			sig := s.Rules.Signature(m.Signature)
-			return subject.Lines[m] || sig != nil && sig.Severity == diagnosis.Info && !subject.Foreign[m]
+			isContext := sig != nil && sig.Severity == diagnosis.Info || subject.Shared[m]
+			return subject.Lines[m] || isContext && !subject.Foreign[m]
 		})
 		part.Phase = subject.Phase
 		own := slices.DeleteFunc(judgeScope(part), func(c *finding.Judged) bool {

@@ -98,8 +98,8 @@ func (l *Ledger) Observe(
 	for _, d := range due {
 		x, why := a.owner[d], resolution(d)
 		if x == nil || !x.Open {
-			lead := leadOf(d, ds) // its direct cause may still be provisional
-			isExplained := slices.Contains(due, causeOf(d, ds)) || lead != d && slices.Contains(due, lead)
+			lead := leadOf(d, ds) // its direct cause may still be provisional, and a symptom that is over is no news
+			isExplained := slices.Contains(due, causeOf(d, ds)) || lead != d && (why != "" || slices.Contains(due, lead))
 			if x = l.reopen(x, d, isExplained, why != ""); x != nil {
 				events = append(events, x.event(Open, "", d))
 			}

@@ -166,6 +166,15 @@ func TestLedger_OutageIsAnnouncedOnce(t *testing.T) {
 	}
 }
 
+func TestLedger_SymptomThatIsOverWaitsForItsCause(t *testing.T) {
+	cause, symptom := diagnosisAt("cause", 1), diagnosisAt("symptom", 1)
+	cause.ProvisionalAt = at(2)
+	symptom.Role, symptom.ExplainedBy, symptom.Status = diagnosis.Consequence, "cause", diagnosis.Resolved
+	if events, _ := NewLedger().Observe([]diagnosis.Diagnosis{cause, symptom}, whenOver, at(2)); len(events) > 0 {
+		t.Errorf("unexpected events: %+v", events)
+	}
+}
+
 // backendDown returns a finding about the backend of a service that has failed since the given second.
 func backendDown(id, service string, since int) diagnosis.Diagnosis {
 	d := diagnosisAt(id, since)

@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"cmp"
 	"slices"
 
 	"zlog/internal/data/diagnosis"
@@ -33,20 +32,10 @@ func NewLinked(j *Judged) *Linked {
 	return c
 }
 
-// SubjectName returns what tells the incident of c from others with the same lead, or "".
-func (c *Linked) SubjectName() string {
-	const maxChain = 16 // in case rules explain each other
-	lead := c
-	for i := 0; lead.Origin != nil && lead.Subject == "" && i < maxChain; i++ {
-		lead = lead.Origin
-	}
-	return cmp.Or(lead.Subject, c.Scope.Subject)
-}
-
 // Outline returns everything that has been decided about c, as a Diagnosis without text, evidence or steps.
 func (c *Linked) Outline() *diagnosis.Diagnosis {
 	d := &diagnosis.Diagnosis{
-		ID: c.ID, Cluster: c.Scope.Cluster, Subject: c.SubjectName(),
+		ID: c.ID, Cluster: c.Scope.Cluster, Subject: c.Scope.Subject,
 		Unmatched: c.Kind == Unknown, LineIDs: c.LineIDs,
 		Severity: c.Severity, Confidence: c.Confidence, Nodes: c.Nodes, First: c.First, Last: c.Last, Count: c.Count,
 		Status: c.Status, From: c.From, Until: c.Until, Occurrences: c.Occurrences, Stale: c.Stale, Pattern: c.Pattern,

@@ -54,11 +54,7 @@ func outageSubjects(s *finding.Scope, outages []dial.Outage, taken map[*event.Ma
 		if !o.Closes.IsZero() {
 			subject.Name += " from " + o.From.UTC().Format(time.RFC3339)
 		}
-		for _, m := range lines[i] {
-			if !taken[m] {
-				subject.Lines[m], taken[m] = true, true
-			}
-		}
+		subject.take(lines[i], taken)
 		all = append(all, subject)
 	}
 	return all
@@ -98,10 +94,8 @@ func phasesOf(s *finding.Scope, inc *finding.Incident) (phases []dial.Outage) {
 // assignLines returns, for each phase, the warnings, errors and facts that are about it.
 func assignLines(s *finding.Scope, phases []dial.Outage) [][]*event.Match {
 	own := make([][]*event.Match, len(phases))
-	for _, m := range slices.Concat(generic.Filter(s.Matches, func(m *event.Match) bool {
-		sig := s.Rules.Signature(m.Signature)
-		return sig != nil && sig.Severity != diagnosis.Info
-	}), s.Facts) {
+	failures := generic.Filter(s.Matches, func(m *event.Match) bool { return isFailureLine(s, m) })
+	for _, m := range slices.Concat(failures, s.Facts) {
 		var open []int
 		for i, o := range phases {
 			if isOpenAt(o, m.At) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -23,19 +24,31 @@ type Subject struct {
 	Lines map[*event.Match]bool // the matches and the facts of this outage
 	// Foreign holds the lines about other outages, which are left out when this outage is judged.
 	Foreign map[*event.Match]bool
+	Shared  map[*event.Match]bool // the recoveries that it needs, which the rest of the cluster keeps too
 	Phase   finding.Phase
 }
 
-// Subjects returns the outages that the findings of a cluster have merged with an unrelated outage.
-func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
-	var incidents []*finding.Incident
-	for _, c := range found {
-		if c.Scope == s {
-			incidents = append(incidents, c.Led...)
+// take adds to the subject those of some lines that no other subject has taken.
+func (s *Subject) take(lines []*event.Match, taken map[*event.Match]bool) {
+	for _, m := range lines {
+		if !taken[m] {
+			s.Lines[m], taken[m] = true, true
 		}
 	}
+}
+
+// Subjects returns the outages that the findings of a cluster have merged with an unrelated outage.
+func (r Result) Subjects(s *finding.Scope) (all []Subject) {
+	var incidents []*finding.Incident
 	taken := map[*event.Match]bool{}
-	all, incidents = phaseSubjects(s, incidents, taken)
+	for _, c := range generic.Filter(r.Found, func(c *finding.Linked) bool { return c.Scope == s }) {
+		incidents = append(incidents, c.Led...)
+		if c.Kind == finding.Rule {
+			all = slices.Concat(all, troubleSubjects(c, taken), recoveredSubjects(c, taken))
+		}
+	}
+	phases, incidents := phaseSubjects(s, incidents, taken)
+	all = append(all, phases...)
 	for _, inc := range incidents {
 		all = append(all, routerSubjects(s, inc, taken)...)
 	}
@@ -75,12 +88,29 @@ func parallelOutages(s *finding.Scope, inc *finding.Incident, all []*finding.Inc
 	return outages
 }
 
+// isFailureLine reports whether a line is a warning or an error.
+func isFailureLine(s *finding.Scope, m *event.Match) bool {
+	sig := s.Rules.Signature(m.Signature)
+	return sig != nil && sig.Severity != diagnosis.Info
+}
+
 // isServiceFailure reports whether a line is a warning or an error that may be about one service.
 func isServiceFailure(s *finding.Scope, m *event.Match) bool {
-	sig := s.Rules.Signature(m.Signature)
-	if sig == nil || sig.Severity == diagnosis.Info {
+	if !isFailureLine(s, m) {
 		return false
 	}
-	layer := s.Rules.LayerOf(sig)
+	layer := s.Rules.LayerOf(s.Rules.Signature(m.Signature))
 	return layer == "" || layer.Depth() >= rules.BindLayer.Depth()
+}
+
+// RepeatsFault reports whether two subjects of a cluster have the same fault in the same place at the same time. They
+// were then divided by mistake, as when only some services were dialed between a fault and its relapse.
+func (r Result) RepeatsFault() bool {
+	leads := generic.Filter(r.Found, func(c *finding.Linked) bool { return c.Incident != nil && c.Incident.Fault != nil })
+	return slices.ContainsFunc(leads, func(a *finding.Linked) bool {
+		return slices.ContainsFunc(leads, func(b *finding.Linked) bool {
+			return a.Scope != b.Scope && a.Scope.Whole() == b.Scope.Whole() && a.Incident.Fault.Equal(b.Incident.Fault) &&
+				len(a.Incident.Fault.Place) > 0 && a.Incident.Overlaps(b.Incident.From.Time, b.Incident.Last.Time)
+		})
+	})
 }

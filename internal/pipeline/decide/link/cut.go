@@ -19,6 +19,54 @@ const minRecovery = event.Related / 2
 // A respite is the time from the proven recovery of an operation to its next failure.
 type respite struct{ from, until time.Time }
 
+// cut divides the candidates into failures, before any of them are linked.
+func (n *network) cut(all []*finding.Linked) (failures []*finding.Failure) {
+	for _, c := range all {
+		failures = append(failures, n.failures(c)...)
+	}
+	failures = n.splitAtRelapses(failures)
+	n.anchorByOnset(failures)
+	return n.splitPeriodic(failures)
+}
+
+// failures splits the occurrences of c into failures at each proven recovery and wherever they pause for 40 minutes,
+// because each part may belong to a different incident.
+func (n *network) failures(c *finding.Linked) []*finding.Failure {
+	var runs []*finding.Failure
+	var closes []time.Time // for each run, the last time of a line that belongs to it
+	var next time.Time     // an occurrence after this time begins another run
+	for _, o := range c.Occurrences {
+		if len(runs) == 0 || o.From.After(next) {
+			runs, closes = append(runs, &finding.Failure{Of: c, Start: o.From.Time}), append(closes, time.Time{})
+		}
+		f := runs[len(runs)-1]
+		f.Occurrences = append(f.Occurrences, o)
+		f.Last = event.Later(f.Last, o.Last.Time)
+		end, margin := f.Last, lag
+		switch {
+		case c.Trouble() != nil: // the history of the cluster shows exactly when each occurrence ended
+			end, margin = o.End(), 0
+		case hasRecovered(f) && o.Until.Sub(f.Last) < lag:
+			end, margin = o.Until.Time, minRecovery/2
+		}
+		closes[len(closes)-1], next = end.Add(margin), end.Add(2*margin)
+	}
+	for _, m := range slices.Concat(c.Lines, c.Supporting) {
+		i, _ := slices.BinarySearchFunc(closes, m.At, time.Time.Compare)
+		f := runs[min(i, len(runs)-1)]
+		f.Lines = append(f.Lines, m)
+	}
+	for _, f := range runs {
+		if len(f.Lines) == 0 { // one match stands for repeats in several failures
+			f.Lines = c.Lines
+		}
+		slices.SortStableFunc(f.Lines, event.ByTime)
+		n.characterize(f)
+		n.addMissingMembers(f)
+	}
+	return runs
+}
+
 // hasRecovered reports whether a success ended the last occurrence of f, which had lasted too long to be one turn of a
 // flapping connection.
 func hasRecovered(f *finding.Failure) bool {
