@@ -76,3 +76,35 @@ func TestPasted_BaselineDoesNotChangeTheReading(t *testing.T) {
 		t.Errorf("its own baseline leaves: %s", describeDecision(r))
 	}
 }
+
+// A few lines get what explain knows about them, and words that several programs share are attributed to none.
+func TestPasted_Headlines(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		text, want string
+		code       int
+	}{
+		"an underlying error": {"lookup wiki.lan on 10.0.0.2:53: no such host", "? Hostname does not resolve", 2},
+		"an error code":       {"INVALID_AUTH", "? Client authentication failed: INVALID_AUTH", 2},
+		"a phrase":            {"no terminators", "? Service has no terminators", 2},
+		"a failure outranks a routine message": {
+			"unable to dial service 'wiki'\nread tcp 10.0.0.1:443: connection reset by peer", "? Connection ", 0},
+		"prose with one known phrase": {"Buy milk.\nFeed the cat.\nno terminators", "? No log records recognized", 2},
+		"an inner error on its own line": {
+			"unable to dial service 'wiki'\n(dial failed: dial tcp: lookup wiki.lan: no such host)",
+			"✘ Hosting side of a service cannot resolve", 1},
+		"a message below its header": {
+			"WARN ziti-sdk:oidc.c:200 failed_auth_req()\n    oidc[a] OIDC authorization\n    failed: Forbidden",
+			"✘ Client failed to authenticate", 1},
+		"a message that starts like a command": {"ziti edge router is not available", "✘ No edge router is available", 1},
+		"an API error of any client": {
+			"login: The authentication request failed", "✘ Controller rejected a client's credentials", 1},
+		"an error that a CLI bug also causes": {
+			"x509: certificate signed by unknown authority", "✘ Peer's certificate is signed by an unknown", 1},
+		"the words of a controller bug": {"token is malformed", `✘ Process logged "token is malformed"`, 1},
+	} {
+		if code, out, _ := runZlog(t, c.text+"\n"); code != c.code || !strings.HasPrefix(out, c.want) {
+			t.Errorf("%s: exit status %d, want %d and %q:\n%s", name, code, c.code, c.want, out)
+		}
+	}
+}

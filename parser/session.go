@@ -66,6 +66,11 @@ var (
 	// commandPrefix matches what may precede a known program: a prompt that could also be a comment or a quotation,
 	// variables, sudo and a directory.
 	commandPrefix = textutil.LazyRegexp(`^(?:\S*[$#%>] +)?(?:sudo (?:-E )?|[A-Z_]+=\S* )*(?:\.?/(?:[\w.-]+/)*)?`)
+	// sentence matches a message that only starts like a command:
+	//
+	//	ziti edge login failed: EOF
+	//	ziti edge router is not available
+	sentence = textutil.LazyRegexp(`: |^[a-z -]+ (?:is|are|was|has|does|cannot) `)
 	// kubeTarget matches the namespace of a command.
 	kubeTarget   = textutil.LazyRegexp(`^(?:kubectl|helm) (?:.* )?(?:-n|--namespace)[ =]([a-z0-9-]+)(?: |$)`)
 	describedPod = textutil.LazyRegexp(`^kubectl .*describe pods?[ /]([a-z0-9][a-z0-9.-]*)(?: |$)`)
@@ -110,8 +115,7 @@ func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
 		s.text = s.text[:min(len(s.text)-1, maxCommandBytes)] + " " + string(p)
 	} else {
 		text, kind, prompted := parseCommandLine(p)
-		// Without a prompt, "ziti edge login failed: EOF" is a message.
-		if !prompted && (kind == nil || strings.Contains(text, ": ")) {
+		if !prompted && (kind == nil || sentence().MatchString(text)) {
 			return false
 		}
 		a.flush(a.root)

@@ -153,7 +153,11 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	}
 	m.Summary = strings.TrimSpace(Fill(meaning, value) + " " + m.Summary)
 	if words := at.wordsOfUnprovenBug(sig); words != "" {
-		m.Title = fmt.Sprintf(`%s logged "%s"`, Capitalize(cmp.Or(componentNouns[sig.Program], "process")), words)
+		writer := cmp.Or(componentNouns[sig.Program], "process")
+		if at.Anonymous {
+			writer = "process"
+		}
+		m.Title = fmt.Sprintf(`%s logged "%s"`, Capitalize(writer), words)
 		m.Summary = "The message does not show its cause. One possibility: " + asSentence(sig.Title) + " " + m.Summary
 	}
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)

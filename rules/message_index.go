@@ -305,7 +305,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		return 0
 	}
 	if p.generic {
-		return 1
+		return p.genericScore(e)
 	}
 	score := 4 * p.size
 	if placed {
@@ -315,6 +315,17 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		score += 2
 	}
 	return score
+}
+
+// genericScore is fitScore for a generic text, which any other text outscores.
+func (p *messagePattern) genericScore(e *event.Event) int {
+	switch {
+	case p.program == "cli" && e.Program == "": // any client may print the API's errors
+		return 0
+	case p.program == "": // its rule says nothing about who failed
+		return 1
+	}
+	return 2
 }
 
 // hasCrashHeader reports whether text includes a panic or fatal error line. The stack of a recovered panic does not.

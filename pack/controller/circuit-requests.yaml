@@ -265,8 +265,8 @@ signatures:
     harmless-note: This is expected for a few seconds after a service or policy change.
     retried: {subject: [serviceId, token]}
     meaning: >-
-      The requested service does not exist. For connect-v2 dials and router tunneler binds, the error can also mean
-      that the identity lacks access.
+      The controller found no such service for this request. The service does not exist or, for connect-v2 dials and
+      router tunneler binds, the identity lacks access to it.
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
         check: run `ziti edge list services 'id="ID"'`.

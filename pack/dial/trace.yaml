@@ -151,7 +151,7 @@ signatures:
       no-match: ['(77)[      120.250]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-failed-in-tunnel
-    title: Client's tunneler failed to dial the service
+    title: Client failed to dial the service
     category: dial
     severity: info
     effect: dial

@@ -185,8 +185,8 @@ signatures:
     texts:
       - A process of this unit has been killed by the OOM killer # systemd 252
       - Failed with result 'oom-kill' # systemd 252
-      - 'Out of memory: Killed process %s (ziti' # Linux kernel
-      - 'Memory cgroup out of memory: Killed process %s (ziti' # Linux kernel
+      - 'Out of memory: Killed process %s(ziti' # Linux kernel
+      - 'Memory cgroup out of memory: Killed process %s(ziti' # Linux kernel
     meaning: Each kill drops all connections of the process.
     resolved-meaning: Each kill dropped all connections of the process.
     causes:

@@ -48,6 +48,8 @@ signatures:
     texts:
       - not authorized # ziti-sdk-c/library/errors.c, from 0.33.0
       - Not Authorized # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
+    unless:
+      - {text: is not authorized to sign} # crypto/x509
     harmless-note: A burst is expected during re-authentication.
     retried: {success: [client-reached-controller]}
     meaning: The client closes its edge router connections until it re-authenticates (error -15).

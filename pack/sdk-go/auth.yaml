@@ -343,6 +343,8 @@ signatures:
     operation: dial a service
     texts:
       - No edge routers are assigned and online to handle the requested connection # controller/apierror/messages.go
+    when:
+      - {msg: {is: NO_EDGE_ROUTERS_AVAILABLE}}
     meaning: The identity cannot dial or host the service without an online router that both are allowed to use.
     resolved-meaning: The identity and the service had no online router that both were allowed to use.
     causes:
@@ -365,6 +367,9 @@ signatures:
         warning: >-
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
+    samples:
+      match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE"}']
+      no-match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE is not handled"}']
 
   - id: posture-refuses-session
     title: 'Controller denied a session: posture data is missing or invalid'

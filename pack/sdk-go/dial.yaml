@@ -254,6 +254,40 @@ signatures:
         - '{"file":"github.com/openziti/sdk-golang@v1.1.0/ziti/ziti.go:1500","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error","msg":"failed to parse url[x]","time":"2026-11-22T03:00:04.000Z"}'
         - '{"func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter.func1.3","level":"error","msg":"latency timeout after [10s]","time":"2026-11-22T03:00:04.000Z"}'
 
+  - id: go-dial-backend-name-unknown
+    title: Hosting side of a service cannot resolve the backend server's hostname
+    category: tunnel
+    severity: error
+    program: sdk
+    symptom: true
+    when: # sdk-golang/ziti/ziti.go, as an application prints it
+      - msg: {prefix: "unable to dial service '"}
+        text: {regex: 'dial failed: .*dial (tcp|udp)\d?: lookup \S+.*: no such host'}
+    capture:
+      service: {field: msg, regex: "unable to dial service '(.*?)'"}
+      host: {field: msg, regex: 'lookup ([^\s:]+)'}
+    meaning: >-
+      The client only relays this error. The dial reached the tunneler or router that hosts {service|the service},
+      whose DNS server does not know {host|the backend's hostname}.
+    causes:
+      - cause: The hostname in the service's host.v1 config is mistyped, or its DNS record was deleted.
+        check: compare the hostname with the service's config.
+      - cause: >-
+          The name is internal to a cluster or a container network, and the hosting side uses a different DNS server.
+        check: compare the DNS server in the error with the one that knows the name.
+    steps:
+      - do: Look up the hostname, from inside the container if the tunneler runs in one.
+        command: getent hosts {host|the hostname}
+        run-on: the hosting tunneler's host
+      - do: Check the address in the service's host.v1 config.
+        command: ziti edge list service configs {service} -j
+      - do: If the name is correct, give the hosting side a DNS server that knows it, or use an IP address in host.v1.
+    samples:
+      match:
+        - '{"level":"error","msg":"unable to dial service ''wiki'' (dial failed: dial tcp: lookup wiki.lan on 10.0.0.2:53: no such host)"}'
+      no-match:
+        - '{"level":"error","msg":"unable to dial service ''wiki'' (Post \"https://ctrl1:1280\": dial tcp: lookup ctrl1: no such host)"}'
+
   - id: sdk-controllers-not-listed
     title: Client could not list the cluster's controllers
     category: tunnel

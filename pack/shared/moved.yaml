@@ -568,6 +568,12 @@ moved:
     to: router-re-enrollment-failed
     texts:
       - 'unable to patch re-enrolling edge router'
+  - {from: invalid-auth, to: api-credentials-rejected}
+  - {from: cli-login-refused, to: api-credentials-rejected}
+  - {from: cli-session-over, to: api-session-rejected, texts: ['The request could not be completed']}
+  - {from: tunnel-may-not-change-network, to: tunnel-iptables-unusable, texts: ['tproxy initialization failed']}
+  - {from: tunnel-cannot-start, to: tunnel-iptables-unusable, texts: ['tproxy initialization failed']}
+  - {from: zrok-command-failed, to: zrok-name-limit-reached, texts: ['names limit reached']}
   - {from: invalid-auth, to: client-identity-refused, texts: ['The authentication request failed']}
   - {from: invalid-field, to: api-entity-refused, texts: ['is invalid']}
   - {from: jwt-audience-type, to: idp-token-audience-wrong, texts: ['invalid audience, expected an instance of']}

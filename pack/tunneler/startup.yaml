@@ -82,6 +82,8 @@ signatures:
       - 'failed to initialize tproxy interceptor: %s' # ziti/tunnel/tproxy.go
       - failed to initialize tproxy interceptor # router/xgress_edge_tunnel/tunneler.go
       - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
+    unless:
+      - {level: info, msg: failed to initialize iptables handle}
     capture: [error]
     meaning: The process exited because it could not set up interception.
     causes:
@@ -127,6 +129,7 @@ signatures:
     operation: set up interception
     texts:
       - 'tproxy: failed to initialize iptables handle' # tunnel/intercept/tproxy/tproxy_linux.go
+      - {text: 'tproxy initialization failed: %sfailed to initialize iptables handle', level: info} # ziti/tunnel/run.go
       - 'failed to list iptables %s chains: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create iptables chain: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create ''%s'' link: ''%s'' --> ''%s''' # tunnel/intercept/tproxy/tproxy_linux.go

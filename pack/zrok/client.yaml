@@ -395,6 +395,28 @@ signatures:
       match:
         - '{"level":"error","msg":"unable to create share (name ''shop'' not found in namespace ''public''); retrying will not change the answer"}'
 
+  - id: zrok-name-limit-reached
+    title: zrok account has reached its limit of reserved names
+    category: commands
+    severity: error
+    program: zrok
+    operation: share with zrok
+    texts:
+      - names limit reached; cannot reserve additional names # zrok/controller/createShareName.go, updateShareName.go
+    meaning: The zrok controller rejects every further reservation, so choosing a different name does not help.
+    steps:
+      - do: List the account's names.
+        command: zrok2 list names
+        run-on: the zrok host
+      - do: Delete a reserved name that you no longer need.
+        command: zrok2 delete name -n {.namespace-token|the namespace} {.unused-name|the name to release}
+        run-on: the zrok host
+        warning: its URL stops working, and another account can then reserve the name.
+      - do: If you need them all, ask the instance's operator to raise the limit.
+    samples:
+      match:
+        - '{"level":"error","msg":"unable to create name (names limit reached; cannot reserve additional names)"}'
+
   - id: zrok-service-busy
     title: zrok service is busy or is rate limiting this client
     category: commands

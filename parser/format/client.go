@@ -113,6 +113,10 @@ func parseClient(ev *event.Event, s, more string) string {
 	if open := strings.IndexByte(name, '('); !short && open >= 0 && strings.HasSuffix(name, ")") {
 		ev.Func, ev.Msg = name[:open], text
 	}
+	if ev.Msg == "" && more != "" { // the message was wrapped onto indented lines
+		ev.Msg = strings.Join(strings.Fields(more), " ")
+		return ""
+	}
 	return more
 }
 

@@ -116,6 +116,7 @@ func (a *Analyzer) analyze(
 	}
 	all := slices.Concat(unusable, p.sources)
 	out := p.retryAsPastedText(&p.recorder, all, p.Diagnose(slices.Clone(all), false))
+	p.answerQuestion(&p.recorder, out)
 	return out, ctx.Err()
 }
 

@@ -92,7 +92,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		switch {
 		case !e.Loose || isProse(e):
 		case found && records > 0: // only the joined messages differ
-		case len(matcher.Match(e)) == 0:
+		case !slices.ContainsFunc(matcher.Match(e), sess.identifiesMessage):
 			e.Loose = false
 			e.Msg = unquote(e.Msg)
 			e.Loose = len(matcher.Match(e)) == 0
@@ -122,6 +122,12 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 		return lenient
 	}
 	return strict
+}
+
+// identifiesMessage reports whether m says what its line is. The words of a bug that has ordinary causes too do not.
+func (sess *Session) identifiesMessage(m *event.Match) bool {
+	bug := sess.analyzer.Rules.Signature(m.Signature).Bug
+	return bug == nil || bug.IsConclusive()
 }
 
 // recount counts the lines of s that were recognized as records, and those that were joined as continuations.

@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"regexp"
 	"strings"
 
 	"zlog/internal/data/event"
@@ -9,6 +10,9 @@ import (
 
 // maxWrappedLines is the number of lines over which one pasted message may be spread.
 const maxWrappedLines = 12
+
+// inParentheses matches the inner error of a Go error, on a line of its own.
+var inParentheses = regexp.MustCompile(`^\s*\([a-z].*: .*\)\s*$`)
 
 // joinWrappedMessages joins the unstructured lines that form one message. It also returns the number of lines of each
 // source that continue another.
@@ -29,8 +33,8 @@ func joinWrappedMessages(events []event.Event) (out []event.Event, joined map[st
 	return out, joined
 }
 
-// messageLength returns how many events the first message consists of. A message goes on until its brackets close, and
-// an error also after a comma or colon:
+// messageLength returns how many events the first message consists of. A message goes on until its brackets close or
+// if the next line is in parentheses, and an error also after a comma or colon:
 //
 //	addresses are invalid: [invalid advertise: 192.0.2.7:443,
 //	error: identity is not valid for provided host: [192.0.2.7]]
@@ -50,7 +54,8 @@ func messageLength(events []event.Event) int {
 			continue // if they never close, the line was only cut short
 		}
 		n = i + 1
-		if !isError || !strings.HasSuffix(text, ",") && !strings.HasSuffix(text, ":") {
+		isOpen := isError && (strings.HasSuffix(text, ",") || strings.HasSuffix(text, ":"))
+		if !isOpen && (n == len(events) || !inParentheses.MatchString(events[n].Text)) {
 			break
 		}
 	}

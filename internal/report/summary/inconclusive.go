@@ -27,6 +27,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 				join(" · ", "unrecognized error", nodesUnlessIn(about.Headline, about.Finding),
 					a.Clock.When(about.Finding))
 		}
+		if about.Finding.Interpreted {
+			a.Headline, a.Subtitle = about.Headline, "too few lines to confirm or rule out a problem"
+		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps = about.Steps
 	case r.Reason == diagnosis.MemberLogMissing:

@@ -120,13 +120,14 @@ func (s *Scope) EndsLog(line event.Position) bool {
 }
 
 // Parse parses a record again, since a match keeps only its text.
-func Parse(text string) *event.Event {
-	return rules.ParseRecord(text, func(text string, emit func(*event.Event)) {
-		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
-		for _, s := range sources {
-			s.Read(context.Background(), parser.Options{}, emit)
-		}
-	})
+func Parse(text string) *event.Event { return rules.ParseRecord(text, ReadText) }
+
+// ReadText emits the records in text. It is a rules.ParseFunc.
+func ReadText(text string, emit func(*event.Event)) {
+	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
+	for _, s := range sources {
+		s.Read(context.Background(), parser.Options{}, emit)
+	}
 }
 
 // HidesSuccesses reports whether the log of a node would not show a recovery.

@@ -1,0 +1,64 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/describe"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// maxQuestionMessages is the number of messages up to which an input is a question about them.
+const maxQuestionMessages = 20
+
+// answerQuestion adds what the explain command says about a few pasted messages, if the analysis has nothing to say
+// about them. The verdict stays as it is, because a phrase or a similar message is no evidence of a problem.
+func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
+	r, a := out.Result, sess.analyzer
+	isOpen := r.Verdict == diagnosis.NotAssessable && len(r.Diagnoses)+len(r.Inconclusive) == 0 && !out.ReadFailed
+	isFiltered := !sess.from.IsZero() || !sess.to.IsZero() || a.Node != "" || len(a.Only)+len(a.Skip) > 0 ||
+		r.Filters.LeftOut+r.Hidden.Diagnoses > 0
+	if !isOpen || isFiltered || rec.overflow {
+		return
+	}
+	events, _ := joinWrappedMessages(rec.events)
+	if !isQuestion(events, r) {
+		return
+	}
+	var known []describe.Message
+	for i := range events {
+		e := &events[i]
+		m := describe.Message{Event: e, Node: out.History.NodeOf(e.Source, e.Stream)}
+		m.Interpretation = a.Rules.Interpret(unquote(strings.TrimSpace(e.Text)), finding.ReadText)
+		if !e.Loose && m.Rank() > describe.RankRoutine {
+			return // the analysis has dismissed this record on evidence that its text alone lacks
+		}
+		if m.Rank() > describe.RankUnknown {
+			known = append(known, m)
+		}
+	}
+	if 2*len(known) >= len(events) { // any prose has a line that resembles some message
+		best := slices.MaxFunc(known, func(a, b describe.Message) int { return int(a.Rank() - b.Rank()) })
+		r.Inconclusive = []diagnosis.Diagnosis{describe.Interpreted(a.Rules, best)}
+	}
+}
+
+// isQuestion reports whether the input is a few messages that were picked from their logs: bare text, warnings and
+// errors, without the routine lines of a log or the commands of a terminal session.
+func isQuestion(events []event.Event, r *diagnosis.Result) bool {
+	isContext := func(e event.Event) bool { return isProse(&e) || !e.Loose && e.Level < event.LevelWarning }
+	unseen := 0 // records that the prefilter skipped
+	for i := range r.Sources {
+		s := &r.Sources[i]
+		if s.Session || s.Evidence {
+			return false
+		}
+		unseen += s.Events
+	}
+	unseen -= len(events)
+	fromScript := slices.ContainsFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.FromScript })
+	return len(events) > 0 && len(events) <= maxQuestionMessages && unseen <= 0 && !fromScript &&
+		!slices.ContainsFunc(events, isContext)
+}

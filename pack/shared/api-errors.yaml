@@ -1,0 +1,62 @@
+# Errors of the controller's API that the CLI, the SDKs, zrok and applications all print in the same words. These rules
+# apply if nothing else on the line shows which of them did.
+version: 1
+
+signatures:
+  - id: api-credentials-rejected
+    title: Controller rejected a client's credentials
+    category: clients
+    severity: error
+    operation: authenticate
+    symptom: true
+    texts:
+      - {text: The authentication request failed, generic: true} # controller/apierror/messages.go
+    harmless-note: One occurrence is expected during re-authentication.
+    harmless:
+      - {after: [cli-login-refused, cli-session-over], within: 1s} # the CLI prints the response after its own error
+    retried: {limit: 10m, once: true}
+    meaning: >-
+      Every client gets this error, whether it is a tunneler, an SDK application, zrok or the CLI. The controller
+      reports the reason only in its own log.
+    causes:
+      - cause: The identity was deleted, disabled or re-enrolled elsewhere.
+        check: run `ziti edge list identities 'name="IDENTITY"' -j`.
+      - cause: The certificate, token or password is invalid or expired, or the auth policy does not allow it.
+        check: the controller's log gives the reason.
+    steps:
+      - do: Find the reason in the controller's log at the time of the failure.
+        command: '@log-recent ziti-controller 10m'
+        run-on: the controller's host
+        finds: peer-reason
+      - do: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
+    samples:
+      match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: api-session-rejected
+    title: Controller rejected a client's request as unauthorized
+    category: clients
+    severity: warning
+    operation: call the controller's API
+    symptom: true
+    texts:
+      - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true} # foundation/errorz/messages.go
+      - {text: '[GET /controllers][401] listControllersUnauthorized', generic: true} # edge-api, rest_client_api_client
+    harmless-note: One occurrence is expected when an API session expires, provided that the client re-authenticates.
+    harmless:
+      - {after: [cli-login-refused, cli-session-over], within: 1s} # the CLI prints the response after its own error
+    retried: {limit: 10m, once: true}
+    meaning: The controller returns the same error for an invalid API session and for an identity that lacks permission.
+    causes:
+      - cause: The API session expired, or the controller removed it.
+        check: the error stops once the client has re-authenticated.
+      - cause: The identity is not allowed to make this request.
+        check: the error recurs immediately after it re-authenticates.
+    steps:
+      - do: If the error persists, find the rejected request in the controller's log.
+        command: '@log-recent ziti-controller 10m'
+        run-on: the controller's host
+        finds: peer-reason
+    samples:
+      match:
+        - '{"level":"error","msg":"sync: [GET /controllers][401] listControllersUnauthorized","time":"2026-04-02T08:00:00.000Z"}'
