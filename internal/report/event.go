@@ -9,8 +9,8 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// WriteIncidentChange writes a change to an incident as exactly one line: time, kind, severity, title, nodes and
-// summary. kind is "open", "update" or "resolved". why describes what changed or what resolved the incident.
+// WriteIncidentChange writes a change to an incident as exactly one line: time, kind, severity, title, nodes and,
+// when it opens, its summary. kind is "open", "update" or "resolved". why describes what changed or what resolved the incident.
 func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
 	head, text := describeChange(kind, why, d)
 	p := termWriter{color: color}
@@ -66,7 +66,7 @@ func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text
 	if why != "" {
 		parts = append(parts, why)
 	}
-	if kind != "resolved" && d.Summary != "" {
+	if kind == "open" && d.Summary != "" {
 		parts = append(parts, strings.Join(strings.Fields(d.Summary), " "))
 	}
 	_, st := severitySymbol(d.Severity)

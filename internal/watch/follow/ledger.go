@@ -295,20 +295,22 @@ func (inc *Incident) update(d *diagnosis.Diagnosis) {
 
 // describeChanges describes the changes to a finding that an operator may act on. It returns "" if there are none.
 func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
+	const maxNamed = 3
 	was := &inc.Last
 	var why []string
-	if d.ID != was.ID {
+	sameRule := d.ID == was.ID // the confidence and the count of different rules cannot be compared
+	if !sameRule {
 		why = append(why, "explanation changed from "+was.ID)
 	}
 	known := slices.Concat(inc.Affected, affected(was)) // an earlier version saved only the latter
 	fresh := slices.DeleteFunc(affected(d), func(name string) bool { return slices.Contains(known, name) })
 	if len(fresh) > 0 {
-		why = append(why, "also affects "+strings.Join(fresh, ", "))
+		why = append(why, "also affects "+textutil.AndAtMost(fresh, maxNamed, "others"))
 	}
 	if d.Severity != was.Severity {
 		why = append(why, "severity changed from "+string(was.Severity)+" to "+string(d.Severity))
 	}
-	if d.Confidence.Rank() > was.Confidence.Rank() {
+	if sameRule && d.Confidence.Rank() > was.Confidence.Rank() {
 		why = append(why, "confidence rose from "+string(was.Confidence)+" to "+string(d.Confidence))
 	}
 	if d.ExplainedBy != was.ExplainedBy {
@@ -318,7 +320,7 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 			why = append(why, "no longer attributed to "+was.ExplainedBy)
 		}
 	}
-	if countDigits(d.Count) > inc.CountDigits {
+	if sameRule && countDigits(d.Count) > inc.CountDigits {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")

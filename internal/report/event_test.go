@@ -1,0 +1,17 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestDescribeChange_OnlyOpenHasTheSummary(t *testing.T) {
+	d := &diagnosis.Diagnosis{Title: "Disk is full", Summary: "Writes fail."}
+	for kind, want := range map[string]bool{"open": true, "update": false, "resolved": false} {
+		if _, text := describeChange(kind, "", d); strings.Contains(text, d.Summary) != want {
+			t.Errorf("%s: %q", kind, text)
+		}
+	}
+}
