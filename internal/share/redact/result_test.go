@@ -225,3 +225,17 @@ func TestAliases_EveryClientIsAnIdentity(t *testing.T) {
 		t.Errorf("the kept words are %v, want monitor", left)
 	}
 }
+
+func TestDropRepeatedKinds(t *testing.T) {
+	for text, want := range map[string]string{
+		"Service service-1 has no terminators":             "service-1 has no terminators",
+		"Dials to services service-1 and service-2 fail.":  "Dials to service-1 and service-2 fail.",
+		"The router router-12 lost service service-3":      "router-12 lost service-3",
+		`It logged "service service-1 has no terminators"`: `It logged "service service-1 has no terminators"`,
+		"Dials to service service-desk fail.":              "Dials to service service-desk fail.",
+	} {
+		if got := dropRepeatedKinds(text); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
