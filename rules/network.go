@@ -77,6 +77,7 @@ type network struct {
 	GenericNames []string    `yaml:"generic-names"`
 	Mentions     []Mention   `yaml:"mentions"`
 	Identifiers  []Mention   `yaml:"identifiers"` // mentions that only searches use
+	Quoted       []Mention   `yaml:"quoted"`      // mentions that only tell the repeats of a message apart
 	Faults       []FaultText `yaml:"faults"`
 }
 
@@ -113,7 +114,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 			d.fail(at, "category %s: unknown layer %q", t.Name, t.Value)
 		}
 	}
-	for _, m := range slices.Concat(more.Mentions, more.Identifiers) {
+	for _, m := range slices.Concat(more.Mentions, more.Identifiers, more.Quoted) {
 		if _, err := regexp.Compile(m.Pattern); err != nil {
 			d.fail(at, "mentions: %v", err)
 		} else if !slices.Contains(entityKinds, m.Kind) {
@@ -123,7 +124,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	// Lookups take the first entry, so those of a later file take precedence.
 	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
 	n.Mentions, n.Units = append(n.Mentions, more.Mentions...), slices.Concat(more.Units, n.Units)
-	n.Identifiers = append(n.Identifiers, more.Identifiers...)
+	n.Identifiers, n.Quoted = append(n.Identifiers, more.Identifiers...), append(n.Quoted, more.Quoted...)
 	n.Ports, n.GenericNames = slices.Concat(more.Ports, n.Ports), append(n.GenericNames, more.GenericNames...)
 }
 
@@ -194,8 +195,11 @@ func (s *Set) References(text string) []Reference {
 }
 
 // Identifiers returns the addresses and circuits in a line. An address without a name or an ID is that of its writer.
-func (s *Set) Identifiers(text string) (out []Reference) {
-	for _, m := range s.network.Identifiers {
+func (s *Set) Identifiers(text string) []Reference { return findMentions(s.network.Identifiers, text) }
+
+// findMentions returns what some mentions find in a line.
+func findMentions(mentions []Mention, text string) (out []Reference) {
+	for _, m := range mentions {
 		if strings.Contains(text, m.Hint) {
 			out = m.appendReference(out, plainRecord(text))
 		}

@@ -25,7 +25,8 @@ func (s *Set) Read(m *event.Match) Reading {
 	sig := s.Signature(m.Signature)
 	r, low := Reading{References: s.References(m.Text)}, strings.ToLower(m.Text)
 	r.Reason, _, _ = s.findReason(low)
-	r.Phrase, r.Message = errorPhrase(sig, r.Reason, m.Text, low), messageKey(sig, m, r.References)
+	r.Phrase = errorPhrase(sig, r.Reason, m.Text, low)
+	r.Message = messageKey(sig, m, append(findMentions(s.network.Quoted, m.Text), r.References...))
 	if captured := m.Capture("error"); captured != "" {
 		r.Reason = s.InnermostReason(captured)
 	}
