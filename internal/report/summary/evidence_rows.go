@@ -36,6 +36,8 @@ var evidenceRows = []evidenceRow{
 	}},
 	// "shutting down ← quorum is lost"
 	{"proves-a-claim", func(l candidateLine) bool { return l.Note != "" }},
+	// "heartbeat not received in time ← router er1", and not the "disconnected" that follows it.
+	{"says-who-and-why", candidateLine.precedesBareLoss},
 	// The host's "connect to wiki:8080 failed: connection refused", and not the router's "rejected by application".
 	{"says-why", func(l candidateLine) bool {
 		inHeadline := l.Signature == l.of.ID && strings.Contains(l.of.Error, l.Phrase)
@@ -66,6 +68,16 @@ const silentRow = "silent-event"
 // isAtFault reports whether a node that the finding is about logged l.
 func (l candidateLine) isAtFault() bool {
 	return slices.Contains(l.of.Place, l.Node) || slices.Contains(l.of.Nodes, l.Node)
+}
+
+// precedesBareLoss reports whether l is a warning about an entity at fault, directly before a key line that is about
+// the same entity and has no error of its own.
+func (l candidateLine) precedesBareLoss() bool {
+	_, name, _ := strings.Cut(l.Names, " ")
+	return l.severity.Rank() >= diagnosis.Warning.Rank() && slices.Contains(l.of.Place, name) &&
+		slices.ContainsFunc(l.of.Evidence, func(e diagnosis.Evidence) bool {
+			return e.Key && e.Source == l.Source && e.Line == l.Line+1 && e.Names == l.Names && e.Phrase == ""
+		})
 }
 
 // weight returns the rank of l, counted from the last row. It is 0 for a routine line, to which no row applies.
