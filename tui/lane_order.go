@@ -122,12 +122,28 @@ func chooseLanes(ranked []rankedLane, room int) []rankedLane {
 	return out
 }
 
+// countLanesWorthShowing returns how many of the ranked lanes to show, between least and most: all of them if they fit,
+// and otherwise those up to the last one in which something happens.
+func countLanesWorthShowing(ranked []rankedLane, least, most int) int {
+	n := most
+	for len(ranked) > most && n > least && ranked[n-1].isSteady() {
+		n--
+	}
+	return n
+}
+
+// isSteady reports whether the lane shows only that its node runs.
+func (l rankedLane) isSteady() bool {
+	changes := func(s diagnosis.Span) bool { return s.State != "up" && s.State != "unseen" }
+	return len(l.Links) == 0 && !slices.ContainsFunc(l.Spans, changes)
+}
+
 // visibleLanes returns the lanes that the time strip shows at the current screen height.
 func (m *Model) visibleLanes() []rankedLane {
 	ranked, room := m.answer.lanes, 0
 	switch {
 	case m.h >= 45:
-		room = 9
+		room = countLanesWorthShowing(ranked, 5, 9)
 	case m.h >= 28:
 		room = 5
 	case m.h >= 24 && len(ranked) > 3 && ranked[3].part <= affectedClient:

@@ -48,3 +48,17 @@ func TestChooseLanes(t *testing.T) {
 		}
 	}
 }
+
+func TestCountLanesWorthShowing(t *testing.T) {
+	for states, want := range map[string]int{
+		"up up up up up": 2, "up up down up up": 3, "up up up leader up": 4, "up up up up down": 2, "up up up up": 4,
+	} {
+		var lanes []rankedLane
+		for state := range strings.FieldsSeq(states) {
+			lanes = append(lanes, rankedLane{Lane: &diagnosis.Lane{Spans: []diagnosis.Span{{State: state}}}})
+		}
+		if got := countLanesWorthShowing(lanes, 2, 4); got != want {
+			t.Errorf("%s: got %d, want %d", states, got, want)
+		}
+	}
+}
