@@ -177,7 +177,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 		}
 	}
 	tell(diagnosis.Resolved)
-	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk is full") {
+	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk was full") {
 		t.Errorf("the finding is not marked as resolved:\n%s", got)
 	}
 	s.press("1")

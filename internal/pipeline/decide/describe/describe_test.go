@@ -124,7 +124,7 @@ func TestFindings_Repetition(t *testing.T) {
 		{"another period", summary("no-host", diagnosis.Periodic, finding.Recurrence{Period: 20 * time.Minute}), "The failure recurred every 20m, 8 times, which suggests a scheduled job."},
 		{"a late success", summary("no-host", frequent, finding.Recurrence{Last: minute(10), NextSuccess: minute(60)}, resolved),
 			"The outage may have lasted until the next request, which succeeded at 2026-11-22T20:00:00Z."},
-		{"silence between dials", summary("no-host", frequent, none, occurring(0, 100)), "No success was logged right after the first occurrence, so it may have lasted longer."},
+		{"silence between dials", summary("no-host", frequent, none, occurring(0, 100)), "The first occurrence may have lasted longer, because no request shows when it ended."},
 		{"also a consequence", summary("no-host", frequent, none, func(c *finding.Linked) { c.AlsoFollows = true }), "It also occurred as part of another incident."},
 	})
 }
