@@ -10,7 +10,8 @@ import (
 )
 
 // WriteIncidentChange writes a change to an incident as exactly one line: time, kind, severity, title, nodes and,
-// when it opens, its summary. kind is "open", "update" or "resolved". why describes what changed or what resolved the incident.
+// when it opens, its summary. kind is "open", "update" or "resolved". why describes what changed or what resolved
+// the incident.
 func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
 	head, text := describeChange(kind, why, d)
 	p := termWriter{color: color}
