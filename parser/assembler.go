@@ -377,6 +377,9 @@ func (a *recordAssembler) flush(st *stream) {
 	if !st.emitted {
 		a.emitHeld(st)
 	}
+	if st.kind == kindDump {
+		a.emitPileUps(st)
+	}
 }
 
 // emitHeld parses and emits the record that st is holding, if it is wanted.

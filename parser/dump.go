@@ -143,6 +143,9 @@ func parseDump(ev *event.Event) {
 	if f := stackFunctions(ev.Text); f != "" {
 		ev.Add("frames", f)
 	}
+	if size := pileUpLine().FindStringSubmatch(ev.Text[max(0, len(ev.Text)-64):]); size != nil {
+		ev.Add(pileUpField, size[1])
+	}
 	ev.Add("stack", ev.Text[:min(len(ev.Text), maxStackBytes)])
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
 }

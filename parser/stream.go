@@ -48,6 +48,8 @@ type stream struct {
 	untimed       bool // at is the time of an earlier record
 	silence       time.Duration
 
+	goroutines goroutineCounter // of the held dump
+
 	partials []partialLine // split lines that are still missing fragments
 
 	inIdentityDump bool // see evidence.StartsDump
@@ -64,6 +66,7 @@ func (st *stream) hold(s *lineShape, text, ident []byte, m *lineInfo) {
 	st.inStacks, st.ended, st.remaining = false, false, maxContinuationBytes
 	if s.kind == kindDump {
 		st.inStacks, st.remaining = isGoroutineHeader(text) || text[0] == '#', max(0, maxDumpBytes-len(text))
+		st.goroutines.addLine(text, m.line)
 	}
 }
 
@@ -76,7 +79,10 @@ func (st *stream) appendLine(text []byte, m *lineInfo) {
 	if st.marksComplete {
 		st.marks = append(st.marks, m.marks...)
 	}
-	st.inStacks = st.inStacks || st.kind == kindDump && isGoroutineHeader(text)
+	if st.kind == kindDump {
+		st.inStacks = st.inStacks || isGoroutineHeader(text)
+		st.goroutines.addLine(text, m.line)
+	}
 	if n := min(len(text), max(0, st.remaining-1)); n < len(text) || st.remaining == 0 {
 		st.cutBytes += len(text) - n
 		st.remaining = min(st.remaining, 1)

@@ -376,14 +376,26 @@ signatures:
     category: defects
     severity: error
     program: controller
-    frames:
-      - controller/handler_edge_ctrl.(*connectEventsHandler).processEvents
-    bug: {issue: openziti/ziti#3746, fixed: [2.0.0], since: '1.8.0-pre1', conclusive: false}
+    when: [{goroutines: {exists: true}, frames: '(*connectEventsHandler).processEvents'}]
+    capture: {count: [{field: goroutines}]}
+    bug: {issue: openziti/ziti#3746, fixed: [2.0.0], since: '1.8.0-pre1'}
     meaning: >-
-      In 2.0 pre-releases, memory use grows when routers reconnect often. A healthy goroutine dump has one
-      `processEvents` per connected router.
+      In 2.0 pre-releases, memory use grows when routers reconnect often. The dump shows {count|hundreds of}
+      goroutines in `processEvents`, and a healthy controller has one per connected router.
     steps:
       - do: Upgrade the controller to 2.0.0 or later.
+    samples:
+      match:
+        - |-
+          goroutine 100 [select]:
+          github.com/openziti/ziti/v2/controller/handler_edge_ctrl.(*connectEventsHandler).processEvents(0xc000123000)
+          	github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:80 +0x8a
+          ...5000 goroutines have this stack
+      no-match:
+        - |-
+          goroutine 100 [select]:
+          github.com/openziti/ziti/v2/controller/handler_edge_ctrl.(*connectEventsHandler).processEvents(0xc000123000)
+          	github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:80 +0x8a
 
   - id: defect-ziti-3333
     title: Successful password logins count as failures and lock the identity

@@ -147,13 +147,27 @@ signatures:
     category: defects
     severity: error
     program: router
-    frames:
-      - channel.(*channelImpl).txer
-    bug: {issue: openziti/channel#15, fixed: [0.24.10], since: '0.24.5', conclusive: false}
-    meaning: Memory use grows steadily. A healthy goroutine dump has one `txer` per open connection.
+    when: [{goroutines: {exists: true}, frames: 'channel.(*channelImpl).txer'}]
+    capture: {count: [{field: goroutines}]}
+    bug: {issue: openziti/channel#15, fixed: [0.24.10], since: '0.24.5'}
+    meaning: >-
+      Memory use grows steadily. The dump shows {count|hundreds of} goroutines in `txer`, and a healthy router has one
+      per open connection.
     steps:
       - do: Restart the router before it runs out of memory.
         warning: restarting drops all connections through this router.
+    samples:
+      match:
+        - |-
+          goroutine 100 [select]:
+          github.com/openziti/channel.(*channelImpl).txer(0xc000123000)
+          	github.com/openziti/channel@v0.18.8/impl.go:340 +0x8a
+          ...5000 goroutines have this stack
+      no-match:
+        - |-
+          goroutine 100 [select]:
+          github.com/openziti/channel.(*channelImpl).txer(0xc000123000)
+          	github.com/openziti/channel@v0.18.8/impl.go:340 +0x8a
 
   - id: defect-fabric-297
     title: Router panics on an inbound link at startup

@@ -163,17 +163,30 @@ signatures:
     category: defects
     severity: error
     program: router
-    frames:
-      - xgress.(*LinkSendBuffer).drainDeadlines
-    bug: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0], conclusive: false}
+    when: [{goroutines: {exists: true}, frames: '(*LinkSendBuffer).drainDeadlines'}]
+    capture: {count: [{field: goroutines}]}
+    bug: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: >-
-      Circuits without half-close support, such as UDP flows, are never cleaned up, so memory use keeps growing.
+      The dump shows {count|hundreds of} goroutines in `drainDeadlines`. Circuits without half-close support, such as
+      UDP flows, are never cleaned up, so memory use keeps growing.
     see-also: A 1.6 router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
     steps:
       - do: >-
           Count `drainDeadlines` in a full goroutine dump. If there are thousands, restart the router before it runs
           out of memory.
         warning: restarting drops all connections through this router.
+    samples:
+      match:
+        - |-
+          goroutine 100 [select]:
+          github.com/openziti/sdk-golang/xgress.(*LinkSendBuffer).drainDeadlines(0xc000123000)
+          	github.com/openziti/sdk-golang@v1.7.0/xgress/link_send_buffer.go:400 +0x8a
+          ...5000 goroutines have this stack
+      no-match:
+        - |-
+          goroutine 100 [select]:
+          github.com/openziti/sdk-golang/xgress.(*LinkSendBuffer).drainDeadlines(0xc000123000)
+          	github.com/openziti/sdk-golang@v1.7.0/xgress/link_send_buffer.go:400 +0x8a
 
   - id: defect-ziti-3961
     title: Router panics on a process posture check with no client data

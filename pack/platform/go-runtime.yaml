@@ -244,6 +244,33 @@ signatures:
           github.com/openziti/ziti/router/forwarder.(*Scanner).run(0xc0027c2e00)
           	github.com/openziti/ziti/router/forwarder/scanner.go:61 +0x125
 
+  - id: goroutines-share-stack
+    title: Hundreds of goroutines have the same stack
+    category: process
+    severity: warning
+    when: [{goroutines: {exists: true}, hint: 'goroutine ', level: [error, fatal, panic]}]
+    capture:
+      count: [{field: goroutines}]
+      crash: # the innermost OpenZiti function, or else the one that the goroutine started in
+        - {field: frames, regex: '(?m)^(github\.com/(?:openziti|netfoundry)/.+)$'}
+        - {field: frames, regex: '([^\n]+)$'}
+    meaning: >-
+      The dump shows {count|hundreds of} goroutines with the same stack, in {crash.function|the function shown below}.
+      They may be leaking or blocked.
+    remedy: Compare the count with that of a later dump from `ziti agent stack`. A leak keeps growing.
+    samples:
+      match:
+        - |-
+          goroutine 4711 [chan receive, 95 minutes]:
+          github.com/openziti/ziti/router/forwarder.(*Scanner).run(0xc0027c2e00)
+          	github.com/openziti/ziti/router/forwarder/scanner.go:61 +0x125
+          ...5000 goroutines have this stack
+      no-match:
+        - |-
+          goroutine 4711 [chan receive, 95 minutes]:
+          github.com/openziti/ziti/router/forwarder.(*Scanner).run(0xc0027c2e00)
+          	github.com/openziti/ziti/router/forwarder/scanner.go:61 +0x125
+
   - id: handler-panic
     title: Controller's API handler panicked
     category: process
@@ -330,3 +357,23 @@ signatures:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:79","func":"github.com/openziti/channel/v4.NewClassicListener.func1","level":"error","msg":"panic during channel accept","time":"2026-11-22T19:34:21.834Z"}'
       no-match:
         - '{"error":"closed","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:63","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T20:08:22.783Z"}'
+
+diagnoses:
+  - id: goroutines-pile-up
+    title: Goroutines are piling up in one function
+    headline: 'Goroutines are piling up in {g.crash.function}: {g.count} have the same stack'
+    kind: fault
+    severity: warning
+    summary: 'The dump shows {g.count} goroutines with the same stack.'
+    cause: Unless the process has about that many circuits, they are leaking or blocked, and each holds memory.
+    remedy:
+      - do: Save a second dump a few minutes later, and compare the counts. A leak keeps growing.
+        command: ziti agent stack
+        run-on: the affected host
+      - do: If the count grows, restart the process before it runs out of memory.
+        warning: This drops its connections until clients reconnect.
+      - do: Upgrade to the latest version. If the count still grows, report it with both dumps.
+    confirm: [{command: ziti agent stack, expect: at least as many goroutines with that stack}]
+    alternatives: [{cause: The process is busy, check: the count falls when the traffic does}]
+    references: ["https://github.com/openziti/ziti/issues"]
+    when: [{confidence: likely, steps: [{see: goroutines-share-stack, as: g}]}]

@@ -328,6 +328,13 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node}
     when:
+      - confidence: certain
+        summary: >-
+          {node} exited after receiving {dump.signal}. Its dump shows {g.count} goroutines piled up in
+          {g.crash.function|one function}.
+        steps:
+          - {see: sigquit-dump, at: node, as: dump}
+          - {see: goroutines-share-stack, at: node, as: g, within: {of: dump, from: 0s, to: 1m}}
       - {confidence: certain, steps: [{see: sigquit-dump, at: node, as: dump}]}
 
   - id: restart-loop

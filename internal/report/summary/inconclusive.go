@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
+	"zlog/rules"
 )
 
 // describeInconclusive fills in the answer for a result that supports no verdict.
@@ -90,6 +91,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case len(r.Inconclusive) > 0: // an error in the input says more
 	case (reason == diagnosis.NoRecords || reason == diagnosis.PoorlyParsed) && isScriptOutput(r):
 		return "Not enough data: the input is mostly the output of a script", describeHarmlessMessages(r)
+	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, isGoroutineDump):
+		return "The goroutine dump shows no known bug and no pile-up", "Add the log of the same process."
 	case reason == diagnosis.NoRecords:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
 	case reason == diagnosis.PoorlyParsed && records*2 < lines:
@@ -97,6 +100,10 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 			notOpenZiti
 	}
 	return "", ""
+}
+
+func isGoroutineDump(s diagnosis.Source) bool {
+	return s.Unparsed == 0 && len(s.Streams) == 1 && rules.IsStackDump(s.Streams[0].Dump.Latest)
 }
 
 func isScriptOutput(r *diagnosis.Result) bool {

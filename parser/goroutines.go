@@ -1,0 +1,114 @@
+package parser
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+)
+
+// A leak or a deadlock shows in a dump as many goroutines with the same stack. The parser keeps only the start of a
+// dump, so it counts the stacks as they pass, and emits each pile-up as an event of its own: the stack of the first of
+// its goroutines, and a last line with their number.
+
+const (
+	minPileUp = 500 // goroutines; an idle controller or router has fewer than that in all
+	// Each open connection has a goroutine that waits for I/O, and a few that serve it. A stack that occurs at most
+	// this many times per connection is load, not a leak.
+	maxPerConnection = 1.5
+
+	maxPileUps       = 3    // per dump
+	maxStacks        = 1024 // distinct stacks that are counted
+	maxCountedBytes  = 4 << 10
+	pileUpLineFormat = "\n...%d goroutines have this stack"
+)
+
+// pileUpField is the field of an event that has the size of its pile-up.
+const pileUpField = "goroutines"
+
+var pileUpLine = textutil.LazyRegexp(`\n\.\.\.(\d+) goroutines have this stack$`)
+
+// stackCount is the goroutines that are in the same functions.
+type stackCount struct {
+	text  []byte // of the first
+	line  int
+	count int
+}
+
+// goroutineCounter groups the goroutines of one dump by stack.
+type goroutineCounter struct {
+	stacks      map[string]*stackCount // by the names of the functions
+	connections int
+
+	current   stackCount // its line is 0 between goroutines
+	functions []byte
+}
+
+// addLine counts a line of the dump.
+func (c *goroutineCounter) addLine(p []byte, line int) {
+	switch {
+	case isGoroutineHeader(p):
+		c.endGoroutine()
+		if bytes.Contains(p, []byte("[IO wait")) {
+			c.connections++
+			return
+		}
+		c.current = stackCount{text: append(c.current.text[:0], p...), line: line}
+	case len(p) == 0:
+		c.endGoroutine()
+	case c.current.line > 0 && len(c.current.text)+len(p) < maxCountedBytes:
+		c.current.text = append(append(c.current.text, '\n'), p...)
+		if call := bytes.LastIndexByte(p, '('); call > 0 && p[len(p)-1] == ')' {
+			c.functions = append(append(c.functions, p[:call]...), '\n')
+		}
+	}
+}
+
+func (c *goroutineCounter) endGoroutine() {
+	if known := c.stacks[string(c.functions)]; known != nil {
+		known.count++
+	} else if len(c.functions) > 0 && len(c.stacks) < maxStacks {
+		if c.stacks == nil {
+			c.stacks = map[string]*stackCount{}
+		}
+		c.stacks[string(c.functions)] = &stackCount{bytes.Clone(c.current.text), c.current.line, 1}
+	}
+	c.current.line, c.functions = 0, c.functions[:0]
+}
+
+// takePileUps returns the largest pile-ups in order of line, and resets the counter.
+func (c *goroutineCounter) takePileUps() (found []*stackCount) {
+	c.endGoroutine()
+	for _, s := range c.stacks {
+		if s.count >= minPileUp && float64(s.count) > maxPerConnection*float64(c.connections) {
+			found = append(found, s)
+		}
+	}
+	*c = goroutineCounter{}
+	slices.SortFunc(found, func(a, b *stackCount) int {
+		return cmp.Or(b.count-a.count, a.line-b.line, bytes.Compare(a.text, b.text))
+	})
+	found = found[:min(len(found), maxPileUps)]
+	slices.SortStableFunc(found, func(a, b *stackCount) int { return a.line - b.line })
+	return found
+}
+
+// emitPileUps emits the pile-ups in the dump that st is holding. Each spans the rest of the dump, so that an excerpt
+// has the same count.
+func (a *recordAssembler) emitPileUps(st *stream) {
+	for _, pile := range st.goroutines.takePileUps() {
+		var ev event.Event
+		st.fillEvent(&ev, a.source.Name, false)
+		a.setProgram(&ev, st, false)
+		ev.Line, ev.Lines, ev.Cut, ev.Silence = pile.line, max(1, st.line+st.lines-pile.line), 0, 0
+		a.emit(WithDump(&ev, string(pile.text)+fmt.Sprintf(pileUpLineFormat, pile.count)))
+	}
+}
+
+// isPileUp reports whether e is one of the events of emitPileUps.
+func isPileUp(e *event.Event) bool {
+	return slices.ContainsFunc(e.Fields, func(f event.Field) bool { return f.Key == pileUpField })
+}
