@@ -5,6 +5,7 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
+	"fmt"
 	"math/big"
 	"os"
 	"path/filepath"
@@ -118,10 +119,34 @@ func sharedMemberList(leader string, nonVoters ...string) string {
 	return list
 }
 
+// cliOutputs returns the files of testdata/cli under neutral names, and all of them as one terminal session.
+func cliOutputs(t *testing.T) (files map[string]string, session string) {
+	t.Helper()
+	entries, err := os.ReadDir("../testdata/cli")
+	must(t, err)
+	files = map[string]string{}
+	for i, entry := range entries {
+		data, err := os.ReadFile(filepath.Join("../testdata/cli", entry.Name()))
+		must(t, err)
+		files[fmt.Sprintf("out%d%s", i, filepath.Ext(entry.Name()))] = string(data)
+		if entry.Name() != "advisor.txt" && entry.Name() != "edge-routers.txt" { // they would repair the faults
+			session += "$\n" + string(data)
+		}
+	}
+	return files, session
+}
+
 func sharingFixtures(t *testing.T) map[string]sharingFixture {
 	t.Helper()
 	past, future := time.Date(2002, 1, 1, 0, 0, 0, 0, time.UTC), time.Date(2999, 1, 1, 0, 0, 0, 0, time.UTC)
+	outputs, session := cliOutputs(t)
+	planted := []string{"quokka", "numbat", "bilby", "dunnart", "wombat", "potoroo", "quoll", "kowari", "dibbler",
+		"bettong", "antechinus", "planigale", "phascogale", "172.30.9.41", "172.30.9.42", "172.30.12.0"}
+	ids := []string{"Zx4Cv8Bn2M", "4kQw7ZpLm2XcVb9Rt5NyHd", "1vB6nM3kL9pQ2wE5rT8yUi"}
+	const line = `{"file":"a/b.go:1","func":"a.b","level":"info","msg":"started","time":"2026-03-03T10:00:00.000Z"}` + "\n"
 	return map[string]sharingFixture{
+		"CLI output":          {files: outputs, private: planted, strict: ids},
+		"CLI output in a log": {files: map[string]string{"tty.log": line + session + line}, private: planted, strict: ids},
 		"lists": {
 			files: map[string]string{
 				"edge-routers.json": sharedRouterList, "terminators.json": sharedTerminatorList,

@@ -128,6 +128,14 @@ func TestRedact_ResemblingMessageKeepsFixedWords(t *testing.T) {
 	}
 }
 
+func TestRedact_CLIOutputInLongLog(t *testing.T) {
+	t.Parallel()
+	_, session := cliOutputs(t)
+	out, _, _ := zlog(t, strings.Repeat(quietTunnelerLog(), 1+300_000/len(quietTunnelerLog()))+session, "redact", "-o", "-")
+	s := sharedOutputs{texts: map[string]string{"copy": out}}
+	s.checkAbsent(t, []string{"quokka", "numbat", "bilby", "dunnart", "kowari", "potoroo", "phascogale", "172.30.9.41"})
+}
+
 func TestRedact_DumpInsideLog(t *testing.T) {
 	t.Parallel()
 	out, _, _ := zlog(t, quietTunnelerLog()+`Device ID: 0a1b2c3d-1111-4222-8333-444455556666

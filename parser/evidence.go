@@ -4,8 +4,10 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
+	"sync"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -15,10 +17,11 @@ import (
 
 // EvidenceFile is an input that is not a log, such as a configuration or a certificate.
 type EvidenceFile struct {
-	Name string
-	Kind evidence.Kind
-	Data []byte // UTF-8; nil if the kind is never parsed
-	Err  error  // set if the file could not be read or is too large
+	Name  string
+	Kind  evidence.Kind
+	Data  []byte // UTF-8; nil if the kind is never parsed
+	Err   error  // set if the file could not be read or is too large
+	InLog bool   // Data is a log with output of the ziti CLI, and the rest of it is read as a log
 }
 
 // errorWords matches the errors that commands print, which rules can recognize although they are not records.
@@ -113,11 +116,38 @@ func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 		}
 		r = bufio.NewReaderSize(bytes.NewReader(whole.Data), 2*headBytes)
 	}
-	sr.longHead, _ = r.Peek(2 * headBytes)
-	sr.readLog(name, r, sr.longHead[:min(len(sr.longHead), headBytes)])
+	session := sessionReaders.Get().(*bufio.Reader)
+	defer func() { session.Reset(nil); sessionReaders.Put(session) }()
+	session.Reset(r)
+	if rest, ok := sr.cutCLIOutput(name, session); ok {
+		session.Reset(bytes.NewReader(rest))
+		kind, isLog = inspectEvidence(name, rest[:min(len(rest), headBytes)])
+	}
+	sr.longHead, _ = session.Peek(2 * headBytes)
+	sr.readLog(name, session, sr.longHead[:min(len(sr.longHead), headBytes)])
 	if isLog && (kind.IsParsed() || kind == evidence.KindUnknownForm) {
 		sr.sources[len(sr.sources)-1].Skipped = []diagnosis.SkipReason{evidence.InsideLog}
 	}
+}
+
+// maxSessionBytes is the size of the longest log that is searched for the output of the ziti CLI.
+const maxSessionBytes = 256 << 10
+
+var sessionReaders = sync.Pool{New: func() any { return bufio.NewReaderSize(nil, maxSessionBytes) }}
+
+// cutCLIOutput hands over the output of the ziti CLI in a short log, and returns the log without it. It reports whether
+// there is any, and does not advance r.
+func (sr *sourceReader) cutCLIOutput(name string, r *bufio.Reader) ([]byte, bool) {
+	log, err := r.Peek(maxSessionBytes)
+	if !errors.Is(err, io.EOF) {
+		return nil, false
+	}
+	log = ToUTF8(log)
+	rest, kind := evidence.CutFromLog(name, log)
+	if kind != "" && sr.opt.Evidence != nil {
+		sr.opt.Evidence(EvidenceFile{Name: name, Kind: kind, Data: bytes.Clone(log), InLog: true})
+	}
+	return rest, kind != ""
 }
 
 // readEvidence reads an evidence file, unless its kind is never parsed.
@@ -156,22 +186,10 @@ func (sr *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 		sr.sources = append(sr.sources,
 			diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
 	}
-	switch {
+	switch canCopy, notice := file.Kind.CanCopy(); {
 	case file.Kind == evidence.KindCollection || file.Kind == evidence.KindSummary:
-	case file.Kind == evidence.KindSecret:
-		skip(evidence.SecretNotice)
-	case file.Kind == evidence.KindOtherList:
-		skip(evidence.OtherListNotice)
-	case file.Kind == evidence.KindUnknownForm:
-		skip("skipped: a configuration or certificate inside other text cannot be redacted")
-	case file.Kind == evidence.KindSupportFile:
-		skip("")
-	case file.Kind.IsUnused():
-		skip("skipped: this type of file cannot be redacted")
-	case file.Kind.IsClientState():
-		skip("skipped: the state of a client cannot be redacted; zlog bundle includes a summary of it")
-	case file.Kind == evidence.KindCertificates:
-		skip("skipped: a certificate cannot be redacted; zlog bundle includes a summary of it")
+	case !canCopy:
+		skip(notice)
 	case file.Err != nil:
 		sr.fail(file.Name, file.Err)
 	default:

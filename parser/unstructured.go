@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 )
 
 // maxUnstructuredLines is the number of unstructured lines per source that are emitted whatever they say. Later ones
@@ -24,6 +25,9 @@ const maxGaps = 100
 // filter.
 func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, m *lineInfo) {
 	a.learnYearFromSystemctl(p)
+	if evidence.IsCLIOutput(p) { // the log is too long for cutCLIOutput, or the output is in a wrapper
+		a.source.Skipped = []diagnosis.SkipReason{evidence.InsideLog}
+	}
 	st.wrapper = cmp.Or(st.wrapper, a.wrapper)
 	relevant := a.mentionsKnownProgram(p)
 	program := ""

@@ -58,6 +58,26 @@ recipes:
     steps:
       - do: "Export it again with 'limit none'."
 
+  - id: skipped-output-not-used
+    title: Has output of the ziti CLI that zlog does not use
+    steps:
+      - do: "Provide the policy advisor's rows, a list of terminators, routers or links, or a service's configs with -j."
+
+  - id: skipped-terminator-list-empty
+    title: Lists no terminators, and a service without one cannot be dialed
+    steps:
+      - do: "Add the log of the tunneler or router that should host the service."
+
+  - id: skipped-link-down
+    title: Lists a link that is down or not connected
+    steps:
+      - do: "Check the logs of both of its routers."
+
+  - id: skipped-service-config-without-logs
+    title: A service config does not show whether its addresses are right
+    steps:
+      - do: "Add the logs of the client and of the hosting tunneler."
+
   - id: skipped-router-list-missing
     title: Terminators were not checked for offline routers
     steps:
@@ -69,7 +89,7 @@ recipes:
       - do: "Add the output of `ziti edge list terminators -j 'limit none'`."
 
   - id: skipped-stack-sample
-    title: This is a goroutine dump from `ziti agent stack`, not a crash, and it shows no known bug
+    title: This is a goroutine dump from `ziti agent stack`, not a crash, and it shows no known bug and no pile-up
     steps:
       - do: "Attach it to the ticket if the process hangs."
 

@@ -24,6 +24,11 @@ moved:
     texts:
       - 'error loading advertiseAddress for [ctrl/options'
       - 'for [ctrl/options/advertiseAddress'
+  - {from: advisor-common-routers-offline, to: common-edge-routers-offline}
+  - {from: advisor-identity-without-router, to: policies-assign-no-common-router}
+  - {from: advisor-no-common-router, to: policies-assign-no-common-router}
+  - {from: advisor-no-service-policy, to: policies-grant-no-access}
+  - {from: advisor-service-without-router, to: policies-assign-no-common-router}
   - {from: agent-op-failed, to: cli-join-node-not-empty, texts: ['error performing cluster']}
   - {from: agent-op-failed, to: cli-not-clustered, texts: ['error performing init.edge']}
   - {from: alpn-no-handler, to: client-tls-handshake-failed, texts: ['not handler for requested protocols']}

@@ -18,23 +18,26 @@ type Check string
 
 // The checks, in the order in which failures of equal severity are reported.
 const (
-	SelfBootstrap     Check = "joining-controller-bootstraps-itself"
-	SeparateClusters  Check = "member-lists-show-separate-clusters"
-	SectionIgnored    Check = "cluster-section-ignored"
-	SettingMissing    Check = "cluster-setting-missing"
-	APIAddress        Check = "edge-api-address-not-bound"
-	DuplicateID       Check = "controllers-share-id"
-	Expired           Check = "certificate-file-expired"
-	NotYetValid       Check = "certificate-file-not-yet-valid"
-	SPIFFEID          Check = "certificate-file-spiffe-id-invalid"
-	Untrusted         Check = "certificate-chain-untrusted"
-	HostNotInSANs     Check = "advertised-host-not-in-sans"
-	Fingerprint       Check = "router-fingerprint-differs"
-	NoLeader          Check = "member-list-has-no-leader"
-	MixedVersions     Check = "member-list-has-mixed-versions"
-	VoterDisconnected Check = "voter-not-connected"
-	OfflineRouters    Check = "terminators-on-offline-routers"
-	TrustDomains      Check = "trust-domains-differ"
+	SelfBootstrap        Check = "joining-controller-bootstraps-itself"
+	SeparateClusters     Check = "member-lists-show-separate-clusters"
+	SectionIgnored       Check = "cluster-section-ignored"
+	SettingMissing       Check = "cluster-setting-missing"
+	APIAddress           Check = "edge-api-address-not-bound"
+	DuplicateID          Check = "controllers-share-id"
+	Expired              Check = "certificate-file-expired"
+	NotYetValid          Check = "certificate-file-not-yet-valid"
+	SPIFFEID             Check = "certificate-file-spiffe-id-invalid"
+	Untrusted            Check = "certificate-chain-untrusted"
+	HostNotInSANs        Check = "advertised-host-not-in-sans"
+	Fingerprint          Check = "router-fingerprint-differs"
+	NoLeader             Check = "member-list-has-no-leader"
+	MixedVersions        Check = "member-list-has-mixed-versions"
+	VoterDisconnected    Check = "voter-not-connected"
+	OfflineRouters       Check = "terminators-on-offline-routers"
+	NoAccess             Check = "policies-grant-no-access"
+	NoCommonRouter       Check = "policies-assign-no-common-router"
+	CommonRoutersOffline Check = "common-edge-routers-offline"
+	TrustDomains         Check = "trust-domains-differ"
 
 	IdentityDisabled   Check = "client-identity-turned-off"
 	LoginPending       Check = "client-awaits-external-login"
@@ -51,7 +54,8 @@ var CheckNames = []string{
 	string(SelfBootstrap), string(SeparateClusters), string(SectionIgnored), string(SettingMissing), string(APIAddress),
 	string(DuplicateID), string(Expired), string(NotYetValid), string(SPIFFEID), string(Untrusted),
 	string(HostNotInSANs), string(Fingerprint), string(NoLeader), string(MixedVersions), string(VoterDisconnected),
-	string(OfflineRouters), string(TrustDomains),
+	string(OfflineRouters), string(NoAccess), string(NoCommonRouter), string(CommonRoutersOffline),
+	string(TrustDomains),
 	string(IdentityDisabled), string(LoginPending), string(MFAPending), string(NotAuthenticated),
 	string(PostureFailing), string(NoRouterConnected), string(RouterDisconnected), string(RouteTaken),
 }
@@ -95,6 +99,7 @@ type Report struct {
 	Outcomes []Outcome
 	Nodes    []*Node
 	Skipped  []Skip
+	State    *State // what the output of the ziti CLI shows
 
 	// Time is when certificate dates were judged. TimeSource is "logs", "collection" or "clock".
 	Time       time.Time
@@ -129,6 +134,7 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 		r.Time = now()
 		r.TimeSource = "clock"
 	}
+	r.State = newState(s, logs.Inventory)
 	r.indexMembersAndLogs()
 	r.identifyNodes()
 	r.indexNodes()
@@ -145,8 +151,10 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkTrustDomains()
 	r.checkFingerprints()
 	r.checkOfflineTerminators()
+	r.checkAdvice()
 	r.checkClients()
 	r.skipIncompleteLists()
+	r.skipWhatNeedsLogs()
 	slices.SortStableFunc(r.Outcomes, func(a, b Outcome) int {
 		return slices.Index(CheckNames, string(a.Check)) - slices.Index(CheckNames, string(b.Check))
 	})

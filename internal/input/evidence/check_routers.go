@@ -57,22 +57,19 @@ const maxNamedServices = 5
 // checkOfflineTerminators finds services whose terminators are all on offline routers. Services that depend on the same
 // routers share an outcome. A router that is not listed may be an online transit router.
 func (r *Report) checkOfflineTerminators() {
-	if !r.set.terminators.hasAllRows() {
-		return
-	}
-	byService := map[string][]Terminator{}
-	for _, t := range r.set.terminators.Rows {
-		byService[t.ServiceID] = append(byService[t.ServiceID], t)
-	}
 	stranded := map[string][]Terminator{} // one terminator of each service, by the IDs of the service's routers
-	for _, terminators := range byService {
+	for service, terminators := range r.State.terminators {
+		if r.State.allTerminatorsOf(service) == nil {
+			continue
+		}
 		var ids []string
 		for _, t := range terminators {
-			if router, listed := r.set.routers.get(t.RouterID); !listed || router.Online {
+			router := r.State.routerOf(t)
+			if router == nil || router.Online {
 				ids = nil
 				break
 			}
-			ids = append(ids, t.RouterID)
+			ids = append(ids, router.ID)
 		}
 		if slices.Sort(ids); len(ids) > 0 {
 			key := strings.Join(slices.Compact(ids), "\x00")
@@ -87,29 +84,57 @@ func (r *Report) checkOfflineTerminators() {
 // skipIncompleteLists records where a missing list or page kept the checks on routers from running. A list that could
 // not have changed their outcome is not missed.
 func (r *Report) skipIncompleteLists() {
-	terminators := &r.set.terminators
-	routers := &r.set.routers
-	unlisted := func(id string) bool { _, listed := routers.get(id); return id != "" && !listed }
-	offline := slices.IndexFunc(routers.Rows, func(router Router) bool { return !router.Online })
-	terminatorsPartial := len(terminators.Rows) > 0 && !terminators.hasAllRows()
+	s := r.set
+	terminators, routers := s.firstListing(terminatorEntity), s.firstListing(routerEntity)
+	someTerminators, someRouters := s.partialListing(terminatorEntity), s.partialListing(routerEntity)
+	offline := slices.IndexFunc(s.routers.Rows, func(router Router) bool { return !router.Online })
 	switch {
-	case r.set.hasEmptyList && (len(routers.Rows) == 0 || len(terminators.Rows) == 0): // it may be the missing one
-	case len(routers.Rows) == 0 && len(terminators.Rows) > 0:
-		r.skip(terminators.Rows[0].Source, RoutersMissing)
-	case len(terminators.Rows) == 0 && offline >= 0:
-		r.skip(routers.Rows[offline].Source, TerminatorsMissing)
-	case terminatorsPartial && (offline >= 0 || !routers.hasAllRows()):
-		r.skip(terminators.Rows[0].Source, ListIncomplete)
+	case s.hasEmptyList && (routers == nil || terminators == nil): // it may be the missing one
+	case routers == nil && len(s.terminators.Rows) > 0:
+		r.skip(s.terminators.Rows[0].Source, RoutersMissing)
+	case terminators == nil && offline >= 0:
+		r.skip(s.routers.Rows[offline].Source, TerminatorsMissing)
+	case someTerminators != nil && (offline >= 0 || someRouters != nil || len(s.terminators.Rows) == 0):
+		r.skip(someTerminators.Source, ListIncomplete)
 	}
-	if len(routers.Rows) == 0 || routers.hasAllRows() {
+	if someLinks := s.partialListing(linkEntity); someLinks != nil {
+		r.skip(someLinks.Source, ListIncomplete)
+	}
+	isUnlistedRouter := func(n *Node) bool {
+		_, listed := s.routers.get(n.ID)
+		return n.Kind == diagnosis.Router && n.ID != "" && !listed
+	}
+	mayNeedUnlistedRouter := someTerminators != nil || len(s.routers.Rows) == 0 ||
+		slices.ContainsFunc(s.terminators.Rows, func(t Terminator) bool { return r.State.routerOf(t) == nil }) ||
+		slices.ContainsFunc(r.Nodes, isUnlistedRouter)
+	if someRouters != nil && mayNeedUnlistedRouter {
+		r.skip(someRouters.Source, ListIncomplete)
+	}
+}
+
+// skipWhatNeedsLogs notes the output that is a problem only if the logs show that something depends on it.
+func (r *Report) skipWhatNeedsLogs() {
+	s := r.set
+	isDown := func(l Link) bool { return !r.State.links[[2]string{l.Dialer, l.Acceptor}].Up }
+	if i := slices.IndexFunc(s.links.Rows, isDown); i >= 0 {
+		r.skip(s.links.Rows[i].Source, LinkDown)
+	}
+	if len(r.logs.Nodes) > 0 {
 		return
 	}
-	mayNeedUnlistedRouter := !terminators.hasAllRows() ||
-		slices.ContainsFunc(terminators.Rows, func(t Terminator) bool { return unlisted(t.RouterID) }) ||
-		slices.ContainsFunc(r.Nodes, func(n *Node) bool { return n.Kind == diagnosis.Router && unlisted(n.ID) })
-	if mayNeedUnlistedRouter {
-		r.skip(routers.Rows[0].Source, ListIncomplete)
+	for _, l := range s.listings.Rows {
+		if l.Of == terminatorEntity && l.Complete && len(l.Names) == 0 {
+			r.skip(l.Source, NoTerminators)
+		}
 	}
+	if len(s.serviceConfigs) > 0 {
+		r.skip(s.serviceConfigs[0].Source, ConfigNeedsLogs)
+	}
+}
+
+func (t Terminator) cite() Citation {
+	text := fmt.Sprintf("id=%s service=%s router=%s", t.ID, t.ServiceName, t.RouterName)
+	return Citation{t.Position, KindTerminators, t.RouterName, text}
 }
 
 func (r *Router) cite() Citation {
@@ -130,8 +155,7 @@ func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Termina
 		o.Mentions = append(o.Mentions, t.ServiceID, t.ServiceName)
 		if i < maxNamedServices {
 			services = append(services, t.ServiceName)
-			text := fmt.Sprintf("id=%s service=%s router=%s", t.ID, t.ServiceName, t.RouterName)
-			o.Cited = append(o.Cited, Citation{t.Position, KindTerminators, t.RouterName, text})
+			o.Cited = append(o.Cited, t.cite())
 		}
 	}
 	if more := len(terminators) - len(services); more > 0 {

@@ -224,7 +224,18 @@ func routerCases() []checkCase {
 }
 
 func allCases() []checkCase {
-	return slices.Concat(memberCases(), configCases(), certificateCases(), routerCases())
+	return slices.Concat(memberCases(), configCases(), certificateCases(), routerCases(), adviceCases())
+}
+
+func adviceCases() []checkCase {
+	advice := func(name string) files { return files{"advice.txt": cli(name)} }
+	return []checkCase{
+		{"healthy policies", advice("advisor.txt"), "", ""},
+		{"no access", advice("advisor-no-access.txt"), evidence.NoAccess, laptop},
+		{"identity without a router", advice("advisor-identity-no-router.txt"), evidence.NoCommonRouter, laptop},
+		{"no common router", advice("advisor-no-common-router.txt"), evidence.NoCommonRouter, laptop},
+		{"common routers offline", advice("advisor-routers-offline.txt"), evidence.CommonRoutersOffline, laptop},
+	}
 }
 
 // failures returns the root causes that come from evidence checks.

@@ -2,74 +2,14 @@ package evidence
 
 import (
 	"bytes"
+	"encoding/json"
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"zlog/internal/base/textutil"
-
-	"github.com/tidwall/gjson"
 )
-
-// Kind is a type of evidence file. It appears as a source's format in reports.
-type Kind string
-
-// The kinds of evidence.
-const (
-	KindConfig       Kind = "configuration"
-	KindCertificates Kind = "certificates"
-	KindMembers      Kind = "member-list"
-	KindTerminators  Kind = "terminator-list"
-	KindRouters      Kind = "edge-router-list"
-	KindEmptyList    Kind = "empty-list"   // has no complete row from which to tell its type
-	KindOtherList    Kind = "other-list"   // of entities that no check uses, such as identities; never parsed or copied
-	KindUnknownForm  Kind = "unknown-form" // evidence that cannot be extracted; never parsed or copied
-	KindCollection   Kind = "collection"
-	KindSummary      Kind = "evidence-summary"
-	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
-
-	// These are recognized by layouts.yaml, and never copied.
-	KindIdentityDump  Kind = "identity-dump"
-	KindTunnelStatus  Kind = "tunnel-status"
-	KindHostNetwork   Kind = "host-network" // routes and adapters
-	KindSupportFile   Kind = "support-file" // a standard file of a support archive that zlog does not need
-	KindStackSample   Kind = "stack-sample"
-	KindInspectOutput Kind = "inspect-output"
-	KindMemoryDump    Kind = "memory-dump"
-)
-
-// SecretNotice tells the user why a file of KindSecret was not used.
-const SecretNotice = "skipped: private keys, identity files and environment files are never used or copied"
-
-// OtherListNotice tells the user why a file of KindOtherList was not used.
-const OtherListNotice = "skipped: only lists of cluster members, terminators and edge routers are used"
-
-// IsParsed reports whether the content of a file of this kind is used.
-func (k Kind) IsParsed() bool { return k != KindSecret && k != KindOtherList && !k.IsUnused() }
-
-// IsUnused reports whether zlog recognizes a file of this kind, but has no use for it.
-func (k Kind) IsUnused() bool { return k == KindSupportFile || notAnalyzed[k] != "" }
-
-// CanShowHealth reports whether a file of this kind is enough for a healthy verdict.
-func (k Kind) CanShowHealth() bool {
-	return k != KindCollection && k != KindEmptyList && k != KindHostNetwork
-}
-
-// IsClientState reports whether a file of this kind describes a client's device.
-func (k Kind) IsClientState() bool {
-	return k == KindIdentityDump || k == KindTunnelStatus || k == KindHostNetwork
-}
-
-// MaxBytes returns the size limit for a file of this kind.
-func (k Kind) MaxBytes() int64 {
-	switch k {
-	case KindTerminators, KindRouters, KindSummary:
-		return 64 << 20
-	case KindIdentityDump, KindTunnelStatus, KindHostNetwork:
-		return 16 << 20
-	}
-	return 1 << 20
-}
 
 var (
 	// -----BEGIN EC PRIVATE KEY-----
@@ -82,7 +22,6 @@ var (
 	// The same, anywhere in a line.
 	embeddedVersion = textutil.LazyRegexp(`(?:^|[\s"']|\\n)v: *["']?3(?:[\s"']|\\[nr])`)
 	yamlKey         = textutil.LazyRegexp(`^["']?[\w.<-]+["']?:(?:\s|$)`)
-	jsonFirstKey    = textutil.LazyRegexp(`^\{\s*"(\w+)"\s*:\s*("[^"]*"|\[\s*\]|\[|\{)`)
 )
 
 // Detect returns the kind of evidence in a file, given its name and its start as UTF-8, or "" if there is none.
@@ -96,17 +35,63 @@ func Inspect(name string, head []byte) (kind Kind, other []byte) {
 	if ext := strings.ToLower(path.Ext(name)); ext == ".env" || ext == ".key" {
 		return KindSecret, nil
 	}
-	if !isDER(head) && !slices.ContainsFunc(markers, func(m string) bool { return bytes.Contains(head, []byte(m)) }) {
+	if !isDER(head) && !containsAny(head, markers()) {
 		return "", nil
 	}
 	s := split(name, head)
 	return s.kind(), s.other
 }
 
-// markers are texts of which all evidence has at least one. Most logs have none, and need not be split.
-var markers = []string{
-	"v:", `v":`, "v':", "ctrl:", "VOTER", "-----BEGIN", encodedPEMStart, `"data"`, `"id"`, `"schema"`, `"ztAPI`,
-	`"edgeIdentities"`, `"_links"`,
+// markers returns texts of which all evidence has at least one.
+var markers = sync.OnceValue(func() (all []string) {
+	for _, spec := range kinds {
+		all = append(all, spec.markers...)
+	}
+	for _, marker := range all { // Inspect sees the text before normalize does
+		all = append(all, strings.ReplaceAll(marker, " ", "\u00a0"))
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+})
+
+func containsAny(data []byte, texts []string) bool {
+	return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(data, []byte(text)) })
+}
+
+// sessionMarkers are texts of which a log with output of the ziti CLI has at least one.
+var sessionMarkers = []string{"results: ", "╭─", "Common Routers", "Adjust service", `"totalCount"`, "show config"}
+
+// CutFromLog returns a UTF-8 log with blank lines in place of the output of the ziti CLI, and the kind of that output.
+// The kind is "" if there is none.
+func CutFromLog(name string, log []byte) (rest []byte, kind Kind) {
+	if !containsAny(log, sessionMarkers) {
+		return log, ""
+	}
+	s := split(name, log)
+	if s.parts = slices.DeleteFunc(s.parts, isLeftInLog); len(s.parts) == 0 {
+		return log, ""
+	}
+	parts, number, end := s.parts, 0, s.parts[0].lastLine()
+	return editLines(log, func(line []byte) []byte {
+		number++
+		for len(parts) > 0 && end < number {
+			if parts = parts[1:]; len(parts) > 0 {
+				end = parts[0].lastLine()
+			}
+		}
+		switch {
+		case len(parts) == 0 || number < parts[0].Line:
+			return line
+		case number == parts[0].Line && parts[0].command != command{}:
+			return []byte("$\n") // a prompt shows that the command returned without an error
+		}
+		return []byte("\n")
+	}), s.kind()
+}
+
+// isLeftInLog reports whether a part stays in the log around it. Malformed JSON has no end, and could hide the rest.
+func isLeftInLog(p part) bool {
+	return !p.kind.spec().inLogs || p.kind.spec().isJSON != nil && !json.Valid(p.text)
 }
 
 // NeedsWholeFile reports whether a file may be evidence although its first kilobytes do not show it, as with YAML that
@@ -159,84 +144,6 @@ func detectPEM(head []byte) Kind {
 		}
 	}
 	return kind
-}
-
-// jsonHeadBytes is how much of a JSON value decides its kind.
-const jsonHeadBytes = 8 << 10
-
-// mayStartEvidence reports whether a JSON value is worth decoding, judging by its first key.
-func mayStartEvidence(head []byte) bool {
-	if head[0] == '[' {
-		return detectRows(head) != ""
-	}
-	first := jsonFirstKey().FindSubmatch(head[:min(len(head), 256)])
-	return first != nil &&
-		slices.Contains([]string{"schema", "ztAPI", "ztAPIs", "edgeIdentities", "id", "data", "meta"}, string(first[1]))
-}
-
-func detectJSON(head []byte) Kind {
-	if head[0] == '[' {
-		return detectRows(head)
-	}
-	first := jsonFirstKey().FindSubmatch(head[:min(len(head), 256)])
-	if first == nil {
-		return ""
-	}
-	has := func(text string) bool { return bytes.Contains(head, []byte(text)) }
-	switch key, value := string(first[1]), string(first[2]); {
-	case key == "schema" && value == `"`+CollectionSchema+`"`:
-		return KindCollection
-	case key == "schema" && value == `"`+summarySchema+`"`:
-		return KindSummary
-	case key == "ztAPI", key == "ztAPIs", key == "edgeIdentities", key == "id" && value == "{" && has("PRIVATE KEY"):
-		return KindSecret
-	case key == "data" && value[0] == '[', key == "meta" && has(`"data"`):
-		return detectList(head, key == "data" && value != "[")
-	}
-	return ""
-}
-
-// detectList recognizes the output of "ziti ... list -j" by the fields of its first row.
-func detectList(head []byte, empty bool) Kind {
-	has := func(text string) bool { return bytes.Contains(head, []byte(text)) }
-	switch {
-	case empty && has(`"pagination"`):
-		return KindEmptyList
-	case empty && len(bytes.Join(bytes.Fields(head), nil)) == len(`{"data":[]}`), has(`"voter"`),
-		has(`"address"`) && has(`"leader"`):
-		return KindMembers
-	case has(`"./terminators/`) && !has(`"./circuits/`), has(`"routerId"`) && has(`"serviceId"`) && has(`"binding"`):
-		return KindTerminators
-	case has(`"./edge-routers/`), has(`"isOnline"`):
-		return KindRouters
-	case has(`"_links"`), has(`"totalCount"`) && has(`"pagination"`) && has(`"name"`):
-		return KindOtherList
-	case len(head) < 2<<10: // the whole file
-		if _, err := firstJSONValue(head); err != nil {
-			return KindEmptyList
-		}
-	}
-	return ""
-}
-
-// detectRows recognizes the rows of a list without the object around them, as "jq .data" prints them. Logs can be
-// arrays too, so only the keys of the first row count.
-func detectRows(head []byte) Kind {
-	row := gjson.GetBytes(head, "0")
-	has := func(key string) bool { return row.Get(key).Exists() }
-	switch {
-	case has("msg") || !has("id") && !has("_links"):
-		return ""
-	case has("voter") && has("address"):
-		return KindMembers
-	case has("routerId") && has("serviceId") && has("binding"):
-		return KindTerminators
-	case has("isOnline") || strings.HasPrefix(row.Get("_links.self.href").Str, "./edge-routers/"):
-		return KindRouters
-	case has("_links.self.href"):
-		return KindOtherList
-	}
-	return ""
 }
 
 // HasPrivateKey reports whether text contains a PEM private key.

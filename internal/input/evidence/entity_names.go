@@ -18,6 +18,18 @@ func (r *Report) EntityNames() (services, routers []string) {
 			services = append(services, t.ServiceName)
 		}
 	}
+	for _, l := range r.set.links.Rows {
+		routers = append(routers, l.Dialer, l.Acceptor)
+	}
+	for _, row := range r.set.advice.Rows {
+		services = append(services, row.Service)
+	}
+	for _, l := range r.set.listings.Rows {
+		services = append(services, l.Service)
+	}
+	for _, c := range r.set.serviceConfigs {
+		services = append(services, c.Service)
+	}
 	for _, c := range r.clients {
 		for _, q := range c.Quotes {
 			if c.quotesServices() {
@@ -27,8 +39,21 @@ func (r *Report) EntityNames() (services, routers []string) {
 			}
 		}
 	}
-	return services, routers
+	return slices.DeleteFunc(services, isEmpty), slices.DeleteFunc(routers, isEmpty)
 }
+
+// IdentityNames returns the names of the identities in the output of the ziti CLI, possibly repeated.
+func (r *Report) IdentityNames() (names []string) {
+	for _, row := range r.set.advice.Rows {
+		names = append(names, row.Identity)
+	}
+	for _, l := range r.set.listings.Rows {
+		names = append(names, l.Identity)
+	}
+	return slices.DeleteFunc(names, isEmpty)
+}
+
+func isEmpty(name string) bool { return name == "" }
 
 // ClientNames returns the names of the identities and devices in the clients' files, possibly repeated.
 func (r *Report) ClientNames() (names []string) {
@@ -40,5 +65,5 @@ func (r *Report) ClientNames() (names []string) {
 			names = append(names, id.name)
 		}
 	}
-	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
+	return slices.DeleteFunc(names, isEmpty)
 }

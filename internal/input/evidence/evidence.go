@@ -1,16 +1,19 @@
 // Package evidence reads the files that accompany OpenZiti logs (configurations, certificates, cluster member lists,
-// entity lists and the state of clients) and checks them against each other.
+// the output of the ziti CLI and the state of clients) and checks them against each other.
 //
 // Detect recognizes a file by its content, Set.Add parses it, and Set.Check returns one Outcome for each check that
 // had the input it needs. A check that lacks input has a Skip instead: missing evidence is unknown, never faulty. The
-// wording of both is in pack/evidence.
+// wording of both is in pack/evidence. The table in kinds.go declares each kind of file, and State answers questions
+// about the output of the ziti CLI.
 //
 // A Set keeps only the values that the checks use, so a secret in a file cannot reach a report through it.
 package evidence
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -38,6 +41,10 @@ type Set struct {
 	memberLists    []*MemberList
 	terminators    entityList[Terminator]
 	routers        entityList[Router]
+	links          entityList[Link]
+	advice         entityList[Advice]
+	serviceConfigs []ServiceConfig
+	listings       entityList[listing]
 	collections    []*Collection
 	hasEmptyList   bool
 	skipped        []Skip
@@ -56,28 +63,53 @@ type Set struct {
 // Add parses the configurations, certificates and lists in a UTF-8 file, for which Detect or KindByName returned kind.
 // It stops at the first one that is malformed.
 func (s *Set) Add(name string, kind Kind, data []byte) error {
-	if reason, ok := notAnalyzed[kind]; ok {
-		s.skipped = append(s.skipped, Skip{name, reason})
+	spec := kind.spec()
+	if spec.unused != "" {
+		s.skipped = append(s.skipped, Skip{name, spec.unused})
 	}
 	if kind == KindSupportFile {
 		return nil
 	}
-	s.files++
-	if s.files > maxFiles+1 {
+	if err := s.countFile(name); err != nil || spec.parse == nil {
+		return err
+	}
+	if spec.isWhole {
+		return spec.parse(s, part{Position: Position{name, 1}, kind: kind, text: data})
+	}
+	found := partsOf(name, kind, data)
+	if found.hasOtherOutput {
+		s.skipped = append(s.skipped, Skip{name, OutputUnused})
+	}
+	return s.addParts(name, found.parts)
+}
+
+// AddFromLog parses the output of the ziti CLI that CutFromLog removes from a log. Malformed output is skipped.
+func (s *Set) AddFromLog(name string, log []byte) {
+	if s.countFile(name) != nil || s.addParts(name, slices.DeleteFunc(split(name, log).parts, isLeftInLog)) != nil {
+		s.skipped = append(s.skipped, Skip{name, InsideLog})
+	}
+}
+
+func (s *Set) countFile(name string) error {
+	s.linked = false
+	if s.files++; s.files > maxFiles+1 {
 		return ErrFull
 	} else if s.files > maxFiles {
 		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name,
 			maxFiles)
 	}
-	s.linked = false
-	if !kind.IsParsed() {
-		return nil
-	}
-	if kind.IsClientState() {
-		return s.addClientFile(name, kind, data)
-	}
-	for _, p := range partsOf(name, kind, data) {
-		err := s.addPart(p)
+	return nil
+}
+
+func (s *Set) addParts(name string, parts []part) error {
+	for _, p := range parts {
+		var err error
+		switch spec := p.kind.spec(); {
+		case spec.parse != nil:
+			err = spec.parse(s, p)
+		case p.kind != KindSecret:
+			s.skipped = append(s.skipped, Skip{name, cmp.Or(spec.unused, OutputUnused)})
+		}
 		switch located, isLocated := errors.AsType[*lineError](err); {
 		case err == nil:
 		case p.kind == KindConfig && originalName(name) != name: // a backup, perhaps replaced because it is malformed
@@ -87,32 +119,6 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 		default:
 			return fmt.Errorf("%s: %w", name, err)
 		}
-	}
-	return nil
-}
-
-func (s *Set) addPart(p part) error {
-	switch p.kind {
-	case KindConfig:
-		return s.addConfig(p)
-	case KindCertificates:
-		return s.addCertificates(p)
-	case KindMembers:
-		return s.addMembers(p)
-	case KindTerminators:
-		return s.addTerminators(p)
-	case KindRouters:
-		return s.addRouters(p)
-	case KindEmptyList:
-		s.hasEmptyList = true
-		_, err := firstJSONValue(p.text)
-		return err
-	case KindCollection:
-		return s.addCollection(p.Source, p.text)
-	case KindSummary:
-		return s.addSummary(p.text)
-	case KindUnknownForm:
-		s.skipped = append(s.skipped, Skip{p.Source, UnknownForm})
 	}
 	return nil
 }

@@ -276,7 +276,7 @@ func FuzzAdd(f *testing.F) {
 }
 
 func TestScrub_KindWithoutScrubberIsAnError(t *testing.T) {
-	for _, kind := range []evidence.Kind{"link-list", evidence.KindTunnelStatus, evidence.KindIdentityDump} {
+	for _, kind := range []evidence.Kind{"circuit-list", evidence.KindLinkTable, evidence.KindTunnelStatus, evidence.KindIdentityDump} {
 		if data, err := evidence.Scrub(kind, []byte("owner: anna\n")); err == nil || len(data) > 0 {
 			t.Errorf("%s: %q, %v", kind, data, err)
 		}

@@ -2,7 +2,7 @@
 #
 #   paths    globs for the end of a path. What precedes it is the capture, so an archive can be renamed or unpacked.
 #   content  a regular expression for the start of a file; with paths, both must fit
-#   kind     a Kind in detect.go, which never applies to a file that starts with log records
+#   kind     a Kind in kinds.go, which never applies to a file that starts with log records
 #   role     a LogRole in internal/data/diagnosis/stream.go, for a log that belongs to a device
 
 # Ziti Desktop Edge for Windows: CaptureLogs in desktop-edge-win/ZitiUpdateService/UpdateService.cs (2.11)

@@ -11,7 +11,8 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Terminator is a row of "ziti edge list terminators -j".
+// Terminator is a row of "ziti edge list terminators". A table has the names of its service and router, but not their
+// IDs.
 type Terminator struct {
 	Position
 	ID          string `json:"id"`
@@ -21,7 +22,7 @@ type Terminator struct {
 	RouterName  string `json:"router_name"` // the ID if the list has no name
 }
 
-// Router is a row of "ziti edge list edge-routers -j".
+// Router is a row of "ziti edge list edge-routers" or "ziti fabric list routers".
 type Router struct {
 	Position
 	ID           string   `json:"id"`
@@ -30,10 +31,18 @@ type Router struct {
 	Fingerprints []string `json:"fingerprints,omitempty"` // the enrolled one, then one that awaits verification
 }
 
+// Link is a row of "ziti fabric list links".
+type Link struct {
+	Position
+	ID       string `json:"id"`
+	Dialer   string `json:"dialer"` // the names of its routers
+	Acceptor string `json:"acceptor"`
+	Up       bool   `json:"up"` // connected, and not marked as down by an administrator
+}
+
 // entityList is the union of several lists, or of the pages of one.
 type entityList[T any] struct {
-	Rows  []T `json:"rows"`
-	Total int `json:"total"` // the largest totalCount that a list reported
+	Rows []T
 
 	index map[string]int
 }
@@ -56,14 +65,6 @@ func (l *entityList[T]) add(id string, row T) {
 	}
 }
 
-// defaultPageSize is the number of rows that the ziti CLI prints without 'limit none'.
-const defaultPageSize = 10
-
-// hasAllRows reports whether no page is missing. A list without its total is suspect if it fills exactly one page.
-func (l *entityList[T]) hasAllRows() bool {
-	return len(l.Rows) >= l.Total && (l.Total > 0 || len(l.Rows) != defaultPageSize)
-}
-
 func (s *Set) addTerminators(p part) error {
 	var rows []Terminator
 	total, err := eachRow(p.text, []string{"id", "serviceId", "routerId"}, func(row gjson.Result, line int) {
@@ -76,22 +77,46 @@ func (s *Set) addTerminators(p part) error {
 		})
 	})
 	if err == nil {
-		s.mergeTerminators(rows, total)
+		s.addTerminatorPage(p, rows, total)
 	}
 	return err
 }
 
-func (s *Set) mergeTerminators(rows []Terminator, total int) {
-	s.terminators.Total = max(s.terminators.Total, total)
-	for _, t := range rows {
-		s.terminators.add(t.ID, t)
+func (s *Set) addTerminatorTable(p part) error {
+	var rows []Terminator
+	t := parseTable(p.text)
+	for _, row := range t.rows {
+		rows = append(rows, Terminator{Position: p.at(row.line), ID: t.cell(row, "ID"),
+			ServiceName: t.cell(row, "SERVICE"), RouterName: t.cell(row, "ROUTER")})
 	}
+	s.addTerminatorPage(p, rows, t.total)
+	return nil
+}
+
+func (s *Set) addTerminatorPage(p part, rows []Terminator, total int) {
+	names := map[string]string{}
+	for _, t := range rows {
+		s.mergeTerminator(t)
+		names[t.ID] = t.ServiceName
+	}
+	s.addPage(p, terminatorEntity, names, total)
+}
+
+func (s *Set) mergeTerminator(t Terminator) {
+	if known, ok := s.terminators.get(t.ID); ok && known.ServiceID == "" {
+		*known = t
+	}
+	s.terminators.add(t.ID, t)
 }
 
 func (s *Set) addRouters(p part) error {
+	online := "isOnline"
+	if !bytes.Contains(p.text, []byte(`"isOnline"`)) && bytes.Contains(p.text, []byte(`"connected"`)) {
+		online = "connected" // in the fabric's list
+	}
 	var rows []Router
-	total, err := eachRow(p.text, []string{"id", "isOnline"}, func(row gjson.Result, line int) {
-		r := Router{Position: p.at(line), ID: fieldText(row, "id"), Online: row.Get("isOnline").Bool()}
+	total, err := eachRow(p.text, []string{"id", online}, func(row gjson.Result, line int) {
+		r := Router{Position: p.at(line), ID: fieldText(row, "id"), Online: row.Get(online).Bool()}
 		r.Name = cmp.Or(fieldText(row, "name"), r.ID)
 		for _, field := range []string{"fingerprint", "unverifiedFingerprint"} {
 			if value := fieldText(row, field); value != "" {
@@ -101,19 +126,101 @@ func (s *Set) addRouters(p part) error {
 		rows = append(rows, r)
 	})
 	if err == nil {
-		s.mergeRouters(rows, total)
+		s.addRouterPage(p, rows, total)
 	}
 	return err
 }
 
-func (s *Set) mergeRouters(rows []Router, total int) {
-	s.routers.Total = max(s.routers.Total, total)
-	for _, r := range rows {
-		if known, ok := s.routers.get(r.ID); ok && r.Online {
-			*known = r
+func (s *Set) addRouterTable(p part) error {
+	var rows []Router
+	t := parseTable(p.text)
+	for _, row := range t.rows {
+		if online := t.cell(row, "ONLINE"); online == "true" || online == "false" {
+			rows = append(rows, Router{Position: p.at(row.line), ID: t.cell(row, "ID"), Name: t.cell(row, "NAME"),
+				Online: online == "true"})
 		}
-		s.routers.add(r.ID, r)
 	}
+	s.addRouterPage(p, rows, t.total)
+	return nil
+}
+
+func (s *Set) addRouterPage(p part, rows []Router, total int) {
+	names := map[string]string{}
+	for _, r := range rows {
+		s.mergeRouter(r)
+		names[r.ID] = r.Name
+	}
+	s.addPage(p, routerEntity, names, total)
+}
+
+func (s *Set) mergeRouter(r Router) {
+	known, ok := s.routers.get(r.ID)
+	if !ok {
+		s.routers.add(r.ID, r)
+		return
+	}
+	if r.Fingerprints != nil && (r.Online || known.Fingerprints == nil) { // a table has none
+		known.Position, known.Fingerprints = r.Position, r.Fingerprints
+	} else if r.Online && !known.Online {
+		known.Position = r.Position
+	}
+	known.Online = known.Online || r.Online
+}
+
+// linkConnected is the state of a working link: controller/model/link_model.go.
+const linkConnected = "Connected"
+
+func (s *Set) addLinks(p part) error {
+	var rows []Link
+	total, err := eachRow(p.text, []string{"id", "sourceRouter", "destRouter"}, func(row gjson.Result, line int) {
+		rows = append(rows, Link{Position: p.at(line), ID: fieldText(row, "id"),
+			Dialer: fieldText(row, "sourceRouter.name"), Acceptor: fieldText(row, "destRouter.name"),
+			Up: row.Get("state").Str == linkConnected && !row.Get("down").Bool()})
+	})
+	if err == nil {
+		s.addLinkPage(p, rows, total)
+	}
+	return err
+}
+
+func (s *Set) addLinkTable(p part) error {
+	var rows []Link
+	t := parseTable(p.text)
+	for _, row := range t.rows {
+		if status := t.cell(row, "STATUS"); status != "" { // a pager may have cut off the column
+			rows = append(rows, Link{Position: p.at(row.line), ID: t.cell(row, "ID"), Dialer: t.cell(row, "DIALER"),
+				Acceptor: t.cell(row, "ACCEPTOR"), Up: t.cell(row, "STATE") == linkConnected && status == "up"})
+		}
+	}
+	s.addLinkPage(p, rows, t.total)
+	return nil
+}
+
+func (s *Set) addLinkPage(p part, rows []Link, total int) {
+	ids := map[string]string{}
+	for _, l := range rows {
+		s.mergeLink(l)
+		ids[l.ID] = ""
+	}
+	s.addPage(p, linkEntity, ids, total)
+}
+
+func (s *Set) mergeLink(l Link) {
+	if known, ok := s.links.get(l.ID); ok && l.Up {
+		*known = l
+	}
+	s.links.add(l.ID, l)
+}
+
+// addEmptyList adds a JSON list without rows. Only its command or its file name says what it is a list of.
+func (s *Set) addEmptyList(p part) error {
+	total, err := eachRow(p.text, nil, func(gjson.Result, int) {})
+	if entity := cmp.Or(p.command.entity, entities[stem(p.Source)]); entity != "" && err == nil {
+		s.addPage(p, entity, nil, total)
+	} else {
+		s.hasEmptyList = true
+	}
+	return err
 }
 
 // fieldText returns a copy of a field, so that the row does not keep the whole file in memory.
@@ -145,7 +252,7 @@ func firstJSONValue(data []byte) ([]byte, error) {
 }
 
 // eachRow calls visit for each element of the data array, with the line of its id field, and returns the totalCount
-// of the list.
+// of the list, or unknownTotal.
 func eachRow(data []byte, required []string, visit func(row gjson.Result, line int)) (total int, err error) {
 	data, err = firstJSONValue(data)
 	if err != nil {
@@ -154,7 +261,9 @@ func eachRow(data []byte, required []string, visit func(row gjson.Result, line i
 	text := string(data)
 	line := 1
 	counted := 0
+	rows := 0
 	rowsOf(text).ForEach(func(_, row gjson.Result) bool {
+		rows++
 		offset := max(row.Index, row.Get("id").Index, counted)
 		line += strings.Count(text[counted:offset], "\n")
 		counted = offset
@@ -168,5 +277,17 @@ func eachRow(data []byte, required []string, visit func(row gjson.Result, line i
 		visit(row, line)
 		return true
 	})
-	return int(gjson.Get(text, "meta.pagination.totalCount").Int()), err
+	return totalOf(int(gjson.Get(text, "meta.pagination.totalCount").Int()), rows), err
+}
+
+// defaultPageSize is the number of rows that the ziti CLI prints without 'limit none'.
+const defaultPageSize = 10
+
+// totalOf returns the size of a JSON list of which some rows were given. Without a stated total, it is suspect if it
+// fills exactly one page.
+func totalOf(stated, rows int) int {
+	if stated <= 0 && rows == defaultPageSize {
+		return unknownTotal
+	}
+	return max(stated, rows)
 }

@@ -86,7 +86,7 @@ func commonHostLabel(data []byte) []byte {
 			labeled++
 		}
 	}
-	if labeled < 3 || 2*labeled <= lines {
+	if labeled < 3 || 2*labeled <= lines || string(label) == "ERROR: " { // the policy advisor's status
 		return nil
 	}
 	return label[:len(label)-1]

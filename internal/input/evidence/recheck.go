@@ -59,7 +59,8 @@ func (r *Report) citeRecovery(check Check, name string, nodes []string) *Citatio
 
 // citeRouterRecovery cites a router that is online again, or whose services all have another terminator.
 func (r *Report) citeRouterRecovery(name string) *Citation {
-	complete := len(r.set.terminators.Rows) > 0 && r.set.terminators.hasAllRows() && r.set.routers.hasAllRows()
+	complete := len(r.set.terminators.Rows) > 0 && r.State.whole(terminatorEntity) != nil &&
+		r.set.partialListing(routerEntity) == nil
 	for _, router := range r.set.routers.Rows {
 		if router.Name == name && (router.Online || complete) {
 			return new(router.cite())

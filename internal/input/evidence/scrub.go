@@ -17,19 +17,22 @@ const secretPlaceholder = "REMOVED"
 
 // Scrub returns the configurations, certificates and lists in a file, without their secrets and without the text around
 // them. Lines of configurations and lists keep their numbers, so a citation of the copy also applies to the original.
-// A file that cannot be parsed cannot be scrubbed, and neither can a kind that scrubPart does not list.
+// A file that cannot be parsed cannot be scrubbed, and neither can a kind without a scrub function.
 func Scrub(kind Kind, data []byte) ([]byte, error) {
-	if !kind.IsParsed() {
+	if spec := kind.spec(); spec.kind != "" && spec.parse == nil {
 		return nil, nil
+	} else if spec.scrub == nil {
+		return nil, fmt.Errorf("secrets cannot be removed from this type of file (%s); leave it out", kind)
 	}
+	canCopy, _ := kind.CanCopy()
 	var out []byte
 	line := 1
-	for _, p := range partsOf("", kind, data) {
-		// Certificates cannot be redacted, so they are not copied along with other parts.
-		if !p.kind.IsParsed() || (p.kind == KindCertificates) != (kind == KindCertificates) {
+	for _, p := range partsOf("", kind, data).parts {
+		// What cannot be redacted, such as a certificate, is not copied along with other parts.
+		if ok, _ := p.kind.CanCopy(); p.kind != kind && !(ok && canCopy) {
 			continue
 		}
-		text, err := scrubPart(p)
+		text, err := p.kind.spec().scrub(p.text)
 		if err != nil {
 			return nil, err
 		}
@@ -51,22 +54,17 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 	return out, nil
 }
 
-func scrubPart(p part) ([]byte, error) {
-	switch p.kind {
-	case KindConfig:
-		return scrubConfig(p.text)
-	case KindCertificates:
-		certificates, err := parseCertificates("", p.text)
-		return encodePEM(certificates), err
-	case KindTerminators, KindRouters:
-		return scrubList(p.text)
-	case KindMembers, KindEmptyList, KindCollection, KindSummary: // these have no place for a secret
-		if !bytes.HasSuffix(p.text, []byte("\n")) {
-			return slices.Concat(p.text, []byte("\n")), nil
-		}
-		return p.text, nil
+// keepAll scrubs a kind that has no place for a secret.
+func keepAll(text []byte) ([]byte, error) {
+	if !bytes.HasSuffix(text, []byte("\n")) {
+		return slices.Concat(text, []byte("\n")), nil
 	}
-	return nil, fmt.Errorf("secrets cannot be removed from this type of file (%s); leave it out", p.kind)
+	return text, nil
+}
+
+func scrubCertificates(text []byte) ([]byte, error) {
+	certificates, err := parseCertificates("", text)
+	return encodePEM(certificates), err
 }
 
 var (
@@ -171,16 +169,18 @@ func mapLines(copied, original *yaml.Node, lines map[int]int) {
 	}
 }
 
-// nonSecretListFields are the fields of terminators and edge routers that are known to hold no secret.
+// nonSecretListFields are the fields of terminators, routers and links that are known to hold no secret.
 var nonSecretListFields = []string{
 	"_links", "id", "name", "createdAt", "updatedAt", "cost",
 	"serviceId", "service", "routerId", "router", "binding", "address", "identity", "precedence", "dynamicCost",
 	"hostname", "isOnline", "isVerified", "isTunnelerEnabled", "disabled", "noTraversal", "syncStatus",
 	"fingerprint", "unverifiedFingerprint", "roleAttributes", "supportedProtocols", "versionInfo",
+	"connected", "sourceRouter", "destRouter", "state", "down", "protocol", "staticCost", "sourceLatency",
+	"destLatency", "iteration",
 }
 
-// scrubList returns a copy of a JSON terminator or edge router list in which every field that is not known to be free
-// of secrets is null. That includes enrollment tokens, tags and application data.
+// scrubList returns a copy of a JSON list in which every field that is not known to be free of secrets is
+// null. That includes enrollment tokens, tags and application data.
 func scrubList(data []byte) ([]byte, error) {
 	data, err := firstJSONValue(data)
 	if err != nil {

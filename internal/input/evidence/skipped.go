@@ -22,6 +22,10 @@ const (
 	ListOriginUnknown   Reason = "skipped-member-list-origin-unknown"
 	ListFromFollower    Reason = "skipped-member-list-from-follower"
 	ListIncomplete      Reason = "skipped-list-incomplete"
+	OutputUnused        Reason = "skipped-output-not-used"
+	NoTerminators       Reason = "skipped-terminator-list-empty"
+	LinkDown            Reason = "skipped-link-down"
+	ConfigNeedsLogs     Reason = "skipped-service-config-without-logs"
 	RoutersMissing      Reason = "skipped-router-list-missing"
 	TerminatorsMissing  Reason = "skipped-terminator-list-missing"
 	NoIdentities        Reason = "skipped-status-without-identities"
@@ -29,19 +33,12 @@ const (
 	PostureUnknown      Reason = "skipped-posture-flags"
 )
 
-// notAnalyzed holds the reason for each kind of file that is recognized but not read.
-var notAnalyzed = map[Kind]Reason{
-	KindUnknownForm:   UnknownForm,
-	KindStackSample:   "skipped-stack-sample",
-	KindInspectOutput: "skipped-inspect-output",
-	KindMemoryDump:    "skipped-memory-dump",
-}
-
 // MayHideProblem reports whether a file that was provided could show a problem that the checks did not find. The other
 // reasons concern files that are not in use or were not provided.
 func MayHideProblem(r Reason) bool {
 	return slices.Contains([]Reason{
 		NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities, SessionUnknown,
+		NoTerminators, LinkDown,
 	}, r)
 }
 

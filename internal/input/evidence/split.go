@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
-	"iter"
-	"slices"
 
 	"zlog/internal/base/textutil"
 )
@@ -15,9 +13,12 @@ type part struct {
 	Position // of its first line
 	kind     Kind
 	text     []byte
-	encoded  bool   // text was decoded, so its lines are not those of the file
-	name     string // object/key, if it is from a Kubernetes manifest
+	encoded  bool    // text was decoded, so its lines are not those of the file
+	name     string  // object/key, if it is from a Kubernetes manifest
+	command  command // that printed it, if the file shows one
 }
+
+func (p part) lastLine() int { return p.Line + countLines(bytes.TrimSuffix(p.text, []byte("\n"))) }
 
 // at returns the position in the file of a line of the part's text.
 func (p part) at(line int) Position {
@@ -38,55 +39,46 @@ func countLines(text []byte) int { return bytes.Count(text, []byte("\n")) }
 type splitter struct {
 	parts []part
 	other []byte // the text around the parts, such as a login banner
+
+	pending        []command // the ziti commands whose output comes next
+	hasOtherOutput bool      // one of them printed something that is not evidence
 }
 
 func split(name string, data []byte) *splitter {
 	s := &splitter{}
-	for section := range sections(part{Position: Position{name, 1}, text: normalize(data)}) {
-		s.addSection(section)
+	file := part{Position: Position{name, 1}, text: normalize(data)}
+	section := file
+	start, offset, number := 0, 0, 0
+	for line := range bytes.Lines(file.text) {
+		number++
+		isContent := line[0] == '{' || line[0] == '}' || line[0] == ' ' || line[0] == '#'
+		if !isContent && separator().Match(line) {
+			section.text = file.text[start:offset]
+			s.addSection(section)
+			s.startCommand(line, number)
+			section.Line, start = number+1, offset+len(line)
+		}
+		offset += len(line)
 	}
+	section.text = file.text[start:]
+	s.addSection(section)
 	return s
 }
 
-// partsOf returns the parts of a file of the given kind. If it finds none, the whole file is one, so that parsing
-// explains what is wrong with it.
-func partsOf(name string, kind Kind, data []byte) []part {
-	if parts := split(name, data).parts; len(parts) > 0 {
-		return parts
+// partsOf splits a file of the given kind. If it has no parts, the whole file is one, so that parsing explains what is
+// wrong with it.
+func partsOf(name string, kind Kind, data []byte) *splitter {
+	s := split(name, data)
+	if len(s.parts) == 0 {
+		s.parts = []part{{Position: Position{name, 1}, kind: kind, text: data}}
 	}
-	return []part{{Position: Position{name, 1}, kind: kind, text: data}}
+	return s
 }
 
 // separator matches the lines between the outputs of commands, and between YAML documents.
 var separator = textutil.LazyRegexp("^(?:```|~~~|(?:---|\\.\\.\\.)(?:\\s|$)|%YAML|%TAG|Defaulted container |" +
 	`(?:\(\S+\) )?(?:[$%❯➜]|(?:ba)?sh-[\d.]+[$#]|[~/]\S* ?[$#]|[\w.-]+@[\w.-]+(?:[: ][^\s$#%>]*)? ?[$#%>]|` +
 	`\[[\w.-]+@[^\]]+\][$#])(?:\s|$)|(?:PS |[A-Z]:\\)[^>]*>)`)
-
-// sections returns the text between separator lines.
-func sections(file part) iter.Seq[part] {
-	return func(yield func(part) bool) {
-		section := file
-		start := 0
-		offset := 0
-		number := 0
-		for line := range bytes.Lines(file.text) {
-			number++
-			isBrace := line[0] == '{' || line[0] == '}'
-			isContent := isBrace || line[0] == ' ' || line[0] == '#'
-			if !isContent && separator().Match(line) {
-				section.text = file.text[start:offset]
-				if !yield(section) {
-					return
-				}
-				section.Line = number + 1
-				start = offset + len(line)
-			}
-			offset += len(line)
-		}
-		section.text = file.text[start:]
-		yield(section)
-	}
-}
 
 // encodedPEMStart is "-----BEGIN" in base64.
 const encodedPEMStart = "LS0tLS1CRUdJT"
@@ -102,6 +94,16 @@ func (s *splitter) addSection(p part) {
 	case isManifest(p.text):
 		s.parts = append(s.parts, manifestParts(p)...)
 	case start[0] != '{' && s.addConfig(p):
+	default:
+		s.addSession(p)
+	}
+}
+
+// addOutput adds the text between two commands, tables or runs of the policy advisor.
+func (s *splitter) addOutput(p part) {
+	start := bytes.TrimSpace(p.text)
+	switch {
+	case len(start) == 0:
 	case start[0] != '{' && hasMemberTable(p.text):
 		from, to := memberTableSpan(p.text)
 		s.addSlice(p, from, to, KindMembers)
@@ -113,6 +115,8 @@ func (s *splitter) addSection(p part) {
 		s.addSlice(p, 0, 0, KindUnknownForm)
 	default:
 		s.other = append(s.other, p.text...)
+		s.hasOtherOutput = s.hasOtherOutput || len(s.pending) > 0 && s.pending[0].entity == ""
+		s.pending = nil // the text may be the rest of the command line
 	}
 }
 
@@ -207,11 +211,14 @@ func (s *splitter) addJSON(p part) bool {
 		if decoder.Decode(new(anyJSON)) == nil { // otherwise, parsing the part reports the error
 			end = int(decoder.InputOffset())
 		}
-		kind := detectJSON(head[:min(len(head), end)])
+		kind := kindOfJSON(head[:min(len(head), end)])
 		if kind == "" {
 			break
 		}
-		s.parts = append(s.parts, rest.slice(0, end, kind))
+		if firstContentLine(p.text[:from]) != nil {
+			s.pending = nil
+		}
+		s.addPrinted(rest.slice(0, end, kind))
 		rest = rest.slice(end, len(rest.text), "")
 	}
 	if len(s.parts) == before {
@@ -227,17 +234,23 @@ type anyJSON struct{}
 // UnmarshalJSON implements json.Unmarshaler.
 func (*anyJSON) UnmarshalJSON([]byte) error { return nil }
 
-// kind returns the kind of the whole file: that of its first part that can be used, and otherwise that of its first.
-// Certificates come last, because a file of that kind is left out of redacted copies.
+// kind returns the kind of the whole file, which is that of its most useful part: one that can be copied, checked or at
+// least parsed.
 func (s *splitter) kind() Kind {
-	for _, exclude := range []func(Kind) bool{
-		func(k Kind) bool { return !k.IsParsed() || k == KindCertificates },
-		func(k Kind) bool { return !k.IsParsed() },
-		func(Kind) bool { return false },
-	} {
-		if i := slices.IndexFunc(s.parts, func(p part) bool { return !exclude(p.kind) }); i >= 0 {
-			return s.parts[i].kind
+	best, bestRank := Kind(""), -1
+	for _, p := range s.parts {
+		rank := 0
+		switch canCopy, _ := p.kind.CanCopy(); {
+		case canCopy && p.kind.CanShowHealth():
+			rank = 3
+		case p.kind.CanShowHealth():
+			rank = 2
+		case p.kind.IsParsed():
+			rank = 1
+		}
+		if rank > bestRank {
+			best, bestRank = p.kind, rank
 		}
 	}
-	return ""
+	return best
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/netip"
 	"slices"
 	"strings"
 
@@ -16,23 +17,32 @@ const summarySchema = "zlog.evidence/v1"
 // reducedSet is a Set without the files: only the values that the checks use, with the relations between the files
 // already resolved. Real certificates cannot be redacted, because changing a name breaks the signature.
 type reducedSet struct {
-	Schema       string                 `json:"schema"`
-	Configs      []*Config              `json:"configurations,omitempty"`
-	Certificates []*certificateFile     `json:"certificates,omitempty"`
-	MemberLists  []*MemberList          `json:"member_lists,omitempty"`
-	Terminators  entityList[Terminator] `json:"terminators,omitzero"`
-	Routers      []Router               `json:"routers,omitempty"`
-	RouterTotal  int                    `json:"router_total,omitempty"`
-	Collections  []*Collection          `json:"collections,omitempty"`
-	Clients      []clientResult         `json:"clients,omitempty"`
-	Devices      []deviceLog            `json:"devices,omitempty"`
-	LeftOut      bool                   `json:"left_out,omitempty"`
+	Schema         string             `json:"schema"`
+	Configs        []*Config          `json:"configurations,omitempty"`
+	Certificates   []*certificateFile `json:"certificates,omitempty"`
+	MemberLists    []*MemberList      `json:"member_lists,omitempty"`
+	Terminators    storedTerminators  `json:"terminators,omitzero"`
+	Routers        []Router           `json:"routers,omitempty"`
+	RouterTotal    int                `json:"router_total,omitempty"` // only in summaries without listings
+	Links          []Link             `json:"links,omitempty"`
+	Advice         []Advice           `json:"policy_advice,omitempty"`
+	ServiceConfigs []ServiceConfig    `json:"service_configurations,omitempty"`
+	Listings       []listing          `json:"listings,omitempty"`
+	Collections    []*Collection      `json:"collections,omitempty"`
+	Clients        []clientResult     `json:"clients,omitempty"`
+	Devices        []deviceLog        `json:"devices,omitempty"`
+	LeftOut        bool               `json:"left_out,omitempty"`
+}
+
+type storedTerminators struct {
+	Rows  []Terminator `json:"rows"`
+	Total int          `json:"total,omitempty"` // only in summaries without listings
 }
 
 // AliasFuncs holds one function per kind of private value, which returns the alias that replaces it. Each function must
 // return the same alias for the same value.
 type AliasFuncs struct {
-	File, Node, Host, Service, Router, Name, ID, Fingerprint, Text func(string) string
+	File, Node, Host, Service, Router, Identity, Name, ID, Fingerprint, Text func(string) string
 }
 
 // Names returns the names and IDs of the nodes that the files describe.
@@ -56,15 +66,18 @@ func (r *Report) Names() []string {
 // leftOut records that unrecognized files were not shared, so that the rest does not pass for the whole input.
 func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	s := r.set
-	rows := len(s.terminators.Rows) + len(s.routers.Rows) + len(r.clients) + len(s.deviceLogs)
+	rows := len(s.terminators.Rows) + len(s.routers.Rows) + len(r.clients) + len(s.deviceLogs) +
+		len(s.advice.Rows) + len(s.serviceConfigs) + len(s.listings.Rows)
 	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 && !leftOut {
 		return nil
 	}
 	// Encoding and decoding makes a deep copy that has none of the unexported fields.
 	var out reducedSet
 	data, _ := json.Marshal(reducedSet{
-		summarySchema, s.configs, s.certificates, s.memberLists, s.terminators, s.routers.Rows, s.routers.Total,
-		s.collections, r.clients, s.deviceLogs, leftOut,
+		Schema: summarySchema, Configs: s.configs, Certificates: s.certificates, MemberLists: s.memberLists,
+		Terminators: storedTerminators{Rows: s.terminators.Rows}, Routers: s.routers.Rows, Links: s.links.Rows,
+		Advice: s.advice.Rows, ServiceConfigs: s.serviceConfigs, Listings: s.listings.Rows,
+		Collections: s.collections, Clients: r.clients, Devices: s.deviceLogs, LeftOut: leftOut,
 	})
 	_ = json.Unmarshal(data, &out)
 
@@ -86,6 +99,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 		a.certificates(file.Certificates)
 	}
 	a.lists(&out)
+	a.policies(&out)
 	a.clients(out.Clients)
 	a.devices(out.Devices)
 	for _, c := range out.Collections {
@@ -206,6 +220,47 @@ func (a *aliaser) lists(s *reducedSet) {
 		t.RouterID = a.Node(t.RouterID)
 		t.RouterName = a.Router(t.RouterName)
 	}
+	for i := range s.Links {
+		l := &s.Links[i]
+		l.Source, l.ID, l.Dialer, l.Acceptor = a.File(l.Source), a.ID(l.ID), a.Router(l.Dialer), a.Router(l.Acceptor)
+	}
+	for i := range s.Listings {
+		l := &s.Listings[i]
+		l.Source, l.Service, l.Identity = a.File(l.Source), a.Service(l.Service), a.Identity(l.Identity)
+		alias := a.Service
+		if l.Of == routerEntity {
+			alias = a.Router
+		}
+		for j, name := range l.Names {
+			l.Names[j] = alias(name)
+		}
+	}
+}
+
+// policies rewrites the policy advisor's rows and the service configs.
+func (a *aliaser) policies(s *reducedSet) {
+	for i := range s.Advice {
+		row := &s.Advice[i]
+		row.Source, row.Identity, row.Service = a.File(row.Source), a.Identity(row.Identity), a.Service(row.Service)
+	}
+	for i := range s.ServiceConfigs {
+		c := &s.ServiceConfigs[i]
+		c.Source, c.Service, c.Name = a.File(c.Source), a.Service(c.Service), a.Name(c.Name)
+		for j, address := range c.Addresses {
+			c.Addresses[j] = a.addressPattern(address)
+		}
+	}
+}
+
+// addressPattern replaces a host, the domain of a wildcard, or the address of a network such as 10.1.0.0/16.
+func (a *aliaser) addressPattern(pattern string) string {
+	if domain, ok := strings.CutPrefix(pattern, "*."); ok {
+		return "*." + a.Host(domain)
+	}
+	if network, err := netip.ParsePrefix(pattern); err == nil {
+		return fmt.Sprintf("%s/%d", a.Host(network.Addr().String()), network.Bits())
+	}
+	return a.Host(pattern)
 }
 
 var plainAddress = textutil.LazyRegexp(
@@ -248,8 +303,8 @@ func (a *aliaser) key(id string) string {
 	return a.keys[id]
 }
 
-func (s *Set) addSummary(data []byte) error {
-	data, err := firstJSONValue(data)
+func (s *Set) addSummary(p part) error {
+	data, err := firstJSONValue(p.text)
 	if err != nil {
 		return err
 	}
@@ -269,9 +324,31 @@ func (s *Set) addSummary(data []byte) error {
 	if in.LeftOut {
 		s.skipped = append(s.skipped, Skip{Reason: LeftOut})
 	}
-	s.mergeTerminators(in.Terminators.Rows, in.Terminators.Total)
-	s.mergeRouters(in.Routers, in.RouterTotal)
+	s.addSummarizedLists(&in)
 	return nil
+}
+
+func (s *Set) addSummarizedLists(in *reducedSet) {
+	if rows := in.Terminators.Rows; len(in.Listings) == 0 && len(rows) > 0 {
+		s.addTerminatorPage(part{Position: rows[0].Position}, rows, totalOf(in.Terminators.Total, len(rows)))
+	}
+	if rows := in.Routers; len(in.Listings) == 0 && len(rows) > 0 {
+		s.addRouterPage(part{Position: rows[0].Position}, rows, totalOf(in.RouterTotal, len(rows)))
+	}
+	for _, t := range in.Terminators.Rows {
+		s.mergeTerminator(t)
+	}
+	for _, r := range in.Routers {
+		s.mergeRouter(r)
+	}
+	for _, l := range in.Links {
+		s.mergeLink(l)
+	}
+	for _, row := range in.Advice {
+		s.mergeAdvice(row)
+	}
+	s.serviceConfigs = append(s.serviceConfigs, in.ServiceConfigs...)
+	s.listings.Rows = append(s.listings.Rows, in.Listings...)
 }
 
 // valid reports whether a decoded summary meets the invariants that parsing guarantees for the original files.

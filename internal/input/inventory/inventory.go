@@ -40,6 +40,9 @@ type Entity struct {
 	needs   []*Entity
 }
 
+// HasName reports whether Name is more than an ID or an address.
+func (e *Entity) HasName() bool { return e.quality >= byName }
+
 // quality ranks the identifiers of an entity by how well they serve as its name.
 type quality int
 

@@ -12,6 +12,10 @@ import (
 // addEvidence parses an evidence file (a configuration, certificate or entity list rather than a log) and records it as
 // a source.
 func (sess *Session) addEvidence(file parser.EvidenceFile) {
+	if file.InLog {
+		sess.evidence.AddFromLog(file.Name, file.Data)
+		return
+	}
 	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
 	if file.Err == nil {
 		file.Err = sess.evidence.Add(file.Name, file.Kind, file.Data)
@@ -19,13 +23,8 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 	switch {
 	case errors.Is(file.Err, evidence.ErrFull):
 		return
-	case file.Kind == evidence.KindUnknownForm:
-		file.Data = nil
-	case file.Kind == evidence.KindOtherList:
-		source.Notice = evidence.OtherListNotice
-		file.Data = nil
-	case file.Kind == evidence.KindSecret:
-		source.Notice = evidence.SecretNotice
+	case !file.Kind.IsParsed():
+		source.Notice = file.Kind.Notice()
 	case errors.Is(file.Err, evidence.ErrUnrelated):
 		source.Notice = "skipped: " + evidence.ErrUnrelated.Error()
 		file.Err = nil

@@ -24,11 +24,11 @@ func (rep *Report) evidenceSummary() []byte {
 	return rep.outcome.Evidence.RedactedJSON(leftOut, ev.AliasFuncs{
 		File: rep.logName, Text: rep.Redactor.RedactText,
 		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
-		Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
+		Identity: as(redact.Identity), Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
 	})
 }
 
-// declareEntityNames tells r the names of the services and routers in the lists, and those of clients.
+// declareEntityNames tells r the names of the services, routers and identities in the lists, and those of clients.
 func declareEntityNames(evidence *ev.Report, r *redact.Redactor) {
 	services, routers := evidence.EntityNames()
 	for _, name := range evidence.ClientNames() {
@@ -39,5 +39,8 @@ func declareEntityNames(evidence *ev.Report, r *redact.Redactor) {
 	}
 	for _, name := range services {
 		r.Declare(redact.Service, name)
+	}
+	for _, name := range evidence.IdentityNames() {
+		r.Declare(redact.Identity, name)
 	}
 }

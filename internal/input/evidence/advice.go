@@ -1,0 +1,171 @@
+package evidence
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// Advice is a row of "ziti edge policy-advisor", which is the same in 1.6 and 2.0: ziti/cmd/edge/policy_advisor.go. A
+// row without a service says that the identity has no services, and one without an identity that the service has none.
+type Advice struct {
+	Position
+	Identity        string `json:"identity,omitempty"`
+	Service         string `json:"service,omitempty"`
+	IdentityRouters int    `json:"identity_routers"`
+	ServiceRouters  int    `json:"service_routers"`
+	CommonRouters   int    `json:"common_routers"`
+	OnlineRouters   int    `json:"online_routers"` // among the common ones
+	Dial            bool   `json:"dial"`
+	Bind            bool   `json:"bind"`
+	Alone           bool   `json:"alone,omitempty"` // it was the command's only row, so the user asked about it
+}
+
+// defaultAdmin is the identity that a controller creates for its administrator. It has no services.
+const defaultAdmin = "Default Admin"
+
+// The first line and the end of the guide that the advisor prints without --quiet.
+const (
+	adviceGuideStart    = "Policy General Guidelines"
+	adviceGuideEnd      = "--------"
+	maxAdviceGuideLines = 100
+)
+
+var (
+	// OKAY : laptop-17 (1) -> wiki (2) Common Routers: (1/1) Dial: Y Bind: N
+	adviceRow = textutil.LazyRegexp(`^(?:OKAY|ERROR) ?: (.+?) ?\((\d{1,9})\) ?-> ?(.+?) ?\((\d{1,9})\) ?` +
+		`Common ?Routers: ?\((\d{1,9})/(\d{1,9})\) ?Dial: ?([YN]) ?Bind: ?([YN])$`)
+	// ERROR: Default Admin
+	//   - Identity does not have access to any services. Adjust service policies.
+	adviceOrphan = textutil.LazyRegexp(`^ERROR: (.+?) *- (?:(Identity) does not have access|Service is not accessible)`)
+)
+
+// findAdvice returns the number of lines at the start of lines that the policy advisor printed.
+func findAdvice(lines [][]byte) int {
+	if first := bytes.TrimLeft(lines[0], " "); len(first) == 0 || !bytes.ContainsAny(first[:1], "OEP") {
+		return 0
+	}
+	return readAdvice(lines, func(Advice) {})
+}
+
+// readAdvice passes the rows at the start of lines to visit, and returns the number of lines that it read.
+func readAdvice(lines [][]byte, visit func(Advice)) (n int) {
+	text := func(i int) string { return string(bytes.TrimSpace(lines[i])) }
+	if text(0) == adviceGuideStart {
+		guide := lines[:min(len(lines), maxAdviceGuideLines)]
+		n = 1 + slices.IndexFunc(guide, func(l []byte) bool { return bytes.HasPrefix(l, []byte(adviceGuideEnd)) })
+	}
+	inDetail := false // the lines below a row repeat what its numbers say
+	for n < len(lines) {
+		row, used := parseAdviceRow(lines[n:])
+		switch line := text(n); {
+		case used > 0:
+			row.Line = n + 1
+			visit(row)
+			n, inDetail = n+used, false
+			continue
+		case n == 0:
+			return 0
+		case line == "" || isRule(line) || pagerPrompt().MatchString(line):
+			inDetail = false
+		case strings.HasPrefix(line, "- ") || inDetail && !strings.ContainsAny(line, ":$"):
+			inDetail = true
+		default:
+			return n
+		}
+		n++
+	}
+	return n
+}
+
+// parseAdviceRow parses the row at the start of lines, which may be wrapped, and returns its number of lines or 0.
+func parseAdviceRow(lines [][]byte) (Advice, int) {
+	const maxLines = 5
+	text := ""
+	for i, line := range lines[:min(len(lines), maxLines)] {
+		trimmed := bytes.TrimSpace(line)
+		startsRow := bytes.HasPrefix(trimmed, []byte("OKAY")) || bytes.HasPrefix(trimmed, []byte("ERROR:"))
+		if startsRow != (i == 0) {
+			break
+		}
+		text += strings.TrimRight(string(line), "\r\n")
+		if m := adviceRow().FindStringSubmatch(strings.TrimSpace(text)); m != nil {
+			number := func(i int) int { n, _ := strconv.Atoi(m[i]); return n }
+			return Advice{Identity: m[1], IdentityRouters: number(2), Service: m[3], ServiceRouters: number(4),
+				OnlineRouters: number(5), CommonRouters: number(6), Dial: m[7] == "Y", Bind: m[8] == "Y"}, i + 1
+		}
+		if m := adviceOrphan().FindStringSubmatch(strings.TrimSpace(text)); m != nil && m[2] != "" {
+			return Advice{Identity: m[1]}, i
+		} else if m != nil {
+			return Advice{Service: m[1]}, i
+		}
+	}
+	return Advice{}, 0
+}
+
+func (s *Set) addAdvice(p part) error {
+	var rows []Advice
+	readAdvice(slices.Collect(bytes.Lines(p.text)), func(row Advice) {
+		row.Position = p.at(row.Line)
+		rows = append(rows, row)
+	})
+	c := p.command
+	// The advisor lists the services of one identity after another, or the reverse, and does not mark its end.
+	showsGroups := c.entity == adviceEntity && c.scope == scopeAll && !c.piped && (c.service == "" || c.identity == "")
+	group := func(row Advice) listing {
+		l := listing{Of: adviceEntity, Scope: scopeAll, Complete: true}
+		if c.byIdentity {
+			l.Identity = row.Identity
+		} else {
+			l.Service = row.Service
+		}
+		return l
+	}
+	for i, row := range rows {
+		row.Alone = len(rows) == 1 && row.Identity != defaultAdmin &&
+			(c.entity != adviceEntity || c.service+c.identity != "")
+		s.mergeAdvice(row)
+		l := group(row)
+		endsGroup := c.finished
+		if i+1 < len(rows) {
+			next := group(rows[i+1])
+			endsGroup = next.Identity != l.Identity || next.Service != l.Service
+		}
+		if l.Position = row.Position; showsGroups && endsGroup {
+			s.listings.add(fmt.Sprintf("%s %q %q", l.Of, l.Service, l.Identity), l)
+		}
+	}
+	return nil
+}
+
+func adviceKey(identity, service string) string { return identity + "\x00" + service }
+
+// mergeAdvice adds a row. Within a file, a later row replaces an earlier one. Files have no order, so between them a
+// row without an error does.
+func (s *Set) mergeAdvice(row Advice) {
+	key := adviceKey(row.Identity, row.Service)
+	if known, ok := s.advice.get(key); ok && (known.Source == row.Source || !known.isOkay() && row.isOkay()) {
+		*known = row
+	}
+	s.advice.add(key, row)
+}
+
+func (a *Advice) isPair() bool { return a.Identity != "" && a.Service != "" }
+
+func (a *Advice) isOkay() bool { return (a.Dial || a.Bind) && a.OnlineRouters > 0 }
+
+func (a *Advice) cite() Citation {
+	yesNo := map[bool]string{true: "Y", false: "N"}
+	text := fmt.Sprintf("%s (%d) -> %s (%d) Common Routers: (%d/%d) Dial: %s Bind: %s", a.Identity, a.IdentityRouters,
+		a.Service, a.ServiceRouters, a.OnlineRouters, a.CommonRouters, yesNo[a.Dial], yesNo[a.Bind])
+	if a.Service == "" {
+		text = a.Identity + " - Identity does not have access to any services"
+	} else if a.Identity == "" {
+		text = a.Service + " - Service is not accessible by any identities"
+	}
+	return Citation{Position: a.Position, Kind: KindAdvice, Text: text}
+}

@@ -1,0 +1,132 @@
+package evidence
+
+import (
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// entity is what a command lists.
+type entity string
+
+const (
+	terminatorEntity entity = "terminators"
+	routerEntity     entity = "routers"
+	linkEntity       entity = "links"
+	configEntity     entity = "configs"
+	adviceEntity     entity = "advice"
+)
+
+// entities maps the CLI's words to entities.
+var entities = map[string]entity{
+	"terminators": terminatorEntity, "edge-routers": routerEntity, "ers": routerEntity, "routers": routerEntity,
+	"links": linkEntity, "configs": configEntity,
+}
+
+// scope says which entities a command asked for. The output does not show that.
+type scope string
+
+const (
+	scopeUnstated scope = ""    // the command is missing, or was not understood
+	scopeAll      scope = "all" // all of the network, or all of one service or identity
+	scopeFiltered scope = "filtered"
+)
+
+// command is what a ziti command line says about its output.
+type command struct {
+	entity            entity // "" if zlog does not use such output
+	scope             scope
+	service, identity string // whose entities it lists: names or IDs
+	config            string // the config that it shows
+	byIdentity        bool   // the policy advisor groups its rows by identity, rather than by service
+	piped             bool   // another program may have dropped lines
+	finished          bool   // a prompt follows its output
+}
+
+var (
+	// ops@ctrl1:~$ ziti edge list terminators 'service.name="wiki"'
+	zitiCommand = textutil.LazyRegexp(
+		`(?:^|[\s/\\])ziti(?:\.exe)? +(?:(?:edge|fabric) +)?((?:list|ls|show|policy-advisor) [^;&\r\n]*)`)
+	shellWord     = textutil.LazyRegexp(`(?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s'"|>])+|\S`)
+	pagingClause  = textutil.LazyRegexp(`(?i)\b(?:limit +\w+|skip +\d+|sort by [\w.]+(?: asc| desc)?)`)
+	serviceFilter = textutil.LazyRegexp(
+		`^service(?:\.name|\.id)? *= *"([^"]+)"(?: or service(?:\.name|\.id)? *= *"([^"]+)")?$`)
+)
+
+// parseCommands returns the ziti commands on a line that list or show something.
+func parseCommands(line []byte) (all []command) {
+	for _, found := range zitiCommand().FindAllSubmatch(line, -1) {
+		all = append(all, parseCommand(string(found[1])))
+	}
+	return all
+}
+
+// parseCommand parses the arguments of ziti, from the verb on.
+func parseCommand(text string) command {
+	c := command{scope: scopeAll}
+	var args []string
+	words := shellWord().FindAllString(text, -1)
+	for i := 0; i < len(words) && !c.piped; i++ {
+		switch word := words[i]; word {
+		case "|", ">":
+			c.piped = true
+		case "'", `"`, `\`: // the line goes on
+			c.scope = scopeUnstated
+		case "-j", "--output-json", "-q", "--quiet":
+		case "-i", "--cli-identity", "--timeout":
+			i++
+		default:
+			if word[0] == '-' {
+				c.scope = scopeFiltered
+			} else if args = append(args, unquoteWord(word)); strings.Contains(word, "$") {
+				c.scope = scopeUnstated
+			}
+		}
+	}
+	c.readArguments(append(args, "", "", "", ""))
+	if c.scope == scopeUnstated {
+		c.service, c.identity, c.config = "", "", ""
+	}
+	return c
+}
+
+// readArguments requires at least five arguments, of which the missing ones are empty.
+func (c *command) readArguments(args []string) {
+	filter := args[2]
+	switch verb, noun := args[0], args[1]; {
+	case verb == "policy-advisor":
+		c.entity, c.byIdentity = adviceEntity, noun == "identities"
+		if c.service, c.identity = args[2], args[3]; c.byIdentity {
+			c.service, c.identity = c.identity, c.service
+		}
+		return
+	case verb == "show":
+		if noun == "config" {
+			c.entity, c.config = configEntity, args[2]
+		}
+		return
+	case noun == "service":
+		c.entity, c.service, filter = entities[args[2]], args[3], args[4]
+	case noun == "identity":
+		c.entity, c.identity, filter = entities[args[2]], args[3], args[4]
+	default:
+		c.entity = entities[noun]
+		if entities[args[2]] != "" { // such as "list edge-router-policy edge-routers NAME"
+			c.entity, filter = entities[args[2]], noun
+		}
+	}
+	filter = strings.TrimSpace(pagingClause().ReplaceAllString(filter, ""))
+	service := serviceFilter().FindStringSubmatch(filter)
+	if service != nil && c.entity == terminatorEntity && (service[2] == "" || service[2] == service[1]) {
+		c.service = service[1]
+	} else if filter != "" && filter != "true" && c.scope == scopeAll {
+		c.scope = scopeFiltered
+	}
+}
+
+func unquoteWord(word string) string {
+	if last := len(word) - 1; last > 0 && word[0] == word[last] && (word[0] == '\'' || word[0] == '"') {
+		word = word[1:last]
+	}
+	return strings.ReplaceAll(word, `\"`, `"`)
+}

@@ -1,0 +1,102 @@
+package evidence
+
+import (
+	"bytes"
+	"slices"
+)
+
+// addSession adds a section that may hold commands, tables and rows of the policy advisor, in any order. The text
+// between them goes to addOutput.
+func (s *splitter) addSession(p part) {
+	var lines [][]byte
+	if containsAny(p.text, slices.Concat(tableMarkers, KindAdvice.spec().markers, []string{"ziti "})) {
+		lines = slices.Collect(bytes.Lines(p.text))
+	}
+	rest := p // not added yet
+	offset := 0
+	for i := 0; i < len(lines); {
+		kind, n := findTable(lines[i:])
+		if n == 0 {
+			kind, n = KindAdvice, findAdvice(lines[i:])
+		}
+		isCommand := n == 0 && isCommandLine(lines[i])
+		if n == 0 && !isCommand {
+			offset += len(lines[i])
+			i++
+			continue
+		}
+		s.addOutput(rest.slice(0, offset, ""))
+		end := offset
+		for _, line := range lines[i : i+max(n, 1)] {
+			end += len(line)
+		}
+		switch {
+		case isCommand:
+			s.other = append(s.other, lines[i]...)
+			s.startCommand(lines[i], p.Line+i)
+		case kind == "":
+			s.addOutput(rest.slice(offset, end, ""))
+		default:
+			s.addPrinted(rest.slice(offset, end, kind))
+		}
+		i += max(n, 1)
+		rest, offset = rest.slice(end, len(rest.text), ""), 0
+	}
+	s.addOutput(rest)
+}
+
+// isCommandLine reports whether a line runs the ziti CLI after a prompt that separator does not know, or after none.
+func isCommandLine(line []byte) bool {
+	const maxPromptBytes = 100
+	at := bytes.Index(line, []byte("ziti"))
+	return at >= 0 && at < maxPromptBytes && !bytes.ContainsAny(line[:at], `"{`) && zitiCommand().Match(line)
+}
+
+// startCommand notes a line that ends the output of one command, and may run others.
+func (s *splitter) startCommand(line []byte, number int) {
+	isPrompt := !bytes.ContainsAny(line[:1], "`-.") && !bytes.HasPrefix(line, []byte("~~~"))
+	if n := len(s.parts); n > 0 && isPrompt && s.parts[n-1].kind == KindAdvice && s.parts[n-1].lastLine() == number-1 {
+		s.parts[n-1].command.finished = true
+	}
+	s.pending = parseCommands(line)
+}
+
+// addPrinted adds the output of the next pending command.
+func (s *splitter) addPrinted(p part) {
+	if len(s.pending) > 0 {
+		p.command, s.pending = s.pending[0], s.pending[1:]
+	}
+	s.parts = append(s.parts, p)
+}
+
+// IsCLIOutput reports whether a line shows that a log has a list or the policy advisor's rows in it.
+func IsCLIOutput(line []byte) bool {
+	return bytes.HasPrefix(line, []byte("results: ")) && resultsLine().Match(line) ||
+		bytes.Contains(line, []byte(") Common Routers: ("))
+}
+
+// RowHider finds the rows of tables and of the policy advisor in a log that is too long for CutFromLog. The redactor
+// cannot tell which of their words are names. The zero value is ready to use.
+type RowHider struct{ inTable, inAdvice bool }
+
+// Hides reports whether the next line of the log is such a row. isRecord reports whether a line is a log record.
+func (h *RowHider) Hides(line []byte, isRecord func([]byte) bool) bool {
+	if !h.inTable && !h.inAdvice && (len(line) == 0 || line[0] == '{' || line[0] == '[') {
+		return false
+	}
+	hasPrefix := func(prefix string) bool { return bytes.HasPrefix(line, []byte(prefix)) }
+	isStatus := hasPrefix("OKAY : ") || hasPrefix("ERROR: ")
+	switch {
+	case slices.ContainsFunc(tableMarkers, hasPrefix):
+		h.inTable = !bytes.Contains(line, []byte("VOTER"))
+		return false
+	case isStatus && bytes.Contains(line, []byte(") -> ")),
+		len(line) < maxCommandBytes && bytes.Contains(line, []byte("policy-advisor")) && !isRecord(line):
+		h.inAdvice = true
+	case (h.inTable || h.inAdvice) && (hasPrefix("results: ") || isRecord(line)):
+		*h = RowHider{}
+	}
+	return h.inTable || h.inAdvice && isStatus
+}
+
+const maxCommandBytes = 300

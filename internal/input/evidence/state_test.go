@@ -1,0 +1,211 @@
+package evidence_test
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+)
+
+// cli returns the concatenation of some files of testdata/cli.
+func cli(names ...string) (text string) {
+	for _, name := range names {
+		data, err := os.ReadFile(filepath.Join("../../../testdata/cli", name))
+		if err != nil {
+			panic(err)
+		}
+		text += string(data)
+	}
+	return text
+}
+
+// wrapAt breaks lines as a terminal does, and trims the spaces at their ends as copying does.
+func wrapAt(width int, text string) string {
+	var out strings.Builder
+	for line := range strings.Lines(text) {
+		runes := []rune(strings.TrimSuffix(line, "\n"))
+		for ; len(runes) > width; runes = runes[width:] {
+			out.WriteString(strings.TrimRight(string(runes[:width]), " ") + "\n")
+		}
+		out.WriteString(string(runes) + "\n")
+	}
+	return out.String()
+}
+
+func checkText(t *testing.T, text string) *evidence.Report {
+	t.Helper()
+	var set evidence.Set
+	if err := set.Add("out.txt", evidence.Detect("out.txt", []byte(text)), []byte(text)); err != nil {
+		t.Fatal(err)
+	}
+	return set.Check(evidence.Logs{}, time.Now)
+}
+
+const (
+	laptop = "Kowari Laptop"
+	wiki   = "quokka-wiki"
+	orders = "numbat orders"
+)
+
+type question func(*evidence.State) evidence.Answer
+
+func ask1(method func(*evidence.State, string) evidence.Answer, a string) question {
+	return func(s *evidence.State) evidence.Answer { return method(s, a) }
+}
+
+func ask2(method func(*evidence.State, string, string) evidence.Answer, a, b string) question {
+	return func(s *evidence.State) evidence.Answer { return method(s, a, b) }
+}
+
+func TestState_Answers(t *testing.T) {
+	type state = evidence.State
+	hosted := func(service string) question { return ask1((*state).HasTerminator, service) }
+	hasHost := func(s *state) evidence.Answer { _, a := s.HostConfig(wiki); return a }
+	_, emptyTable, _ := strings.Cut(cli("terminators-none.txt"), "\n")
+	secondPage := strings.NewReplacer("4kQw", "9aBc", "1-1 of", "2-2 of").Replace(cli("terminators-page.txt"))
+	const list = "$ ziti edge list terminators "
+	advice := cli("advisor.txt")
+	for _, test := range []struct {
+		name, text string
+		ask        question
+		want       string
+	}{
+		{"a row", cli("terminators.txt"), hosted(orders), "yes"},
+		{"the fabric's row", cli("terminators-fabric.txt"), hosted(orders), "yes"},
+		{"a list of several services", cli("terminators.txt"), hosted("crm"), "no"},
+		{"the first page", cli("terminators-page.txt"), hosted(orders), "unknown"},
+		{"both pages", list + "'limit 1'\n" + cli("terminators-page.txt") + list + "'skip 1 limit 1'\n" + secondPage, hosted(orders), "no"},
+		{"a page twice", list + "\n" + cli("terminators-page.txt") + list + "\n" + cli("terminators-page.txt"), hosted(orders), "unknown"},
+		{"no total", strings.TrimSuffix(cli("terminators.txt"), "results: 1-2 of 2\n"), hosted("crm"), "unknown"},
+		{"an empty list of the service", cli("terminators-none.txt"), hosted(wiki), "no"},
+		{"an empty list of another service", cli("terminators-none.txt"), hosted(orders), "unknown"},
+		{"an empty list without its command", emptyTable, hosted(wiki), "presumed no"},
+		{"a root prompt", "# ziti edge list service terminators quokka-wiki\n" + emptyTable, hosted(wiki), "no"},
+		{"a filter by name or ID", list + `'service.name="crm" or service="crm"'` + "\n" + emptyTable, hosted("crm"), "no"},
+		{"another filter", list + `'router="x"'` + "\n" + cli("terminators.txt"), hosted("crm"), "unknown"},
+		{"empty JSON", list + "-j\n" + entityList(0), hosted(wiki), "no"},
+
+		{"an offline router", cli("edge-routers-offline.txt"), ask1((*state).RouterOnline, "Qw9Er3Ty7U"), "no"},
+		{"a transit router", cli("routers-fabric.txt"), ask1((*state).RouterOnline, "transit-quoll"), "yes"},
+		{"an unlisted router", cli("edge-routers.txt"), ask1((*state).RouterOnline, "transit-quoll"), "unknown"},
+		{"the identity's routers", cli("routers-of-pair.txt"), ask1((*state).IdentityHasOnlineRouter, laptop), "no"},
+		{"the service's routers", cli("routers-of-pair.txt"), ask1((*state).ServiceHasRouter, wiki), "yes"},
+		{"the routers of both", cli("routers-of-pair.txt"), ask2((*state).ShareRouter, laptop, wiki), "no"},
+
+		{"a link", cli("links.txt"), ask2((*state).Linked, "er-dunnart", "er-bilby"), "yes"},
+		{"a link in JSON", cli("links.json"), ask2((*state).Linked, "er-bilby", "er-dunnart"), "yes"},
+		{"a failed link", strings.Replace(cli("links.txt"), "Connected", "Failed   ", 1), ask2((*state).Linked, "er-bilby", "er-dunnart"), "no"},
+		{"no link", cli("routers-fabric.txt", "links.txt"), ask2((*state).Linked, "er-bilby", "transit-quoll"), "no"},
+		{"no link to an unknown name", cli("links.txt"), ask2((*state).Linked, "er-bilby", "router-b"), "presumed no"},
+		{"some links", strings.Replace(cli("links.txt"), "of 1", "of 12", 1), ask2((*state).Linked, "er-bilby", "x"), "unknown"},
+
+		{"dial", advice, ask2((*state).CanDial, laptop, wiki), "yes"},
+		{"bind", advice, ask2((*state).CanBind, laptop, wiki), "no"},
+		{"no row for the pair", advice, ask2((*state).CanDial, laptop, orders), "no"},
+		{"rows that are cut off", advice[:strings.Index(advice, "OKAY : gw")], ask2((*state).CanDial, laptop, orders), "presumed no"},
+		{"rows from grep", strings.Replace(advice, "-q", "-q | grep OKAY", 1), ask2((*state).CanDial, laptop, orders), "presumed no"},
+		{"no services", advice, ask2((*state).CanDial, "Default Admin", wiki), "no"},
+		{"the identity has no router", cli("advisor-identity-no-router.txt"), ask1((*state).IdentityHasRouter, laptop), "no"},
+		{"the service has no router", cli("advisor-service-no-router.txt"), ask1((*state).ServiceHasRouter, wiki), "no"},
+		{"no common router", cli("advisor-no-common-router.txt"), ask2((*state).ShareRouter, laptop, wiki), "no"},
+		{"other routers may be online", cli("advisor-no-common-router.txt"), ask1((*state).IdentityHasOnlineRouter, laptop), "unknown"},
+		{"all its routers are offline", cli("advisor-routers-offline.txt"), ask1((*state).IdentityHasOnlineRouter, laptop), "no"},
+		{"repaired", cli("advisor-routers-offline.txt", "advisor.txt"), ask2((*state).ShareOnlineRouter, laptop, wiki), "yes"},
+
+		{"a service's configs", cli("service-configs.txt"), hasHost, "yes"},
+		{"a bare config", cli("show-config.json"), hasHost, "presumed yes"},
+		{"another type of config", strings.Replace(cli("service-configs.txt"), "host.v1", "host.v2", 1), hasHost, "unknown"},
+		{"no configs", "$ ziti edge list service configs quokka-wiki -j\n" + entityList(0), hasHost, "no"},
+	} {
+		report := checkText(t, test.text)
+		same := func(s string) string { return s }
+		forms := map[string]*evidence.Report{
+			"as printed": report, "CRLF": checkText(t, strings.ReplaceAll(test.text, "\n", "\r\n")),
+			"quoted": checkText(t, eachLine("> ", test.text)),
+			"summary": checkText(t, string(report.RedactedJSON(false, evidence.AliasFuncs{File: same, Node: same, Host: same,
+				Service: same, Router: same, Identity: same, Name: same, ID: same, Fingerprint: same, Text: same}))),
+		}
+		for form, r := range forms {
+			a := test.ask(r.State)
+			got := a.Truth.String()
+			if a.Presumed != evidence.Unknown {
+				got = "presumed " + a.Presumed.String()
+			}
+			if got != test.want || (len(a.Cited) == 0) != (got == "unknown") {
+				t.Errorf("%s, %s: got %s with %v, want %s", test.name, form, got, a.Cited, test.want)
+			}
+		}
+		if a := test.ask(&state{}); a.Truth != evidence.Unknown {
+			t.Errorf("%s: the zero State answers %s", test.name, a.Truth)
+		}
+	}
+}
+
+func TestState_ServiceConfigs(t *testing.T) {
+	s := checkText(t, cli("service-configs.txt")).State
+	host, _ := s.HostConfig(wiki)
+	intercept, _ := s.InterceptConfig(wiki)
+	if !slices.Equal(host.Addresses, []string{"wiki.potoroo.example.com"}) || host.Ports[0].String() != "8080" ||
+		len(intercept.Addresses) != 3 || intercept.Ports[1].String() != "8000-8099" {
+		t.Errorf("host = %+v, intercept = %+v", host, intercept)
+	}
+}
+
+func TestTables_WrappedAtAnyWidth(t *testing.T) {
+	text := cli("terminators.txt", "edge-routers-offline.txt", "links.txt", "advisor-no-access.txt", "advisor-routers-offline.txt")
+	for width := 50; width < 200; width++ {
+		s := checkText(t, wrapAt(width, text)).State
+		got := []evidence.Truth{s.HasTerminator(orders).Truth, s.Linked("er-bilby", "er-dunnart").Truth,
+			s.HasTerminator("crm").Truth, s.RouterOnline("er-dunnart").Truth, s.ShareOnlineRouter(laptop, wiki).Truth}
+		if !slices.Equal(got, []evidence.Truth{evidence.Yes, evidence.Yes, evidence.No, evidence.No, evidence.No}) {
+			t.Errorf("width %d: %v", width, got)
+		}
+	}
+}
+
+func TestCLIOutput_Findings(t *testing.T) {
+	outage := cli("terminators.txt") + "$ ziti edge list edge-routers\n" + cli("edge-routers-offline.txt")
+	guide := "\nPolicy General Guidelines\n  STATUS = Will be OKAY or ERROR. \n" + strings.Repeat("-", 79) + "\n"
+	orphan := "ERROR: laptop \n  - Identity does not have access to any services. Adjust service policies.\n\n"
+	log := strings.Repeat(dated["other.log"], 200)
+	for _, test := range []struct {
+		name, text string
+		want       evidence.Check
+		skipped    evidence.Reason
+	}{
+		{"a healthy network", cli("terminators.txt", "routers-fabric.txt", "links.txt", "advisor.txt"), "", ""},
+		{"the guide", guide + orphan + cli("advisor.txt")[strings.Index(cli("advisor.txt"), "ERROR"):], "", ""},
+		{"beside log lines", log + cli("advisor.txt"), "", ""},
+		{"the administrator alone", strings.Replace(orphan, "laptop", "Default Admin", 1), "", ""},
+		{"another identity alone", orphan, evidence.NoAccess, ""},
+		{"no router", cli("advisor-service-no-router.txt"), evidence.NoCommonRouter, ""},
+		{"tables", outage, evidence.OfflineRouters, ""},
+		{"a pager", strings.Replace(outage, "│ 7sFg", "--More--\n│ 7sFg", 1), evidence.OfflineRouters, ""},
+		{"tables after log lines", log + outage, evidence.OfflineRouters, ""},
+		{"an unused table", outage + cli("identities.txt"), evidence.OfflineRouters, evidence.OutputUnused},
+		{"an unused table in a log", log + cli("identities.txt"), "", evidence.OutputUnused},
+		{"a long log", strings.Repeat(log, 20) + outage, "", evidence.InsideLog},
+		{"a page", cli("terminators-page.txt", "edge-routers-offline.txt"), "", evidence.ListIncomplete},
+		{"no terminators", cli("terminators-none.txt"), "", evidence.NoTerminators},
+		{"a failed link", strings.Replace(cli("links.txt"), "│ up  ", "│ down", 1), "", evidence.LinkDown},
+	} {
+		result := analyze(t, filepath.Join(files{"out.txt": test.text}.write(t), "out.txt")).Result
+		var ids, skipped string
+		for _, d := range result.Diagnoses {
+			ids += d.ID
+		}
+		for _, reason := range result.Sources[0].Skipped {
+			skipped += string(reason)
+		}
+		healthy := test.want == "" && !evidence.MayHideProblem(test.skipped)
+		if ids != string(test.want) || skipped != string(test.skipped) || len(result.Sources) != 1 ||
+			healthy != (result.Verdict == diagnosis.Healthy) {
+			t.Errorf("%s: %s, findings %q, skipped %q", test.name, result.Verdict, ids, skipped)
+		}
+	}
+}
