@@ -37,7 +37,7 @@ func TestRun_RealSSHAndJournal(t *testing.T) {
 	c.wantMissed(t, "anything", "Connection refused", true)
 	c.wantMissed(t, "pki/both.pem", "private key file", false)
 	for _, name := range []string{"config.yml", "members.txt", "edge-routers.json", "_pki/combined.pem",
-		"pki/a b_.pem"} {
+		"links.json", "policy-advisor.txt", "pki/a b_.pem"} {
 		c.file(t, name)
 	}
 	log := c.file(t, "ctrl2/ziti-controller/ziti-controller.log")

@@ -149,14 +149,19 @@ events: {q: {handler: {url: "amqp://user:hush2@broker"}}} # hush3
 	m.write(dir+"/pki/a b;.pem", certificate)
 	m.write("/opt/openziti/etc/controller/bootstrap.env", "ZITI_PWD=hush5\n")
 	m.write("members", strings.ReplaceAll(memberTable, "NAME", name))
+	m.write("advice", adviceRow)
 	m.program("ziti", `case "$*" in
 --version) echo v1.1.9 ;;
 "agent cluster list"*) show members ;;
 "edge list terminators -j limit none") echo '{"data": [], "meta": {"pagination": {"totalCount": 0}}}' ;;
 "edge list edge-routers -j limit none") echo '{"data": [{"id": "r", "isOnline": true, "enrollmentJwt": "hush6"}]}' ;;
+"fabric list links -j limit none") echo '{"data": [{"id": "l", "sourceRouter": {"name": "a"}, "destRouter": {"name": "b"}, "state": "Connected", "tags": "hush7"}]}' ;;
+"edge policy-advisor services -q") show advice ;;
 *) exit 1 ;;
 esac`)
 }
+
+const adviceRow = "OKAY : laptop (1) -> wiki (1) Common Routers: (1/1) Dial: Y Bind: N \n\n"
 
 // sampleLog returns a log from the run in which two bootstrapped clusters were joined.
 func sampleLog(t *testing.T, node string) string {

@@ -149,3 +149,17 @@ func TestRun_RecordsUnitState(t *testing.T) {
 		})
 	}
 }
+
+func TestRun_LimitsThePolicyAdvisor(t *testing.T) {
+	m := newMachine(t).local()
+	m.controller(packageConfig, "ctrl1")
+	if got := collect(t, Options{}).file(t, "policy-advisor.txt"); !strings.HasSuffix(got, adviceRow+"$\n") {
+		t.Errorf("the whole output is stored as %q", got)
+	}
+	m.write("advice", strings.Repeat(adviceRow, 2000))
+	c := collect(t, Options{})
+	c.wantMissed(t, "the policy advisor's rows", "first 80 KiB", false)
+	if got := c.file(t, "policy-advisor.txt"); len(got) > maxAdviceBytes+100 || strings.HasSuffix(got, "$\n") {
+		t.Errorf("%d bytes were stored, which end with %q", len(got), got[len(got)-80:])
+	}
+}

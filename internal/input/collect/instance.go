@@ -189,16 +189,21 @@ func (in *instance) collectVersionAndLists(ctx context.Context, isController, cl
 	if clustered {
 		in.collectList(ctx, "members.txt", "the member list", evidence.KindMembers, in.memberLists(ctx))
 	}
-	list := func(entity string) []*command {
-		args := []string{ziti, "edge", "list", entity, "-j", "limit none"}
+	cli := func(args ...string) []*command {
+		args = append([]string{ziti}, args...)
 		if in.asSudoUser != nil {
 			return []*command{in.asUser(args...), in.asSudoUser(args...)}
 		}
 		return []*command{in.asUser(args...)}
 	}
-	// Both lists need an existing login, so if the first fails, so would the second.
-	if in.collectList(ctx, "terminators.json", "the terminator list", evidence.KindTerminators, list("terminators")) {
-		in.collectList(ctx, "edge-routers.json", "the edge router list", evidence.KindRouters, list("edge-routers"))
+	list := func(api, entity, what string, kind evidence.Kind) bool {
+		return in.collectList(ctx, entity+".json", what, kind, cli(api, "list", entity, "-j", "limit none"))
+	}
+	// All of these need an existing login, so if the first fails, so would the others.
+	if list("edge", "terminators", "the terminator list", evidence.KindTerminators) {
+		list("edge", "edge-routers", "the edge router list", evidence.KindRouters)
+		list("fabric", "links", "the link list", evidence.KindLinks)
+		in.collectAdvice(ctx, cli(adviceArgs...))
 	}
 }
 
