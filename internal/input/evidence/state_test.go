@@ -209,3 +209,23 @@ func TestCLIOutput_Findings(t *testing.T) {
 		}
 	}
 }
+
+// Output that is cut off anywhere may leave a question open, but never gives the opposite answer.
+func TestCLIOutput_TruncatedProvesNoAbsence(t *testing.T) {
+	for name, ask := range map[string]question{
+		"terminators.txt":     ask1((*evidence.State).HasTerminator, orders),
+		"links.txt":           ask2((*evidence.State).Linked, "er-bilby", "er-dunnart"),
+		"routers-of-pair.txt": ask1((*evidence.State).ServiceHasRouter, wiki),
+		"advisor.txt":         ask2((*evidence.State).CanBind, "gw-dibbler", orders),
+		"service-configs.txt": func(s *evidence.State) evidence.Answer { _, a := s.InterceptConfig(wiki); return a },
+	} {
+		text := []byte(cli(name))
+		for end := range text {
+			var set evidence.Set
+			set.Add(name, evidence.Detect(name, text[:end]), text[:end])
+			if ask(set.Check(evidence.Logs{}, time.Now).State).Truth == evidence.No {
+				t.Errorf("%s: the first %d bytes answer no", name, end)
+			}
+		}
+	}
+}
